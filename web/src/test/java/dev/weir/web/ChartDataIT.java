@@ -35,7 +35,8 @@ class ChartDataIT {
   @BeforeEach
   void start() {
     node = WebNode.start(WebConfig.standard("http://127.0.0.1:7400"), warehouse.ports(folder));
-    node.dashboards()
+    node.content()
+        .dashboards()
         .service()
         .put(warehouse.ada(), "on-time", TestingDashboards.onTime("On time"), OptionalLong.empty());
   }
@@ -86,14 +87,18 @@ class ChartDataIT {
     // Given a statement with a terminator
     String dashboard =
         TestingDashboards.onTime("On time").replace("ORDER BY day", "ORDER BY day; ");
-    node.dashboards().service().put(warehouse.ada(), "on-time", dashboard, OptionalLong.empty());
+    node.content()
+        .dashboards()
+        .service()
+        .put(warehouse.ada(), "on-time", dashboard, OptionalLong.empty());
     Map<String, FilterValue> week =
         Map.of("day", new FilterValue(null, "2001-01-01", "2001-01-07"));
 
     // When
     JsonNode truncated =
         MAPPER.readTree(
-            node.dashboards()
+            node.content()
+                .dashboards()
                 .charts()
                 .read(warehouse.ada(), "on-time", "days", new ChartDataRequest(week, null, null, 4))
                 .json());
@@ -114,7 +119,8 @@ class ChartDataIT {
     // When
     JsonNode rows =
         MAPPER.readTree(
-            node.dashboards()
+            node.content()
+                .dashboards()
                 .charts()
                 .preview(warehouse.ada(), "on-time", changed, "total")
                 .json());
@@ -130,7 +136,8 @@ class ChartDataIT {
     boolean first = chart("total", null).cacheHit();
     boolean second = chart("total", null).cacheHit();
     boolean refreshed =
-        node.dashboards()
+        node.content()
+            .dashboards()
             .charts()
             .read(warehouse.ada(), "on-time", "total", new ChartDataRequest(null, null, true, null))
             .cacheHit();
@@ -195,7 +202,8 @@ class ChartDataIT {
   }
 
   private EncodedRows chart(String chart, Map<String, FilterValue> filters) {
-    return node.dashboards()
+    return node.content()
+        .dashboards()
         .charts()
         .read(warehouse.ada(), "on-time", chart, new ChartDataRequest(filters, null, null, null));
   }
@@ -205,7 +213,10 @@ class ChartDataIT {
   }
 
   private FilterOptions options(String filter, String text, int limit) {
-    return node.dashboards().options().read(warehouse.ada(), "on-time", filter, text, limit);
+    return node.content()
+        .dashboards()
+        .options()
+        .read(warehouse.ada(), "on-time", filter, text, limit);
   }
 
   private static FilterValue values(Object... values) {

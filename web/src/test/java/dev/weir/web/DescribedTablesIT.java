@@ -65,7 +65,8 @@ class DescribedTablesIT {
         .containsEntry("weir.tags.3", "measure");
     assertThat(table.schema().findField("delay").doc()).isEqualTo("In minutes.");
     assertThat(table.schema().findField("id").doc()).isEqualTo("made by the loader");
-    assertThat(described).isEqualTo(node.tables().read(warehouse.ada(), "default", "flights"));
+    assertThat(described)
+        .isEqualTo(node.data().tables().read(warehouse.ada(), "default", "flights"));
     assertThat(described.doc()).isEqualTo("What flew.");
     assertThat(described.owner()).isEqualTo("ops");
     assertThat(described.tags()).containsExactly("core", "sky high");
@@ -92,7 +93,7 @@ class DescribedTablesIT {
     assertThat(less.columns().get(2).doc()).isNull();
     assertThat(less.columns().get(2).tags()).containsExactly("measure");
     assertThat(search("minutes")).isEmpty();
-    assertThat(node.auditService().list(warehouse.ada(), null, AuditFilter.ALL, null, 1).entries())
+    assertThat(node.admin().audit().list(warehouse.ada(), null, AuditFilter.ALL, null, 1).entries())
         .singleElement()
         .satisfies(
             entry ->
@@ -118,7 +119,7 @@ class DescribedTablesIT {
 
     // Then
     assertThat(outcomes).allMatch(TableResponse.class::isInstance);
-    TableResponse table = node.tables().read(warehouse.ada(), "default", "flights");
+    TableResponse table = node.data().tables().read(warehouse.ada(), "default", "flights");
     assertThat(table.columns())
         .extracting(TableColumn::doc)
         .containsExactly("said 0", "said 1", "said 2", "said 3");
@@ -131,7 +132,7 @@ class DescribedTablesIT {
     // Given a description managed by a Table resource
     Table table = warehouse.catalog().loadTable(TableIdentifier.of("default", "flights"));
     table.updateProperties().set("weir.managed", "resource,0,1").set("comment", "Of Git.").commit();
-    TableResponse before = node.tables().read(warehouse.ada(), "default", "flights");
+    TableResponse before = node.data().tables().read(warehouse.ada(), "default", "flights");
     assertThat(before.docManaged()).isTrue();
     assertThat(before.columns())
         .extracting(TableColumn::docManaged)
@@ -154,14 +155,16 @@ class DescribedTablesIT {
     WebNodeIT.assertCode(
         ErrorCode.PERMISSION_DENIED,
         () ->
-            node.tables()
+            node.data()
+                .tables()
                 .describe(
                     warehouse.bob(),
                     "default",
                     "flights",
                     new DescriptionRequest("Mine.", null, null, null)));
-    assertThat(node.tables().read(warehouse.bob(), "default", "flights").editable()).isFalse();
-    assertThat(node.tables().read(warehouse.ada(), "default", "flights")).isEqualTo(before);
+    assertThat(node.data().tables().read(warehouse.bob(), "default", "flights").editable())
+        .isFalse();
+    assertThat(node.data().tables().read(warehouse.ada(), "default", "flights")).isEqualTo(before);
 
     // And fields that the resource does not set remain editable
     assertThat(describe("Of Git.", "ops", null, null).owner()).isEqualTo("ops");
@@ -170,10 +173,12 @@ class DescribedTablesIT {
   @Test
   void shouldNotDropUsedOrManagedTablesAndColumns() {
     // Given
-    node.dashboards()
+    node.content()
+        .dashboards()
         .service()
         .put(warehouse.ada(), "on-time", TestingDashboards.onTime("On time"), OptionalLong.empty());
-    node.notebooks()
+    node.content()
+        .notebooks()
         .put(
             warehouse.ada(),
             "why-late",
@@ -191,7 +196,7 @@ class DescribedTablesIT {
     WebNodeIT.assertCode(ErrorCode.COLUMN_NOT_FOUND, () -> drop("dealy"));
     WebNodeIT.assertCode(
         ErrorCode.PERMISSION_DENIED,
-        () -> node.removals().drop(warehouse.bob(), "default", "flights", "delay", true));
+        () -> node.data().removals().drop(warehouse.bob(), "default", "flights", "delay", true));
     warehouse
         .catalog()
         .loadTable(TableIdentifier.of("default", "flights"))
@@ -200,11 +205,11 @@ class DescribedTablesIT {
         .commit();
     WebNodeIT.assertCode(
         ErrorCode.BAD_REQUEST,
-        () -> node.removals().drop(warehouse.ada(), "default", "flights", "delay", true));
+        () -> node.data().removals().drop(warehouse.ada(), "default", "flights", "delay", true));
   }
 
   private void drop(@Nullable String column) {
-    node.removals().drop(warehouse.ada(), "default", "flights", column, false);
+    node.data().removals().drop(warehouse.ada(), "default", "flights", column, false);
   }
 
   private TableResponse describe(
@@ -212,7 +217,8 @@ class DescribedTablesIT {
       @Nullable String owner,
       @Nullable List<String> tags,
       @Nullable Map<String, ColumnDescription> columns) {
-    return node.tables()
+    return node.data()
+        .tables()
         .describe(
             warehouse.ada(),
             "default",
@@ -221,6 +227,6 @@ class DescribedTablesIT {
   }
 
   private List<SearchHit> search(String text) {
-    return node.search().search(warehouse.ada(), text, 10);
+    return node.library().search().search(warehouse.ada(), text, 10);
   }
 }

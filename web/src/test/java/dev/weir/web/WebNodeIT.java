@@ -191,7 +191,7 @@ class WebNodeIT {
 
     // When
     dashboards().check(warehouse.ada(), "on-time", TestingDashboards.onTime("Other"));
-    node.notebooks().check(warehouse.ada(), "why-late", notebook);
+    node.content().notebooks().check(warehouse.ada(), "why-late", notebook);
 
     // Then the dry run fails with the same errors as a real write
     for (String broken : List.of(TestingDashboards.broken(), gone, "{\"kind\": ")) {
@@ -212,7 +212,8 @@ class WebNodeIT {
     assertCode(
         ErrorCode.INVALID_RESOURCE,
         () ->
-            node.notebooks()
+            node.content()
+                .notebooks()
                 .check(
                     warehouse.ada(), "why-late", notebook.replace("[\"delay\"]", "[\"dealy\"]")));
     assertCode(
@@ -221,7 +222,7 @@ class WebNodeIT {
 
     // And nothing was stored
     assertThat(dashboards().read(warehouse.ada(), "on-time")).isEqualTo(old);
-    assertThat(node.notebooks().list(warehouse.ada())).isEmpty();
+    assertThat(node.content().notebooks().list(warehouse.ada())).isEmpty();
   }
 
   @Test
@@ -319,7 +320,7 @@ class WebNodeIT {
     assertThatThrownBy(() -> chart("days", null)).isInstanceOf(WeirException.class);
 
     // When
-    HomeResponse home = node.home().read(warehouse.ada());
+    HomeResponse home = node.library().home().read(warehouse.ada());
 
     // Then
     assertThat(home.attention())
@@ -332,17 +333,17 @@ class WebNodeIT {
   void shouldRecordVisitsAndFavorites() {
     // Given
     put("On time", OptionalLong.empty());
-    assertThat(node.home().read(warehouse.bob()).firstVisit()).isTrue();
+    assertThat(node.library().home().read(warehouse.bob()).firstVisit()).isTrue();
 
     // When
     dashboards().read(warehouse.bob(), "on-time");
-    node.tables().read(warehouse.bob(), "default", "flights");
-    node.home().addFavourite(warehouse.bob(), "dashboard", "on-time");
-    node.home().addFavourite(warehouse.bob(), "dashboard", "on-time");
-    node.home().addFavourite(warehouse.bob(), "table", "default.flights");
+    node.data().tables().read(warehouse.bob(), "default", "flights");
+    node.library().home().addFavourite(warehouse.bob(), "dashboard", "on-time");
+    node.library().home().addFavourite(warehouse.bob(), "dashboard", "on-time");
+    node.library().home().addFavourite(warehouse.bob(), "table", "default.flights");
 
     // Then
-    HomeResponse home = node.home().read(warehouse.bob());
+    HomeResponse home = node.library().home().read(warehouse.bob());
     assertThat(home.firstVisit()).isFalse();
     assertThat(home.tables()).isEqualTo(1);
     assertThat(home.recent())
@@ -351,13 +352,14 @@ class WebNodeIT {
     assertThat(home.favourites()).hasSize(2);
     assertThat(dashboards().read(warehouse.bob(), "on-time").favourite()).isTrue();
     assertThat(dashboards().read(warehouse.ada(), "on-time").favourite()).isFalse();
-    node.home().removeFavourite(warehouse.bob(), "dashboard", "on-time");
-    assertThat(node.home().read(warehouse.bob()).favourites()).hasSize(1);
+    node.library().home().removeFavourite(warehouse.bob(), "dashboard", "on-time");
+    assertThat(node.library().home().read(warehouse.bob()).favourites()).hasSize(1);
     assertCode(
         ErrorCode.RESOURCE_NOT_FOUND,
-        () -> node.home().addFavourite(warehouse.eve(), "table", "default.flights"));
+        () -> node.library().home().addFavourite(warehouse.eve(), "table", "default.flights"));
     assertCode(
-        ErrorCode.BAD_REQUEST, () -> node.home().addFavourite(warehouse.eve(), "column", "x"));
+        ErrorCode.BAD_REQUEST,
+        () -> node.library().home().addFavourite(warehouse.eve(), "column", "x"));
   }
 
   @Test
@@ -366,8 +368,8 @@ class WebNodeIT {
     put("On time", OptionalLong.empty());
 
     // When
-    TableResponse full = node.tables().read(warehouse.ada(), "default", "flights");
-    TableResponse narrowed = node.tables().read(warehouse.bob(), "default", "flights");
+    TableResponse full = node.data().tables().read(warehouse.ada(), "default", "flights");
+    TableResponse narrowed = node.data().tables().read(warehouse.bob(), "default", "flights");
 
     // Then
     assertThat(full.primaryKey()).containsExactly("id");
@@ -385,9 +387,11 @@ class WebNodeIT {
     assertThat(narrowed.columns()).allMatch(column -> column.min() == null);
     assertThat(narrowed.columns()).allMatch(column -> column.nullCount() == null);
     assertCode(
-        ErrorCode.TABLE_NOT_FOUND, () -> node.tables().read(warehouse.eve(), "default", "flights"));
-    assertThat(node.catalog().read(warehouse.eve()).namespaces().getFirst().tables()).isEmpty();
-    assertThatThrownBy(() -> node.tables().read(warehouse.ada(), "default", "flihgts"))
+        ErrorCode.TABLE_NOT_FOUND,
+        () -> node.data().tables().read(warehouse.eve(), "default", "flights"));
+    assertThat(node.data().catalog().read(warehouse.eve()).namespaces().getFirst().tables())
+        .isEmpty();
+    assertThatThrownBy(() -> node.data().tables().read(warehouse.ada(), "default", "flihgts"))
         .isInstanceOfSatisfying(
             WeirException.class, e -> assertThat(e.hint()).contains("default.flights"));
   }
@@ -395,10 +399,11 @@ class WebNodeIT {
   @Test
   void shouldListSnapshotsAndFiles() {
     // When
-    var snapshots = node.tables().listSnapshots(warehouse.ada(), "default", "flights", 100);
-    var files = node.tables().listFiles(warehouse.ada(), "default", "flights", 100, null);
+    var snapshots = node.data().tables().listSnapshots(warehouse.ada(), "default", "flights", 100);
+    var files = node.data().tables().listFiles(warehouse.ada(), "default", "flights", 100, null);
     var before =
-        node.tables()
+        node.data()
+            .tables()
             .listFiles(warehouse.ada(), "default", "flights", 100, snapshots.getLast().id());
 
     // Then
@@ -409,25 +414,26 @@ class WebNodeIT {
     assertThat(files).extracting(file -> file.min().get("id")).containsExactly("0", "600");
     assertThat(files.getFirst().rowGroups()).isEqualTo(1);
     assertThat(before).hasSize(1);
-    assertThat(node.tables().listFiles(warehouse.bob(), "default", "flights", 1, null))
+    assertThat(node.data().tables().listFiles(warehouse.bob(), "default", "flights", 1, null))
         .singleElement()
         .satisfies(file -> assertThat(file.min()).isEmpty());
     assertCode(
         ErrorCode.BAD_REQUEST,
-        () -> node.tables().listFiles(warehouse.ada(), "default", "flights", 10, "12"));
+        () -> node.data().tables().listFiles(warehouse.ada(), "default", "flights", 10, "12"));
     assertCode(
         ErrorCode.BAD_REQUEST,
-        () -> node.tables().listFiles(warehouse.ada(), "default", "flights", 10, "x"));
+        () -> node.data().tables().listFiles(warehouse.ada(), "default", "flights", 10, "x"));
     assertCode(
         ErrorCode.BAD_REQUEST,
-        () -> node.tables().listSnapshots(warehouse.ada(), "default", "flights", 0));
+        () -> node.data().tables().listSnapshots(warehouse.ada(), "default", "flights", 0));
   }
 
   @Test
   void shouldFindByName() {
     // Given
     put("On time", OptionalLong.empty());
-    node.notebooks()
+    node.content()
+        .notebooks()
         .put(
             warehouse.ada(),
             "why-late",
@@ -455,18 +461,18 @@ class WebNodeIT {
     assertThat(search("@bob why")).isEmpty();
     assertThat(search("")).hasSize(3);
     assertThat(search("zzz")).isEmpty();
-    assertThat(node.search().search(warehouse.eve(), "flights", 10)).isEmpty();
+    assertThat(node.library().search().search(warehouse.eve(), "flights", 10)).isEmpty();
 
     // When
-    int objects = node.search().rebuild(warehouse.ada()).objects();
+    int objects = node.library().search().rebuild(warehouse.ada()).objects();
 
     // Then the index holds a dashboard, a notebook, their owner and a table
     assertThat(objects).isEqualTo(4);
     assertThat(search("late")).hasSize(2);
-    assertCode(ErrorCode.PERMISSION_DENIED, () -> node.search().rebuild(warehouse.bob()));
+    assertCode(ErrorCode.PERMISSION_DENIED, () -> node.library().search().rebuild(warehouse.bob()));
 
     // When
-    node.notebooks().delete(warehouse.ada(), "why-late");
+    node.content().notebooks().delete(warehouse.ada(), "why-late");
 
     // Then
     assertThat(search("late")).isEmpty();
@@ -476,14 +482,16 @@ class WebNodeIT {
   void shouldAcceptANotebookWithAnInvalidQueryAndReportTheError() {
     // When
     var good =
-        node.notebooks()
+        node.content()
+            .notebooks()
             .put(
                 warehouse.ada(),
                 "why-late",
                 TestingDashboards.notebook("Why late"),
                 OptionalLong.empty());
     var unfinished =
-        node.notebooks()
+        node.content()
+            .notebooks()
             .put(
                 warehouse.ada(),
                 "why-late",
@@ -497,24 +505,26 @@ class WebNodeIT {
     assertCode(
         ErrorCode.INVALID_RESOURCE,
         () ->
-            node.notebooks()
+            node.content()
+                .notebooks()
                 .put(
                     warehouse.ada(),
                     "why-late",
                     TestingDashboards.notebook("Why late").replace("[\"delay\"]", "[\"dealy\"]"),
                     OptionalLong.empty()));
-    assertThat(node.notebooks().list(warehouse.bob())).hasSize(1);
+    assertThat(node.content().notebooks().list(warehouse.bob())).hasSize(1);
   }
 
   @Test
   void shouldBindASessionToItsToken() {
     // Given
-    OpenedSession opened = node.sessions().open(new SessionRequest(TestingWebWarehouse.BOB));
+    OpenedSession opened =
+        node.access().sessions().open(new SessionRequest(TestingWebWarehouse.BOB));
     node.close();
     start();
 
     // Then a session outlives the process
-    assertThat(node.sessions().find(opened.secret()).principal()).isEqualTo("bob");
+    assertThat(node.access().sessions().find(opened.secret()).principal()).isEqualTo("bob");
 
     // When the token is revoked and the session is no longer cached
     warehouse.revoke(TestingWebWarehouse.BOB);
@@ -522,28 +532,29 @@ class WebNodeIT {
     start();
 
     // Then
-    assertCode(ErrorCode.UNAUTHENTICATED, () -> node.sessions().find(opened.secret()));
-    assertCode(ErrorCode.UNAUTHENTICATED, () -> node.sessions().find("x"));
+    assertCode(ErrorCode.UNAUTHENTICATED, () -> node.access().sessions().find(opened.secret()));
+    assertCode(ErrorCode.UNAUTHENTICATED, () -> node.access().sessions().find("x"));
     assertCode(
         ErrorCode.UNAUTHENTICATED,
-        () -> node.sessions().open(new SessionRequest(TestingWebWarehouse.BOB)));
+        () -> node.access().sessions().open(new SessionRequest(TestingWebWarehouse.BOB)));
   }
 
   @Test
   void shouldEndASessionImmediately() {
     // Given
-    OpenedSession opened = node.sessions().open(new SessionRequest(TestingWebWarehouse.ADA));
-    assertThat(node.sessions().find(opened.secret()).admin()).isTrue();
+    OpenedSession opened =
+        node.access().sessions().open(new SessionRequest(TestingWebWarehouse.ADA));
+    assertThat(node.access().sessions().find(opened.secret()).admin()).isTrue();
 
     // When
-    node.sessions().close(opened.secret());
+    node.access().sessions().close(opened.secret());
 
     // Then
-    assertCode(ErrorCode.UNAUTHENTICATED, () -> node.sessions().find(opened.secret()));
+    assertCode(ErrorCode.UNAUTHENTICATED, () -> node.access().sessions().find(opened.secret()));
   }
 
   private DashboardService dashboards() {
-    return node.dashboards().service();
+    return node.content().dashboards().service();
   }
 
   private DashboardResponse put(String title, OptionalLong version) {
@@ -551,13 +562,14 @@ class WebNodeIT {
   }
 
   private EncodedRows chart(String chart, Map<String, FilterValue> filters) {
-    return node.dashboards()
+    return node.content()
+        .dashboards()
         .charts()
         .read(warehouse.ada(), "on-time", chart, new ChartDataRequest(filters, null, null, null));
   }
 
   private List<SearchHit> search(String text) {
-    return node.search().search(warehouse.ada(), text, 10);
+    return node.library().search().search(warehouse.ada(), text, 10);
   }
 
   static void assertCode(ErrorCode code, ThrowingCallable call) {

@@ -69,7 +69,8 @@ public class ComponentHealth {
           .ifPresent(states::add);
     }
     if (web != null) {
-      web.search()
+      web.library()
+          .search()
           .shared()
           .map(SharedIndex::state)
           .map(state -> new ComponentStatus(SEARCH, state.available(), state.detail()))

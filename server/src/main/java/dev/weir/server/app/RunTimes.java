@@ -6,6 +6,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.server.resources.CurrentRun;
 import dev.weir.server.resources.StoredResource;
+import dev.weir.web.ContentServices;
 import dev.weir.web.model.ModelService;
 import dev.weir.web.notebook.NotebookService;
 import dev.weir.web.report.ReportService;
@@ -28,11 +29,10 @@ public class RunTimes {
   private final ContentCosts costs;
   private final ModelService models;
 
-  RunTimes(
-      NotebookService notebooks, ReportService reports, ContentCosts costs, ModelService models) {
-    this.models = models;
-    this.notebooks = notebooks;
-    this.reports = reports;
+  RunTimes(ContentServices content, ContentCosts costs) {
+    this.models = content.models();
+    this.notebooks = content.notebooks();
+    this.reports = content.reports().service();
     this.costs = costs;
   }
 

@@ -68,11 +68,7 @@ public record Dashboards(
 
   /** Creates the thumbnail service, which uses the report renderer. */
   public ThumbnailService thumbnails(
-      DashboardLoader loader,
-      CatalogService catalog,
-      OutputGuard guard,
-      ReportReader reader,
-      DocumentWriter writer) {
+      CatalogService catalog, OutputGuard guard, ReportReader reader, DocumentWriter writer) {
     return new ThumbnailService(
         loader,
         compiler.sources(),

@@ -40,9 +40,16 @@ public final class McpService {
       BooleanSupplier allowWrites) {
     Tools tools =
         new Tools(
-            new CatalogTools(web.search(), web.tables(), web.models(), web.lineage()),
-            new QueryTools(gateway, web.structuredQueries(), allowWrites),
-            new DashboardTools(web.dashboards(), web.reports().reader(), web.reports().writer()),
+            new CatalogTools(
+                web.library().search(),
+                web.data().tables(),
+                web.content().models(),
+                web.data().lineage()),
+            new QueryTools(gateway, web.content().structuredQueries(), allowWrites),
+            new DashboardTools(
+                web.content().dashboards(),
+                web.content().reports().reader(),
+                web.content().reports().writer()),
             audit);
     this.publicUrl = publicUrl;
     this.legacy = new LegacyProtocol(tools);

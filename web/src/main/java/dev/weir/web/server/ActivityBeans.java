@@ -12,7 +12,7 @@ import dev.weir.database.activity.QueryHistory;
 import dev.weir.database.activity.UsageRepository;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.queue.Coordination;
-import dev.weir.web.catalog.CatalogService;
+import dev.weir.web.DataServices;
 import dev.weir.web.catalog.ColumnProfiler;
 import dev.weir.web.catalog.MetaServiceInvoker;
 import dev.weir.web.compute.ComputeService;
@@ -74,13 +74,13 @@ public class ActivityBeans {
   @Produces
   @Singleton
   StreamOverviewService streams(
-      QueryGateway gateway, MetaServiceBlockingStub meta, CatalogService catalog) {
-    return new StreamOverviewService(gateway, new MetaStreamCalls(meta), catalog);
+      QueryGateway gateway, MetaServiceBlockingStub meta, DataServices data) {
+    return new StreamOverviewService(gateway, new MetaStreamCalls(meta), data.catalog());
   }
 
   @Produces
   @Singleton
-  ColumnProfiler profiler(CatalogService catalog, QueryGateway gateway) {
-    return new ColumnProfiler(catalog, gateway, ColumnProfiler.EXACT_ROWS_MAX);
+  ColumnProfiler profiler(DataServices data, QueryGateway gateway) {
+    return new ColumnProfiler(data.catalog(), gateway, ColumnProfiler.EXACT_ROWS_MAX);
   }
 }

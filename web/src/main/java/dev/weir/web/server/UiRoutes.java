@@ -1,6 +1,6 @@
 package dev.weir.web.server;
 
-import dev.weir.web.embed.GuestService;
+import dev.weir.web.AccessServices;
 import dev.weir.web.ui.UiFile;
 import dev.weir.web.ui.UiFiles;
 import io.vertx.core.buffer.Buffer;
@@ -42,12 +42,12 @@ public class UiRoutes {
   /** Path prefix of pages that other sites embed in frames. */
   private static final String EMBEDDED = "/embed/";
 
-  private final Instance<GuestService> guests;
+  private final Instance<AccessServices> access;
   private final UiFiles files = new UiFiles(UiRoutes.class.getClassLoader(), RESOURCE_ROOT);
 
   // Resolved lazily because this bean is created before the components start.
-  public UiRoutes(Instance<GuestService> guests) {
-    this.guests = guests;
+  public UiRoutes(Instance<AccessServices> access) {
+    this.access = access;
   }
 
   /** Returns whether this build includes the web UI. Without it, UI paths are not served. */
@@ -98,7 +98,7 @@ public class UiRoutes {
     if (!path.startsWith(EMBEDDED)) {
       return;
     }
-    List<String> sites = guests.get().listSites(path.substring(path.lastIndexOf('/') + 1));
+    List<String> sites = access.get().guests().listSites(path.substring(path.lastIndexOf('/') + 1));
     if (!sites.isEmpty()) {
       context
           .response()

@@ -67,7 +67,7 @@ class CollaborationServiceIT {
 
   private void store(String slug) {
     String notebook = TestingDashboards.notebook("Why late").replace("why-late", slug);
-    one.notebooks().put(warehouse.ada(), slug, notebook, OptionalLong.empty());
+    one.content().notebooks().put(warehouse.ada(), slug, notebook, OptionalLong.empty());
   }
 
   private TestingParticipant participant(Caller caller) {
@@ -75,7 +75,13 @@ class CollaborationServiceIT {
   }
 
   private String stored(WebNode server, String slug) {
-    return server.notebooks().read(warehouse.ada(), slug).resource().path("spec").toString();
+    return server
+        .content()
+        .notebooks()
+        .read(warehouse.ada(), slug)
+        .resource()
+        .path("spec")
+        .toString();
   }
 
   @Test
@@ -85,9 +91,9 @@ class CollaborationServiceIT {
     TestingParticipant ada = participant(warehouse.ada());
     TestingParticipant other = participant(warehouse.ada());
     TestingParticipant reader = participant(warehouse.bob());
-    try (EditSession here = one.notebooks().collaboration().join(ada, "both");
-        EditSession there = two.notebooks().collaboration().join(other, "both");
-        EditSession reading = two.notebooks().collaboration().join(reader, "both")) {
+    try (EditSession here = one.content().notebooks().collaboration().join(ada, "both");
+        EditSession there = two.content().notebooks().collaboration().join(other, "both");
+        EditSession reading = two.content().notebooks().collaboration().join(reader, "both")) {
       JsonNode joined = ada.await(each -> each.path("type").asText().equals("joined"));
       assertThat(joined.path("editable").asBoolean()).isTrue();
 
@@ -104,9 +110,12 @@ class CollaborationServiceIT {
       }
 
       // When the notebook is stored outside of collaborative editing
-      ObjectNode resource = (ObjectNode) one.notebooks().read(warehouse.ada(), "both").resource();
+      ObjectNode resource =
+          (ObjectNode) one.content().notebooks().read(warehouse.ada(), "both").resource();
       ((ObjectNode) resource.path("spec")).put("description", "By kubectl");
-      one.notebooks().put(warehouse.ada(), "both", resource.toString(), OptionalLong.empty());
+      one.content()
+          .notebooks()
+          .put(warehouse.ada(), "both", resource.toString(), OptionalLong.empty());
 
       // Then
       other.awaitText("By kubectl");
@@ -119,14 +128,15 @@ class CollaborationServiceIT {
       assertThat(other.spec()).isEqualTo(ada.spec());
 
       // When
-      one.notebooks().delete(warehouse.ada(), "both");
+      one.content().notebooks().delete(warehouse.ada(), "both");
 
       // Then
       ada.awaitRestart();
       other.awaitRestart();
     }
     assertRejected(
-        ErrorCode.RESOURCE_NOT_FOUND, () -> one.notebooks().collaboration().join(ada, "both"));
+        ErrorCode.RESOURCE_NOT_FOUND,
+        () -> one.content().notebooks().collaboration().join(ada, "both"));
   }
 
   @Test
@@ -134,7 +144,7 @@ class CollaborationServiceIT {
     // Given
     store("long");
     TestingParticipant ada = participant(warehouse.ada());
-    try (EditSession session = one.notebooks().collaboration().join(ada, "long")) {
+    try (EditSession session = one.content().notebooks().collaboration().join(ada, "long")) {
       String text = "x".repeat(NotebookSynchronizer.SPEC_LENGTH_MAX);
 
       // When
@@ -159,14 +169,17 @@ class CollaborationServiceIT {
   void shouldAllowEditsByRolesItIsSharedWith() throws Exception {
     // Given
     store("ours");
-    ObjectNode resource = (ObjectNode) one.notebooks().read(warehouse.ada(), "ours").resource();
+    ObjectNode resource =
+        (ObjectNode) one.content().notebooks().read(warehouse.ada(), "ours").resource();
     String grants = "[{\"role\":\"readers\",\"privileges\":[\"Update\"]}]";
     ((ObjectNode) resource.path("spec")).set("grants", new ObjectMapper().readTree(grants));
-    one.notebooks().put(warehouse.ada(), "ours", resource.toString(), OptionalLong.empty());
+    one.content()
+        .notebooks()
+        .put(warehouse.ada(), "ours", resource.toString(), OptionalLong.empty());
 
     // When a role member edits the notebook and tries to share it with all users
     TestingParticipant bob = participant(warehouse.bob());
-    try (EditSession session = one.notebooks().collaboration().join(bob, "ours")) {
+    try (EditSession session = one.content().notebooks().collaboration().join(bob, "ours")) {
       bob.write(session, spec -> spec.replace("Why late", "Ours").replace(grants, "[]"));
 
       // Then
@@ -177,13 +190,14 @@ class CollaborationServiceIT {
     }
     assertRejected(
         ErrorCode.PERMISSION_DENIED,
-        () -> one.notebooks().collaboration().join(participant(warehouse.eve()), "ours"));
+        () -> one.content().notebooks().collaboration().join(participant(warehouse.eve()), "ours"));
     assertRejected(
         ErrorCode.PERMISSION_DENIED,
-        () -> one.notebooks().readResults(warehouse.eve(), "ours", null));
+        () -> one.content().notebooks().readResults(warehouse.eve(), "ours", null));
     assertRejected(
-        ErrorCode.PERMISSION_DENIED, () -> one.notebooks().readRun(warehouse.eve(), "ours"));
-    NotebookCommentService comments = one.notebooks().comments();
+        ErrorCode.PERMISSION_DENIED,
+        () -> one.content().notebooks().readRun(warehouse.eve(), "ours"));
+    NotebookCommentService comments = one.content().notebooks().comments();
     assertRejected(ErrorCode.PERMISSION_DENIED, () -> comments.list(warehouse.eve(), "ours"));
     assertRejected(
         ErrorCode.BAD_REQUEST,
@@ -196,7 +210,7 @@ class CollaborationServiceIT {
     store("draft");
     share("draft", List.of(new SharingGrant("eve", null, true)));
     TestingParticipant eve = participant(warehouse.eve());
-    try (EditSession session = one.notebooks().collaboration().join(eve, "draft")) {
+    try (EditSession session = one.content().notebooks().collaboration().join(eve, "draft")) {
       // When an editor tries to publish it
       eve.write(session, spec -> spec.replace("Why late", "Mine").replace("Private", "Everyone"));
       JsonNode unused = eve.await(each -> each.path("type").asText().equals("stored"));
@@ -211,21 +225,22 @@ class CollaborationServiceIT {
       eve.awaitRestart();
     }
     assertRejected(
-        ErrorCode.RESOURCE_NOT_FOUND, () -> one.notebooks().collaboration().join(eve, "draft"));
+        ErrorCode.RESOURCE_NOT_FOUND,
+        () -> one.content().notebooks().collaboration().join(eve, "draft"));
   }
 
   private void share(String slug, List<SharingGrant> grants) {
     SharingRequest request = new SharingRequest(Visibility.PRIVATE, grants);
-    one.sharing().put(warehouse.ada(), "notebook", slug, request);
+    one.library().sharing().put(warehouse.ada(), "notebook", slug, request);
   }
 
   @Test
   void shouldStoreCommentsAndNotifyMentionedUsers() throws Exception {
     // Given
     store("talk");
-    NotebookCommentService comments = one.notebooks().comments();
+    NotebookCommentService comments = one.content().notebooks().comments();
     TestingParticipant ada = participant(warehouse.ada());
-    try (EditSession session = one.notebooks().collaboration().join(ada, "talk")) {
+    try (EditSession session = one.content().notebooks().collaboration().join(ada, "talk")) {
       // When
       CommentResponse requested =
           comments.add(
@@ -234,7 +249,7 @@ class CollaborationServiceIT {
       // Then
       JsonNode reported = ada.await(each -> each.path("type").asText().equals("comments"));
       assertThat(reported).isNotNull();
-      assertThat(one.home().read(warehouse.ada()).attention())
+      assertThat(one.library().home().read(warehouse.ada()).attention())
           .extracting(AttentionItem::link)
           .contains("/n/talk#delays");
 
@@ -250,7 +265,7 @@ class CollaborationServiceIT {
           .extracting(CommentResponse::cell, CommentResponse::thread, CommentResponse::deletable)
           .containsExactly(
               tuple("by-origin", requested.id(), true), tuple("by-origin", requested.id(), false));
-      assertThat(one.home().read(warehouse.ada()).attention())
+      assertThat(one.library().home().read(warehouse.ada()).attention())
           .extracting(AttentionItem::link)
           .doesNotContain("/n/talk#delays", "/n/talk#by-origin");
     }
@@ -277,7 +292,7 @@ class CollaborationServiceIT {
     store("left");
     WebNode killed = server();
     TestingParticipant ada = participant(warehouse.ada());
-    EditSession session = killed.notebooks().collaboration().join(ada, "left");
+    EditSession session = killed.content().notebooks().collaboration().join(ada, "left");
 
     // When
     ada.write(session, spec -> spec.replace("Why late", "Last words"));

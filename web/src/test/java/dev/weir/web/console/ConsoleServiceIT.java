@@ -104,6 +104,6 @@ class ConsoleServiceIT {
   }
 
   private ConsoleService console() {
-    return node.console();
+    return node.library().console();
   }
 }

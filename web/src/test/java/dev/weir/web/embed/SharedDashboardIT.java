@@ -56,10 +56,11 @@ class SharedDashboardIT {
         .hasMessageContaining("not shared with you");
     assertThatThrownBy(() -> dashboards().listVersions(eve, "on-time"))
         .hasMessageContaining("not shared with you");
-    assertThatThrownBy(() -> node.dashboards().charts().read(eve, "on-time", "total", null))
+    assertThatThrownBy(
+            () -> node.content().dashboards().charts().read(eve, "on-time", "total", null))
         .hasMessageContaining("not shared with you");
-    assertThat(node.search().search(eve, "time", 10)).isEmpty();
-    assertThat(node.home().read(eve).recent()).isEmpty();
+    assertThat(node.library().search().search(eve, "time", 10)).isEmpty();
+    assertThat(node.library().home().read(eve).recent()).isEmpty();
   }
 
   @Test
@@ -83,7 +84,7 @@ class SharedDashboardIT {
   void shouldRestrictAGuestToOneDashboard() {
     // Given
     put(ada, dashboard("[\"Select\"]"));
-    node.roles().put(ada, "readers", new RoleRequest(List.of("bob"), List.of()), false);
+    node.admin().roles().put(ada, "readers", new RoleRequest(List.of("bob"), List.of()), false);
     List<String> sites = List.of("https://intranet.example");
 
     // When
@@ -147,10 +148,10 @@ class SharedDashboardIT {
   }
 
   private DashboardService dashboards() {
-    return node.dashboards().service();
+    return node.content().dashboards().service();
   }
 
   private GuestService guests() {
-    return node.guests();
+    return node.access().guests();
   }
 }

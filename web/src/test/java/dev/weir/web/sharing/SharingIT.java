@@ -50,7 +50,7 @@ class SharingIT {
   @BeforeEach
   void start(@TempDir Path folder) {
     node = WebNode.start(WebConfig.standard("http://127.0.0.1:7400"), warehouse.ports(folder));
-    dashboards = node.dashboards().service();
+    dashboards = node.content().dashboards().service();
   }
 
   @AfterEach
@@ -68,33 +68,34 @@ class SharingIT {
             () -> dashboards.listVersions(bob, SLUG),
             () -> dashboards.readVersion(bob, SLUG, 1),
             () -> dashboards.delete(bob, SLUG),
-            () -> node.dashboards().charts().read(bob, SLUG, "total", null),
-            () -> node.guests().removeAll(bob, SLUG),
-            () -> node.home().addFavourite(bob, "dashboard", SLUG),
-            () -> node.sharing().read(bob, "dashboard", SLUG),
+            () -> node.content().dashboards().charts().read(bob, SLUG, "total", null),
+            () -> node.access().guests().removeAll(bob, SLUG),
+            () -> node.library().home().addFavourite(bob, "dashboard", SLUG),
+            () -> node.library().sharing().read(bob, "dashboard", SLUG),
             () -> share(bob, "dashboard", SLUG, Visibility.EVERYONE),
-            () -> node.trash().add(bob, new TrashRequest(ContentKind.DASHBOARD, SLUG)),
-            () -> node.notebooks().read(bob, NOTEBOOK),
-            () -> node.notebooks().comments().list(bob, NOTEBOOK));
+            () -> node.library().trash().add(bob, new TrashRequest(ContentKind.DASHBOARD, SLUG)),
+            () -> node.content().notebooks().read(bob, NOTEBOOK),
+            () -> node.content().notebooks().comments().list(bob, NOTEBOOK));
     List<String> missing = requests.stream().map(SharingIT::errorText).toList();
 
     // When
     put(ada, privately(TestingDashboards.onTime("On time")), OptionalLong.of(0));
-    node.notebooks()
+    node.content()
+        .notebooks()
         .put(ada, NOTEBOOK, privately(TestingDashboards.notebook("Late")), OptionalLong.of(0));
 
     // Then
     assertThat(requests.stream().map(SharingIT::errorText)).containsExactlyElementsOf(missing);
     assertThat(dashboards.list(bob)).isEmpty();
-    assertThat(node.notebooks().list(bob)).isEmpty();
+    assertThat(node.content().notebooks().list(bob)).isEmpty();
     for (String text : List.of("time", "late", "ada", "@ada")) {
       assertThat(search(bob, text)).as(text).isEmpty();
       assertThat(search(ada, text)).as(text).isNotEmpty();
     }
     assertThat(search(bob, "")).containsExactly("default.flights");
-    assertThat(node.home().read(bob).toString()).doesNotContain(SLUG, NOTEBOOK);
-    assertThat(node.tables().read(bob, "default", "flights").usedBy()).isEmpty();
-    assertThat(node.readers().read(bob, "default", "flights").objects()).isEmpty();
+    assertThat(node.library().home().read(bob).toString()).doesNotContain(SLUG, NOTEBOOK);
+    assertThat(node.data().tables().read(bob, "default", "flights").usedBy()).isEmpty();
+    assertThat(node.data().readers().read(bob, "default", "flights").objects()).isEmpty();
     String own = privately(TestingDashboards.onTime("Of Bob"));
     assertThat(errorText(() -> put(bob, own, OptionalLong.of(0))))
         .startsWith("COMMIT_CONFLICT")
@@ -119,7 +120,7 @@ class SharingIT {
     // Then
     assertThat(shared.recipients())
         .containsExactly(new SharingRecipient(EVE_EDITS, "eve", true, List.of("default.flights")));
-    HomeResponse home = node.home().read(eve);
+    HomeResponse home = node.library().home().read(eve);
     assertThat(home.shared()).extracting(ContentItem::slug).containsExactly(SLUG);
     assertThat(home.recent()).isEmpty();
     DashboardResponse seen = dashboards.read(eve, SLUG);
@@ -142,7 +143,7 @@ class SharingIT {
 
     // Then
     assertCode(ErrorCode.RESOURCE_NOT_FOUND, () -> dashboards.read(eve, SLUG));
-    assertThat(node.home().read(eve).recent()).isEmpty();
+    assertThat(node.library().home().read(eve).recent()).isEmpty();
 
     // When
     share(bob, "dashboard", SLUG, Visibility.EVERYONE);
@@ -155,16 +156,20 @@ class SharingIT {
   void shouldNotLetAnEditorPublishANotebook() {
     // Given
     String notebook = privately(TestingDashboards.notebook("Late"));
-    node.notebooks().put(bob, NOTEBOOK, notebook, OptionalLong.of(0));
+    node.content().notebooks().put(bob, NOTEBOOK, notebook, OptionalLong.of(0));
     share(bob, "notebook", NOTEBOOK, Visibility.PRIVATE, EVE_EDITS);
-    String seen = node.notebooks().read(eve, NOTEBOOK).resource().toString();
+    String seen = node.content().notebooks().read(eve, NOTEBOOK).resource().toString();
 
     // When
-    node.notebooks().put(eve, NOTEBOOK, seen.replace("Late", "Early"), OptionalLong.of(2));
+    node.content()
+        .notebooks()
+        .put(eve, NOTEBOOK, seen.replace("Late", "Early"), OptionalLong.of(2));
 
     // Then
     String published = seen.replace("\"Private\"", "\"Everyone\"");
-    assertThat(errorText(() -> node.notebooks().put(eve, NOTEBOOK, published, OptionalLong.of(3))))
+    assertThat(
+            errorText(
+                () -> node.content().notebooks().put(eve, NOTEBOOK, published, OptionalLong.of(3))))
         .contains("can only be changed by its owner, bob");
   }
 
@@ -173,13 +178,21 @@ class SharingIT {
     // Given
     String sql = "SELECT median(delay) FROM flights";
     String idle =
-        node.console().addQuery(bob, new SavedQueryRequest("Wait A", sql, false, null)).id();
+        node.library()
+            .console()
+            .addQuery(bob, new SavedQueryRequest("Wait A", sql, false, null))
+            .id();
     String used =
-        node.console().addQuery(bob, new SavedQueryRequest("Wait B", sql, false, null)).id();
-    node.console().readQuery(bob, used);
+        node.library()
+            .console()
+            .addQuery(bob, new SavedQueryRequest("Wait B", sql, false, null))
+            .id();
+    node.library().console().readQuery(bob, used);
     Consumer<Boolean> edit =
         shared ->
-            node.console().putQuery(eve, idle, new SavedQueryRequest("Edited", sql, shared, null));
+            node.library()
+                .console()
+                .putQuery(eve, idle, new SavedQueryRequest("Edited", sql, shared, null));
 
     // Then
     assertThat(search(bob, "wait")).containsExactly(used, idle);
@@ -201,19 +214,21 @@ class SharingIT {
     // Then an editor can neither publish nor delete it
     assertThat(search(eve, "edited")).containsExactly(idle);
     assertCode(ErrorCode.PERMISSION_DENIED, () -> edit.accept(true));
-    assertCode(ErrorCode.PERMISSION_DENIED, () -> node.console().deleteQuery(eve, idle));
+    assertCode(ErrorCode.PERMISSION_DENIED, () -> node.library().console().deleteQuery(eve, idle));
 
     // When
     share(bob, "query", idle, Visibility.PRIVATE);
 
     // Then
-    assertThat(node.console().listQueries(eve)).isEmpty();
+    assertThat(node.library().console().listQueries(eve)).isEmpty();
     assertThat(search(eve, "edited")).isEmpty();
   }
 
   private SharingResponse share(
       Caller caller, String kind, String slug, Visibility visibility, SharingGrant... grants) {
-    return node.sharing().put(caller, kind, slug, new SharingRequest(visibility, List.of(grants)));
+    return node.library()
+        .sharing()
+        .put(caller, kind, slug, new SharingRequest(visibility, List.of(grants)));
   }
 
   private void put(Caller caller, String json, OptionalLong version) {
@@ -221,7 +236,7 @@ class SharingIT {
   }
 
   private List<String> search(Caller caller, String text) {
-    return node.search().search(caller, text, 10).stream().map(SearchHit::slug).toList();
+    return node.library().search().search(caller, text, 10).stream().map(SearchHit::slug).toList();
   }
 
   private static String privately(String json) {

@@ -58,22 +58,24 @@ class ReferencesIT {
     // Then saving the report again does not adopt the new notebook either
     assertThat(notebook.warning()).endsWith(": 'own', 1 report of another user.");
     assertThat(notebookOf("own")).isNull();
-    assertThat(node.reports().service().read(bob, "own").contentError()).contains("in the trash");
-    assertThatThrownBy(() -> node.reports().service().file(ada, "foreign"))
+    assertThat(node.content().reports().service().read(bob, "own").contentError())
+        .contains("in the trash");
+    assertThatThrownBy(() -> node.content().reports().service().file(ada, "foreign"))
         .hasMessage("The notebook 'notes' of this report is in the trash.");
     assertThatThrownBy(() -> putReport(bob, "own", "notes", false))
         .hasMessageContaining("in the trash");
 
     // When the notebook is restored while one of the reports is in the trash
     TrashItem report = trash(ada, ContentKind.REPORT, "foreign");
-    node.trash().restore(bob, notebook.id());
-    node.trash().restore(ada, report.id());
+    node.library().trash().restore(bob, notebook.id());
+    node.library().trash().restore(ada, report.id());
 
     // Then
     for (String slug : List.of("own", "foreign")) {
       assertThat(notebookOf(slug)).isEqualTo("notes-restored");
       assertThat(
-              node.reports()
+              node.content()
+                  .reports()
                   .service()
                   .read(ada, slug)
                   .resource()
@@ -93,15 +95,17 @@ class ReferencesIT {
     putNotebook(ada, "plan", true);
     putReport(ada, "weekly", "plan", true);
 
-    node.notebooks().delete(ada, "plan");
+    node.content().notebooks().delete(ada, "plan");
     putNotebook(bob, "plan", false);
     assertThat(notebookOf("weekly")).isNull();
 
-    node.notebooks().delete(bob, "plan");
+    node.content().notebooks().delete(bob, "plan");
     putNotebook(ada, "plan", false);
     assertThat(notebookOf("weekly")).isEqualTo("plan");
 
-    node.sharing().put(ada, "notebook", "plan", new SharingRequest(Visibility.PRIVATE, List.of()));
+    node.library()
+        .sharing()
+        .put(ada, "notebook", "plan", new SharingRequest(Visibility.PRIVATE, List.of()));
     assertThat(notebookOf("weekly")).isNull();
   }
 
@@ -112,11 +116,11 @@ class ReferencesIT {
     TrashItem item = trash(ada, ContentKind.NOTEBOOK, "costs");
     putNotebook(ada, "costs", false);
 
-    node.trash().restore(ada, item.id());
+    node.library().trash().restore(ada, item.id());
     putReport(ada, "monthly", "costs", true);
 
     assertThat(notebookOf("monthly")).isEqualTo("costs-restored");
-    assertThat(node.reports().service().read(ada, "monthly").version()).isEqualTo(1);
+    assertThat(node.content().reports().service().read(ada, "monthly").version()).isEqualTo(1);
   }
 
   @Test
@@ -133,36 +137,43 @@ class ReferencesIT {
             """
         charts: [{name: c, type: Table, structuredQuery: {model: trips, measures: [{measure: total}]}}],
           filters: [{name: f, type: Values, targets: [{model: trips, column: origin}]}]""");
-    node.models().put(ada, "trips", model, ANY);
-    node.dashboards().service().put(ada, "board", board, ANY);
-    Runnable chart = () -> node.dashboards().charts().read(ada, "board", "c", null);
+    node.content().models().put(ada, "trips", model, ANY);
+    node.content().dashboards().service().put(ada, "board", board, ANY);
+    Runnable chart = () -> node.content().dashboards().charts().read(ada, "board", "c", null);
 
     // When
     TrashItem dashboard = trash(ada, ContentKind.DASHBOARD, "board");
     TrashItem original = trash(ada, ContentKind.MODEL, "trips");
-    node.trash().restore(ada, dashboard.id());
-    node.models().put(ada, "trips", model, ANY);
+    node.library().trash().restore(ada, dashboard.id());
+    node.content().models().put(ada, "trips", model, ANY);
 
     // Then
     assertThatThrownBy(chart::run).hasMessageContaining("is in the trash");
-    assertThatThrownBy(() -> node.dashboards().charts().preview(ada, "board", board, "c"))
+    assertThatThrownBy(() -> node.content().dashboards().charts().preview(ada, "board", board, "c"))
         .hasMessageContaining("is in the trash");
-    assertThat(node.models().read(ada, "trips", false).usedBy()).isEmpty();
+    assertThat(node.content().models().read(ada, "trips", false).usedBy()).isEmpty();
 
     // When
-    node.trash().restore(ada, original.id());
+    node.library().trash().restore(ada, original.id());
 
     // Then
     chart.run();
-    assertThat(node.dashboards().service().read(ada, "board").resource().findValuesAsText("model"))
+    assertThat(
+            node.content()
+                .dashboards()
+                .service()
+                .read(ada, "board")
+                .resource()
+                .findValuesAsText("model"))
         .containsExactly("trips-restored", "trips-restored");
-    node.models().delete(ada, "trips-restored", true);
+    node.content().models().delete(ada, "trips-restored", true);
     assertThatThrownBy(chart::run).hasMessageContaining("was deleted");
   }
 
   @Test
   void shouldNotPreviewAFilterOnAPrivateModel() {
-    node.models()
+    node.content()
+        .models()
         .put(
             ada,
             "hidden",
@@ -176,12 +187,12 @@ class ReferencesIT {
             "charts: [{name: c, type: Table, sql: SELECT 1}],"
                 + " filters: [{name: f, type: Values, targets: [{model: hidden, column: origin}]}]");
 
-    assertThatThrownBy(() -> node.dashboards().charts().preview(bob, "draft", draft, "c"))
+    assertThatThrownBy(() -> node.content().dashboards().charts().preview(bob, "draft", draft, "c"))
         .hasMessageContaining("no model");
   }
 
   private @Nullable String notebookOf(String report) {
-    return node.reports().service().list(ada).stream()
+    return node.content().reports().service().list(ada).stream()
         .filter(summary -> summary.slug().equals(report))
         .findFirst()
         .orElseThrow()
@@ -189,7 +200,8 @@ class ReferencesIT {
   }
 
   private static void putNotebook(Caller caller, String name, boolean declared) {
-    node.notebooks()
+    node.content()
+        .notebooks()
         .put(
             caller,
             name,
@@ -203,7 +215,10 @@ class ReferencesIT {
             + " content: {notebookRef: {name: "
             + notebook
             + "}}";
-    node.reports().service().put(caller, name, resource("Report", name, declared, spec), ANY);
+    node.content()
+        .reports()
+        .service()
+        .put(caller, name, resource("Report", name, declared, spec), ANY);
   }
 
   private static String resource(String kind, String name, boolean declared, String spec) {
@@ -217,6 +232,6 @@ class ReferencesIT {
   }
 
   private static TrashItem trash(Caller caller, ContentKind kind, String slug) {
-    return node.trash().add(caller, new TrashRequest(kind, slug));
+    return node.library().trash().add(caller, new TrashRequest(kind, slug));
   }
 }

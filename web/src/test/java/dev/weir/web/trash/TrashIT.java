@@ -90,10 +90,12 @@ class TrashIT {
   @Test
   void shouldRestoreANotebookBesideAnotherThatTookItsName() {
     // Given
-    NotebookService notebooks = node.notebooks();
+    NotebookService notebooks = node.content().notebooks();
     notebooks.put(bob, NOTEBOOK, TestingDashboards.notebook("First"), OptionalLong.of(0));
     List<SharingGrant> grants = List.of(new SharingGrant("eve", null, true));
-    node.sharing().put(bob, "notebook", NOTEBOOK, new SharingRequest(Visibility.PRIVATE, grants));
+    node.library()
+        .sharing()
+        .put(bob, "notebook", NOTEBOOK, new SharingRequest(Visibility.PRIVATE, grants));
     notebooks.comments().add(eve, NOTEBOOK, new CommentRequest("delays", "Why?", null));
     var versions = notebooks.listVersions(bob, NOTEBOOK);
     assertThatThrownBy(() -> trash(eve, ContentKind.NOTEBOOK, NOTEBOOK))
@@ -104,16 +106,18 @@ class TrashIT {
 
     // Then
     assertThatThrownBy(() -> notebooks.read(bob, NOTEBOOK)).hasMessageContaining("no notebook");
-    assertThat(node.search().search(bob, "first", 10)).isEmpty();
-    assertThat(node.trash().list(bob).items()).containsExactly(item);
-    assertThat(node.trash().list(ada).items()).containsExactly(item);
-    assertThat(node.trash().list(eve).items()).isEmpty();
-    assertThatThrownBy(() -> node.trash().restore(eve, item.id())).hasMessageContaining("not in");
-    assertThatThrownBy(() -> node.trash().delete(eve, item.id())).hasMessageContaining("not in");
+    assertThat(node.library().search().search(bob, "first", 10)).isEmpty();
+    assertThat(node.library().trash().list(bob).items()).containsExactly(item);
+    assertThat(node.library().trash().list(ada).items()).containsExactly(item);
+    assertThat(node.library().trash().list(eve).items()).isEmpty();
+    assertThatThrownBy(() -> node.library().trash().restore(eve, item.id()))
+        .hasMessageContaining("not in");
+    assertThatThrownBy(() -> node.library().trash().delete(eve, item.id()))
+        .hasMessageContaining("not in");
 
     // When
     notebooks.put(eve, NOTEBOOK, TestingDashboards.notebook("Second"), OptionalLong.of(0));
-    RestoredObject restored = node.trash().restore(bob, item.id());
+    RestoredObject restored = node.library().trash().restore(bob, item.id());
 
     // Then
     String slug = "why-late-restored";
@@ -129,24 +133,26 @@ class TrashIT {
         .containsExactly("Why?");
     assertThat(notebooks.read(eve, NOTEBOOK).owner()).isEqualTo("eve");
     assertThat(notebooks.comments().list(eve, NOTEBOOK)).isEmpty();
-    assertThatThrownBy(() -> node.trash().restore(bob, item.id())).hasMessageContaining("not in");
+    assertThatThrownBy(() -> node.library().trash().restore(bob, item.id()))
+        .hasMessageContaining("not in");
   }
 
   @Test
   void shouldStopGuestsAndSchedulesUntilRestored() {
     // Given an embedded dashboard, and a report that has failed
     String dashboard = TestingDashboards.onTime("On time");
-    node.dashboards().service().put(ada, "on-time", dashboard, OptionalLong.of(0));
+    node.content().dashboards().service().put(ada, "on-time", dashboard, OptionalLong.of(0));
     GuestRequest embed = new GuestRequest("readers", List.of("https://a.example"), 600L);
-    String url = node.guests().add(ada, "on-time", embed).url();
+    String url = node.access().guests().add(ada, "on-time", embed).url();
     String token = url.substring(url.lastIndexOf('/') + 1);
-    node.reports().service().put(ada, "daily", REPORT, OptionalLong.of(0));
+    node.content().reports().service().put(ada, "daily", REPORT, OptionalLong.of(0));
     new ReportRunRepository(ports.database())
         .put(
             new ReportRun(
                 "default", "daily", "j", ReportRun.State.FAILED, 1, 2, null, 0, "", null));
     ScheduleRepository schedules = new ScheduleRepository(ports.database());
-    assertThat(node.readers().read(bob, "default", "flights").toString()).doesNotContain("Daily");
+    assertThat(node.data().readers().read(bob, "default", "flights").toString())
+        .doesNotContain("Daily");
 
     // When
     List<TrashItem> items =
@@ -154,21 +160,22 @@ class TrashIT {
             trash(ada, ContentKind.DASHBOARD, "on-time"), trash(ada, ContentKind.REPORT, "daily"));
 
     // Then a new dashboard of that name does not revive the token
-    node.dashboards().service().put(ada, "on-time", dashboard, OptionalLong.of(0));
-    assertThat(node.guests().listSites(token)).isEmpty();
+    node.content().dashboards().service().put(ada, "on-time", dashboard, OptionalLong.of(0));
+    assertThat(node.access().guests().listSites(token)).isEmpty();
     assertThat(schedules.listVersions(ContentKind.REPORT)).isEmpty();
-    assertThat(node.home().read(ada).attention()).isEmpty();
+    assertThat(node.library().home().read(ada).attention()).isEmpty();
 
     // When the released API deletes that dashboard, which bypasses the trash
-    node.dashboards().service().delete(ada, "on-time");
-    items.forEach(item -> node.trash().restore(ada, item.id()));
+    node.content().dashboards().service().delete(ada, "on-time");
+    items.forEach(item -> node.library().trash().restore(ada, item.id()));
 
     // Then
-    assertThat(node.trash().list(ada).items()).isEmpty();
-    assertThat(node.guests().authenticate(token, "GET", "/api/v1/dashboards/on-time").roles())
+    assertThat(node.library().trash().list(ada).items()).isEmpty();
+    assertThat(
+            node.access().guests().authenticate(token, "GET", "/api/v1/dashboards/on-time").roles())
         .containsExactly("readers");
     assertThat(schedules.listVersions(ContentKind.REPORT)).hasSize(1);
-    assertThat(node.home().read(ada).attention())
+    assertThat(node.library().home().read(ada).attention())
         .extracting(AttentionItem::link)
         .containsExactly("/reports/daily");
   }
@@ -176,31 +183,33 @@ class TrashIT {
   @Test
   void shouldFindAModelOnlyWhileItIsSharedAndNotInTheTrash() {
     // Given a dashboard that works for a user who cannot find its private model
-    node.models().put(ada, "trips", MODEL, OptionalLong.of(0));
-    node.dashboards().service().put(ada, "board", DASHBOARD_OF_MODEL, OptionalLong.of(0));
-    Runnable chart = () -> node.dashboards().charts().read(bob, "board", "total", null);
+    node.content().models().put(ada, "trips", MODEL, OptionalLong.of(0));
+    node.content().dashboards().service().put(ada, "board", DASHBOARD_OF_MODEL, OptionalLong.of(0));
+    Runnable chart = () -> node.content().dashboards().charts().read(bob, "board", "total", null);
     chart.run();
-    assertThat(node.search().search(bob, "takeoffs", 10)).isEmpty();
+    assertThat(node.library().search().search(bob, "takeoffs", 10)).isEmpty();
 
     // When
-    node.sharing().put(ada, "model", "trips", new SharingRequest(Visibility.EVERYONE, List.of()));
+    node.library()
+        .sharing()
+        .put(ada, "model", "trips", new SharingRequest(Visibility.EVERYONE, List.of()));
 
     // Then only users who can see its table find it
-    assertThat(node.search().search(bob, "takeoffs", 10))
+    assertThat(node.library().search().search(bob, "takeoffs", 10))
         .extracting(SearchHit::kind)
         .containsExactly(HitKind.MODEL);
-    assertThat(node.search().search(eve, "takeoffs", 10)).isEmpty();
+    assertThat(node.library().search().search(eve, "takeoffs", 10)).isEmpty();
     assertThatThrownBy(() -> trash(ada, ContentKind.MODEL, "trips")).hasMessageContaining("Board");
 
     // When the dashboard is restored without its model
     TrashItem dashboard = trash(ada, ContentKind.DASHBOARD, "board");
     TrashItem model = trash(ada, ContentKind.MODEL, "trips");
-    node.trash().restore(ada, dashboard.id());
+    node.library().trash().restore(ada, dashboard.id());
 
     // Then
-    assertThat(node.search().search(bob, "takeoffs", 10)).isEmpty();
+    assertThat(node.library().search().search(bob, "takeoffs", 10)).isEmpty();
     assertThatThrownBy(chart::run).hasMessageContainingAll("model", "trips");
-    node.trash().restore(ada, model.id());
+    node.library().trash().restore(ada, model.id());
     chart.run();
   }
 
@@ -208,19 +217,23 @@ class TrashIT {
   void shouldDeleteItemsOnRequestAndAfterTheirRetention() {
     // Given
     SavedQueryResponse query =
-        node.console().addQuery(bob, new SavedQueryRequest("One", "SELECT 1", true, null));
-    node.trash().restore(bob, trash(bob, ContentKind.QUERY, query.id()).id());
-    assertThat(node.console().listQueries(bob)).containsExactly(query);
-    node.notebooks().put(bob, NOTEBOOK, TestingDashboards.notebook("N"), OptionalLong.of(0));
+        node.library()
+            .console()
+            .addQuery(bob, new SavedQueryRequest("One", "SELECT 1", true, null));
+    node.library().trash().restore(bob, trash(bob, ContentKind.QUERY, query.id()).id());
+    assertThat(node.library().console().listQueries(bob)).containsExactly(query);
+    node.content()
+        .notebooks()
+        .put(bob, NOTEBOOK, TestingDashboards.notebook("N"), OptionalLong.of(0));
     TrashItem expiring = trash(bob, ContentKind.NOTEBOOK, NOTEBOOK);
 
     // When
-    node.trash().delete(bob, trash(bob, ContentKind.QUERY, query.id()).id());
+    node.library().trash().delete(bob, trash(bob, ContentKind.QUERY, query.id()).id());
     purgeAt(expiring.expiresEpochMillis() - 1);
 
     // Then
-    assertThat(node.console().listQueries(bob)).isEmpty();
-    assertThat(node.trash().list(bob).items()).containsExactly(expiring);
+    assertThat(node.library().console().listQueries(bob)).isEmpty();
+    assertThat(node.library().trash().list(bob).items()).containsExactly(expiring);
 
     // When
     purgeAt(expiring.expiresEpochMillis());
@@ -234,7 +247,7 @@ class TrashIT {
     try (TrashService later =
         new TrashService(
             ports.database(),
-            node.console(),
+            node.library().console(),
             new ContentChanges(),
             new ManagedTrash(
                 ports.database(),
@@ -250,6 +263,6 @@ class TrashIT {
   }
 
   private TrashItem trash(Caller caller, ContentKind kind, String slug) {
-    return node.trash().add(caller, new TrashRequest(kind, slug));
+    return node.library().trash().add(caller, new TrashRequest(kind, slug));
   }
 }

@@ -5,10 +5,9 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.Caller;
+import dev.weir.web.AccessServices;
 import dev.weir.web.embed.GuestService;
 import dev.weir.web.server.http.Callers;
-import dev.weir.web.session.SessionService;
-import dev.weir.web.session.ViewAsService;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Instance;
 import jakarta.ws.rs.HttpMethod;
@@ -51,19 +50,11 @@ public class AuthFilter implements ContainerRequestFilter {
 
   // Resolved lazily because JAX-RS filters are created before Weir's components start.
   private final Instance<Authenticator> authenticator;
-  private final Instance<SessionService> sessions;
-  private final Instance<GuestService> guests;
-  private final Instance<ViewAsService> views;
+  private final Instance<AccessServices> access;
 
-  public AuthFilter(
-      Instance<Authenticator> authenticator,
-      Instance<SessionService> sessions,
-      Instance<GuestService> guests,
-      Instance<ViewAsService> views) {
+  public AuthFilter(Instance<Authenticator> authenticator, Instance<AccessServices> access) {
     this.authenticator = authenticator;
-    this.sessions = sessions;
-    this.guests = guests;
-    this.views = views;
+    this.access = access;
   }
 
   @Override
@@ -81,7 +72,10 @@ public class AuthFilter implements ContainerRequestFilter {
       // Accept guest tokens only for the web API. A meta pod also runs this filter, but has no web
       // component that could look them up.
       return api && GuestService.isGuestToken(token)
-          ? guests.get().authenticate(token, request.getMethod(), request.getUriInfo().getPath())
+          ? access
+              .get()
+              .guests()
+              .authenticate(token, request.getMethod(), request.getUriInfo().getPath())
           : authenticator.get().authenticate(token);
     }
     Cookie cookie = api ? request.getCookies().get(SessionCookie.NAME) : null;
@@ -91,14 +85,15 @@ public class AuthFilter implements ContainerRequestFilter {
     if (!SAFE_METHODS.contains(request.getMethod())) {
       checkCsrf(request);
     }
-    Caller user = sessions.get().find(cookie.getValue());
+    Caller user = access.get().sessions().find(cookie.getValue());
     Cookie view = request.getCookies().get(SessionCookie.VIEW_AS);
     String path = request.getUriInfo().getPath();
     // The session's own endpoints act for the administrator, who can thus always exit the view.
     return view == null || SESSION_PATHS.contains(path)
         ? user
-        : views
+        : access
             .get()
+            .viewAs()
             .authorize(user, cookie.getValue(), view.getValue(), request.getMethod(), path);
   }
 

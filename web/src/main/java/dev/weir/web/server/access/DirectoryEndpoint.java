@@ -1,5 +1,6 @@
 package dev.weir.web.server.access;
 
+import dev.weir.web.AdminServices;
 import dev.weir.web.api.access.DirectoryResponse;
 import dev.weir.web.server.http.Callers;
 import dev.weir.web.user.DirectoryService;
@@ -27,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 public class DirectoryEndpoint {
   private final DirectoryService directory;
 
-  public DirectoryEndpoint(DirectoryService directory) {
-    this.directory = directory;
+  public DirectoryEndpoint(AdminServices admin) {
+    this.directory = admin.directory();
   }
 
   /** Searches users and roles by name. */

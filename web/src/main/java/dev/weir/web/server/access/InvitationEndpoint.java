@@ -1,5 +1,6 @@
 package dev.weir.web.server.access;
 
+import dev.weir.web.AdminServices;
 import dev.weir.web.api.access.InvitationPreview;
 import dev.weir.web.api.access.InvitationSecret;
 import dev.weir.web.api.access.NewTokenResponse;
@@ -32,8 +33,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class InvitationEndpoint {
   private final InvitationService invitations;
 
-  public InvitationEndpoint(InvitationService invitations) {
-    this.invitations = invitations;
+  public InvitationEndpoint(AdminServices admin) {
+    this.invitations = admin.invitations();
   }
 
   /** Describes an invitation without using it. */

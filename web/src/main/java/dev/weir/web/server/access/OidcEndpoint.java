@@ -2,6 +2,7 @@ package dev.weir.web.server.access;
 
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.web.AccessServices;
 import dev.weir.web.api.access.NewTokenResponse;
 import dev.weir.web.api.access.OidcAuthorizationRequest;
 import dev.weir.web.api.access.OidcAuthorizationResponse;
@@ -49,8 +50,8 @@ public class OidcEndpoint {
   private final SingleSignOnService signOn;
   private final String publicUrl;
 
-  public OidcEndpoint(SingleSignOnService signOn, WebConfig config) {
-    this.signOn = signOn;
+  public OidcEndpoint(AccessServices access, WebConfig config) {
+    this.signOn = access.singleSignOn();
     this.publicUrl = config.publicUrl();
   }
 

@@ -1,5 +1,6 @@
 package dev.weir.web.server.access;
 
+import dev.weir.web.AdminServices;
 import dev.weir.web.api.access.RoleCheck;
 import dev.weir.web.api.access.RoleRequest;
 import dev.weir.web.api.access.RoleResponse;
@@ -40,9 +41,9 @@ public class RoleEndpoint {
   private final RoleService roles;
   private final RoleChecker checker;
 
-  public RoleEndpoint(RoleService roles, RoleChecker checker) {
-    this.roles = roles;
-    this.checker = checker;
+  public RoleEndpoint(AdminServices admin) {
+    this.roles = admin.roles();
+    this.checker = admin.roleChecker();
   }
 
   /** Lists all roles, sorted by name. */

@@ -2,6 +2,7 @@ package dev.weir.web.server.access;
 
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.query.Caller;
+import dev.weir.web.AccessServices;
 import dev.weir.web.WeirVersion;
 import dev.weir.web.api.access.SessionRequest;
 import dev.weir.web.api.access.SessionResponse;
@@ -51,9 +52,9 @@ public class SessionEndpoint {
   private final SessionService sessions;
   private final ViewAsService views;
 
-  public SessionEndpoint(SessionService sessions, ViewAsService views) {
-    this.sessions = sessions;
-    this.views = views;
+  public SessionEndpoint(AccessServices access) {
+    this.sessions = access.sessions();
+    this.views = access.viewAs();
   }
 
   /** Creates a session and sets its cookie. */

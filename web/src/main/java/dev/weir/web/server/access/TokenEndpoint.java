@@ -1,5 +1,6 @@
 package dev.weir.web.server.access;
 
+import dev.weir.web.AccessServices;
 import dev.weir.web.api.access.NewTokenResponse;
 import dev.weir.web.api.access.TokenRequest;
 import dev.weir.web.api.access.TokenResponse;
@@ -39,8 +40,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class TokenEndpoint {
   private final TokenService tokens;
 
-  public TokenEndpoint(TokenService tokens) {
-    this.tokens = tokens;
+  public TokenEndpoint(AccessServices access) {
+    this.tokens = access.tokens();
   }
 
   /** Creates a token. */

@@ -1,5 +1,6 @@
 package dev.weir.web.server.access;
 
+import dev.weir.web.AdminServices;
 import dev.weir.web.api.access.InvitationRequest;
 import dev.weir.web.api.access.NewInvitationResponse;
 import dev.weir.web.api.access.NewUserRequest;
@@ -41,9 +42,9 @@ public class UserEndpoint {
   private final UserService users;
   private final InvitationService invitations;
 
-  public UserEndpoint(UserService users, InvitationService invitations) {
-    this.users = users;
-    this.invitations = invitations;
+  public UserEndpoint(AdminServices admin) {
+    this.users = admin.users();
+    this.invitations = admin.invitations();
   }
 
   /** Lists all users, sorted by name. */

@@ -1,6 +1,7 @@
 package dev.weir.web.server.activity;
 
 import dev.weir.database.audit.AuditFilter;
+import dev.weir.web.AdminServices;
 import dev.weir.web.api.activity.AuditResponse;
 import dev.weir.web.audit.AuditService;
 import dev.weir.web.server.http.Callers;
@@ -29,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 public class AuditEndpoint {
   private final AuditService audit;
 
-  public AuditEndpoint(AuditService audit) {
-    this.audit = audit;
+  public AuditEndpoint(AdminServices admin) {
+    this.audit = admin.audit();
   }
 
   /** Returns a page of the audit log. */

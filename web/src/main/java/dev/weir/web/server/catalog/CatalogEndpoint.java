@@ -1,5 +1,6 @@
 package dev.weir.web.server.catalog;
 
+import dev.weir.web.DataServices;
 import dev.weir.web.api.catalog.CatalogResponse;
 import dev.weir.web.api.catalog.ColumnProfileResponse;
 import dev.weir.web.api.catalog.DescriptionRequest;
@@ -59,18 +60,12 @@ public class CatalogEndpoint {
   private final RemovalService removals;
   private final ColumnProfiler profiler;
 
-  public CatalogEndpoint(
-      CatalogService catalog,
-      TableService tables,
-      LineageService lineage,
-      TableReaderService readers,
-      RemovalService removals,
-      ColumnProfiler profiler) {
-    this.catalog = catalog;
-    this.tables = tables;
-    this.lineage = lineage;
-    this.readers = readers;
-    this.removals = removals;
+  public CatalogEndpoint(DataServices data, ColumnProfiler profiler) {
+    this.catalog = data.catalog();
+    this.tables = data.tables();
+    this.lineage = data.lineage();
+    this.readers = data.readers();
+    this.removals = data.removals();
     this.profiler = profiler;
   }
 

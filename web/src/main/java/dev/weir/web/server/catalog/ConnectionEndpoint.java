@@ -2,6 +2,7 @@ package dev.weir.web.server.catalog;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.web.AdminServices;
 import dev.weir.web.api.catalog.ConnectionRequest;
 import dev.weir.web.api.catalog.ConnectionResponse;
 import dev.weir.web.api.catalog.ConnectionTest;
@@ -40,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 public class ConnectionEndpoint {
   private final ConnectionService connections;
 
-  public ConnectionEndpoint(ConnectionService connections) {
-    this.connections = connections;
+  public ConnectionEndpoint(AdminServices admin) {
+    this.connections = admin.connections();
   }
 
   /** Lists all connections without their credentials. */

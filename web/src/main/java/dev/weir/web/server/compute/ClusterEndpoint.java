@@ -1,5 +1,6 @@
 package dev.weir.web.server.compute;
 
+import dev.weir.web.AdminServices;
 import dev.weir.web.api.console.ClusterSummary;
 import dev.weir.web.console.ClusterService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -21,8 +22,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class ClusterEndpoint {
   private final ClusterService clusters;
 
-  public ClusterEndpoint(ClusterService clusters) {
-    this.clusters = clusters;
+  public ClusterEndpoint(AdminServices admin) {
+    this.clusters = admin.clusters();
   }
 
   /** Lists all clusters, sorted by name. */

@@ -1,5 +1,6 @@
 package dev.weir.web.server.console;
 
+import dev.weir.web.LibraryServices;
 import dev.weir.web.api.console.ConsoleTab;
 import dev.weir.web.api.console.ConsoleTabRequest;
 import dev.weir.web.console.ConsoleService;
@@ -33,8 +34,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class ConsoleTabEndpoint {
   private final ConsoleService console;
 
-  public ConsoleTabEndpoint(ConsoleService console) {
-    this.console = console;
+  public ConsoleTabEndpoint(LibraryServices library) {
+    this.console = library.console();
   }
 
   /** Lists the caller's tabs in order. */

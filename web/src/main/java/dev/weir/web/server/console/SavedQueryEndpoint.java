@@ -1,5 +1,6 @@
 package dev.weir.web.server.console;
 
+import dev.weir.web.LibraryServices;
 import dev.weir.web.api.console.SavedQueryRequest;
 import dev.weir.web.api.console.SavedQueryResponse;
 import dev.weir.web.console.ConsoleService;
@@ -31,8 +32,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class SavedQueryEndpoint {
   private final ConsoleService console;
 
-  public SavedQueryEndpoint(ConsoleService console) {
-    this.console = console;
+  public SavedQueryEndpoint(LibraryServices library) {
+    this.console = library.console();
   }
 
   /** Lists the caller's own and all shared queries. */

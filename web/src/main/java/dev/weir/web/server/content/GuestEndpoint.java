@@ -1,5 +1,6 @@
 package dev.weir.web.server.content;
 
+import dev.weir.web.AccessServices;
 import dev.weir.web.api.sharing.GuestList;
 import dev.weir.web.embed.GuestService;
 import dev.weir.web.server.http.Callers;
@@ -23,8 +24,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class GuestEndpoint {
   private final GuestService guests;
 
-  public GuestEndpoint(GuestService guests) {
-    this.guests = guests;
+  public GuestEndpoint(AccessServices access) {
+    this.guests = access.guests();
   }
 
   /** Lists the unexpired guest tokens. */

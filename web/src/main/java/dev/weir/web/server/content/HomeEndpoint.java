@@ -1,6 +1,8 @@
 package dev.weir.web.server.content;
 
 import dev.weir.database.identity.ContentKind;
+import dev.weir.web.DataServices;
+import dev.weir.web.LibraryServices;
 import dev.weir.web.api.home.HomeResponse;
 import dev.weir.web.api.home.UploadTargets;
 import dev.weir.web.api.search.SearchHit;
@@ -40,10 +42,10 @@ public class HomeEndpoint {
   private final SearchService search;
   private final UploadTargetFinder uploadTargets;
 
-  public HomeEndpoint(HomeService home, SearchService search, UploadTargetFinder uploadTargets) {
-    this.home = home;
-    this.search = search;
-    this.uploadTargets = uploadTargets;
+  public HomeEndpoint(LibraryServices library, DataServices data) {
+    this.home = library.home();
+    this.search = library.search();
+    this.uploadTargets = data.uploadTargets();
   }
 
   /** Returns the caller's recent objects, favorites and attention items. */

@@ -2,7 +2,7 @@ package dev.weir.web.server.content;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.owner.ManagedKind;
-import dev.weir.web.owner.OwnershipService;
+import dev.weir.web.LibraryServices;
 import dev.weir.web.server.http.Callers;
 import jakarta.enterprise.inject.Instance;
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -27,10 +27,10 @@ public class ManualEditFilter implements ContainerResponseFilter {
       Pattern.compile("/api/v1/(dashboard|notebook|model|report|role|connection)s/([^/]+)/?");
 
   // Resolved lazily because JAX-RS filters are created before Weir's components start.
-  private final Instance<OwnershipService> owners;
+  private final Instance<LibraryServices> library;
 
-  public ManualEditFilter(Instance<OwnershipService> owners) {
-    this.owners = owners;
+  public ManualEditFilter(Instance<LibraryServices> library) {
+    this.library = library;
   }
 
   @Override
@@ -45,8 +45,9 @@ public class ManualEditFilter implements ContainerResponseFilter {
     }
     ManagedKind kind = ManagedKind.valueOf(path.group(1).toUpperCase(Locale.ROOT));
     try {
-      owners
+      library
           .get()
+          .ownership()
           .findWarning(Callers.of(request), kind, path.group(2))
           .ifPresent(text -> response.getHeaders().add("Warning", "299 - \"" + text + "\""));
     } catch (WeirException e) {

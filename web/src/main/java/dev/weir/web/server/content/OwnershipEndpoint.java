@@ -6,6 +6,7 @@ import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.owner.MissingObject;
 import dev.weir.contracts.owner.Ownership;
 import dev.weir.contracts.query.Caller;
+import dev.weir.web.LibraryServices;
 import dev.weir.web.owner.OwnershipService;
 import dev.weir.web.server.http.Callers;
 import dev.weir.web.user.Administrators;
@@ -35,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 public class OwnershipEndpoint {
   private final OwnershipService owners;
 
-  public OwnershipEndpoint(OwnershipService owners) {
-    this.owners = owners;
+  public OwnershipEndpoint(LibraryServices library) {
+    this.owners = library.ownership();
   }
 
   @GET

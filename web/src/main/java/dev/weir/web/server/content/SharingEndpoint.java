@@ -1,6 +1,7 @@
 package dev.weir.web.server.content;
 
 import dev.weir.database.identity.ContentKind;
+import dev.weir.web.LibraryServices;
 import dev.weir.web.api.sharing.SharingRequest;
 import dev.weir.web.api.sharing.SharingResponse;
 import dev.weir.web.server.http.Callers;
@@ -31,8 +32,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class SharingEndpoint {
   private final SharingService sharing;
 
-  public SharingEndpoint(SharingService sharing) {
-    this.sharing = sharing;
+  public SharingEndpoint(LibraryServices library) {
+    this.sharing = library.sharing();
   }
 
   /** Returns the visibility and the recipients of an object. */

@@ -1,5 +1,6 @@
 package dev.weir.web.server.content;
 
+import dev.weir.web.LibraryServices;
 import dev.weir.web.api.content.RestoredObject;
 import dev.weir.web.api.content.TrashItem;
 import dev.weir.web.api.content.TrashRequest;
@@ -31,8 +32,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class TrashEndpoint {
   private final TrashService trash;
 
-  public TrashEndpoint(TrashService trash) {
-    this.trash = trash;
+  public TrashEndpoint(LibraryServices library) {
+    this.trash = library.trash();
   }
 
   /** Lists the items in the trash. */

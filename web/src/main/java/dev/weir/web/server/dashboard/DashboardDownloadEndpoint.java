@@ -3,6 +3,7 @@ package dev.weir.web.server.dashboard;
 import dev.weir.content.dashboard.ChartDataRequest;
 import dev.weir.content.dashboard.DrillRequest;
 import dev.weir.crds.report.ReportFormat;
+import dev.weir.web.ContentServices;
 import dev.weir.web.api.dashboard.DashboardPdfRequest;
 import dev.weir.web.dashboard.DashboardDownloads;
 import dev.weir.web.server.http.Callers;
@@ -47,8 +48,8 @@ import org.jspecify.annotations.Nullable;
 public class DashboardDownloadEndpoint {
   private final DashboardDownloads files;
 
-  public DashboardDownloadEndpoint(DashboardDownloads files) {
-    this.files = files;
+  public DashboardDownloadEndpoint(ContentServices content) {
+    this.files = content.dashboardFiles();
   }
 
   /** Downloads all rows of a chart with the request's filters, as a workbook. */

@@ -3,6 +3,8 @@ package dev.weir.web.server.dashboard;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.content.dashboard.ChartDataRequest;
 import dev.weir.contracts.query.Caller;
+import dev.weir.web.AccessServices;
+import dev.weir.web.ContentServices;
 import dev.weir.web.api.content.VersionResponse;
 import dev.weir.web.api.dashboard.DashboardResponse;
 import dev.weir.web.api.dashboard.DashboardSummary;
@@ -63,19 +65,13 @@ public class DashboardEndpoint {
   private final ThumbnailService thumbnails;
   private final ContentCosts costs;
 
-  public DashboardEndpoint(
-      DashboardService dashboards,
-      ChartDataService charts,
-      FilterOptionService options,
-      GuestService guests,
-      ThumbnailService thumbnails,
-      ContentCosts costs) {
+  public DashboardEndpoint(ContentServices content, AccessServices access, ContentCosts costs) {
     this.costs = costs;
-    this.dashboards = dashboards;
-    this.charts = charts;
-    this.options = options;
-    this.guests = guests;
-    this.thumbnails = thumbnails;
+    this.dashboards = content.dashboards().service();
+    this.charts = content.dashboards().charts();
+    this.options = content.dashboards().options();
+    this.guests = access.guests();
+    this.thumbnails = content.thumbnails();
   }
 
   /** Lists the dashboards that the caller may view, sorted by title. */

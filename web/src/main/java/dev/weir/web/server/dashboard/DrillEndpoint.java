@@ -1,6 +1,7 @@
 package dev.weir.web.server.dashboard;
 
 import dev.weir.content.dashboard.DrillRequest;
+import dev.weir.web.ContentServices;
 import dev.weir.web.api.dashboard.DrillResponse;
 import dev.weir.web.api.dashboard.RowsResponse;
 import dev.weir.web.api.model.SourceFields;
@@ -35,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 public class DrillEndpoint {
   private final DrillService drills;
 
-  public DrillEndpoint(DrillService drills) {
-    this.drills = drills;
+  public DrillEndpoint(ContentServices content) {
+    this.drills = content.dashboards().drills();
   }
 
   /** Lists the fields by which a chart can be broken down. */

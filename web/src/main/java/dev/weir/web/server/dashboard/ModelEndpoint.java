@@ -1,6 +1,7 @@
 package dev.weir.web.server.dashboard;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.web.ContentServices;
 import dev.weir.web.api.content.VersionResponse;
 import dev.weir.web.api.model.ModelResponse;
 import dev.weir.web.api.model.ModelSummary;
@@ -42,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 public class ModelEndpoint {
   private final ModelService models;
 
-  public ModelEndpoint(ModelService models) {
-    this.models = models;
+  public ModelEndpoint(ContentServices content) {
+    this.models = content.models();
   }
 
   /** Lists models, sorted by title. */

@@ -1,5 +1,6 @@
 package dev.weir.web.server.dashboard;
 
+import dev.weir.web.ContentServices;
 import dev.weir.web.api.dashboard.CompiledChart;
 import dev.weir.web.api.dashboard.FieldValuesRequest;
 import dev.weir.web.api.dashboard.FilterOptions;
@@ -35,8 +36,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class StructuredQueryEndpoint {
   private final StructuredQueryService queries;
 
-  public StructuredQueryEndpoint(StructuredQueryService queries) {
-    this.queries = queries;
+  public StructuredQueryEndpoint(ContentServices content) {
+    this.queries = content.structuredQueries();
   }
 
   /** Runs a structured query and returns its rows. */

@@ -3,6 +3,7 @@ package dev.weir.web.server.job;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.queue.JobState;
+import dev.weir.web.AdminServices;
 import dev.weir.web.api.job.JobResponse;
 import dev.weir.web.job.JobService;
 import dev.weir.web.server.http.Callers;
@@ -36,8 +37,8 @@ public class JobEndpoint {
 
   private final JobService jobs;
 
-  public JobEndpoint(JobService jobs) {
-    this.jobs = jobs;
+  public JobEndpoint(AdminServices admin) {
+    this.jobs = admin.jobs();
   }
 
   /** Lists the caller's jobs, or all jobs for an administrator, newest first. */

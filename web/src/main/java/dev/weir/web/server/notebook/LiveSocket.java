@@ -3,6 +3,7 @@ package dev.weir.web.server.notebook;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.web.ContentServices;
 import dev.weir.web.collaboration.CollaborationService;
 import dev.weir.web.collaboration.CollaborationService.EditSession;
 import dev.weir.web.live.LiveClient;
@@ -55,9 +56,9 @@ public class LiveSocket {
   private final LiveConnectionLimiter limiter;
   private final CollaborationService notebooks;
 
-  LiveSocket(LiveConnectionLimiter limiter, CollaborationService notebooks) {
+  LiveSocket(LiveConnectionLimiter limiter, ContentServices content) {
     this.limiter = limiter;
-    this.notebooks = notebooks;
+    this.notebooks = content.notebooks().collaboration();
   }
 
   @OnOpen

@@ -3,13 +3,12 @@ package dev.weir.web.server.notebook;
 import dev.weir.contracts.config.LiveConfig;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.Caller;
+import dev.weir.web.AccessServices;
 import dev.weir.web.live.LiveClient;
 import dev.weir.web.live.LiveConnectionLimiter;
 import dev.weir.web.live.SameOriginCheck;
 import dev.weir.web.server.access.BearerToken;
 import dev.weir.web.server.access.SessionCookie;
-import dev.weir.web.session.SessionService;
-import dev.weir.web.session.ViewAsService;
 import io.quarkus.websockets.next.HttpUpgradeCheck;
 import io.quarkus.websockets.next.UserData.TypedKey;
 import io.smallrye.mutiny.Uni;
@@ -37,20 +36,17 @@ public class LiveUpgradeCheck implements HttpUpgradeCheck {
 
   // Resolved lazily because upgrade checks are created before the components start.
   private final Instance<Authenticator> authenticator;
-  private final Instance<SessionService> sessions;
-  private final Instance<ViewAsService> views;
+  private final Instance<AccessServices> access;
   private final Instance<LiveConnectionLimiter> limiter;
   private final Instance<LiveConfig> config;
 
   LiveUpgradeCheck(
       Instance<Authenticator> authenticator,
-      Instance<SessionService> sessions,
-      Instance<ViewAsService> views,
+      Instance<AccessServices> access,
       Instance<LiveConnectionLimiter> limiter,
       Instance<LiveConfig> config) {
     this.authenticator = authenticator;
-    this.sessions = sessions;
-    this.views = views;
+    this.access = access;
     this.limiter = limiter;
     this.config = config;
   }
@@ -98,7 +94,11 @@ public class LiveUpgradeCheck implements HttpUpgradeCheck {
     Cookie viewCookie = request.getCookie(SessionCookie.VIEW_AS);
     String view = viewCookie == null ? null : viewCookie.getValue();
     String path = request.path();
-    return () -> views.get().authorize(sessions.get().find(value), value, view, "GET", path);
+    return () ->
+        access
+            .get()
+            .viewAs()
+            .authorize(access.get().sessions().find(value), value, view, "GET", path);
   }
 
   /** Returns whether the browser connected with TLS, either directly or through a proxy. */

@@ -1,5 +1,6 @@
 package dev.weir.web.server.notebook;
 
+import dev.weir.web.ContentServices;
 import dev.weir.web.api.notebook.CommentRequest;
 import dev.weir.web.api.notebook.CommentResponse;
 import dev.weir.web.api.notebook.PersonResponse;
@@ -35,8 +36,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class NotebookCommentEndpoint {
   private final NotebookCommentService comments;
 
-  public NotebookCommentEndpoint(NotebookCommentService comments) {
-    this.comments = comments;
+  public NotebookCommentEndpoint(ContentServices content) {
+    this.comments = content.notebooks().comments();
   }
 
   /** Lists all comments of a notebook. */

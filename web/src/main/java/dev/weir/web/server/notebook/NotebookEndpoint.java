@@ -2,6 +2,7 @@ package dev.weir.web.server.notebook;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.query.CellProgress;
+import dev.weir.web.ContentServices;
 import dev.weir.web.api.content.VersionResponse;
 import dev.weir.web.api.notebook.CellRun;
 import dev.weir.web.api.notebook.DependentCells;
@@ -48,8 +49,8 @@ import org.jspecify.annotations.Nullable;
 public class NotebookEndpoint {
   private final NotebookService notebooks;
 
-  public NotebookEndpoint(NotebookService notebooks) {
-    this.notebooks = notebooks;
+  public NotebookEndpoint(ContentServices content) {
+    this.notebooks = content.notebooks();
   }
 
   /** Lists the notebooks that the caller may view, sorted by title. */

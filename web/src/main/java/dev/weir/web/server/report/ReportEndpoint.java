@@ -1,6 +1,7 @@
 package dev.weir.web.server.report;
 
 import dev.weir.contracts.query.Caller;
+import dev.weir.web.ContentServices;
 import dev.weir.web.api.job.JobResponse;
 import dev.weir.web.api.report.ReportResponse;
 import dev.weir.web.api.report.ReportSummary;
@@ -46,9 +47,9 @@ public class ReportEndpoint {
   private final ReportService reports;
   private final ContentCosts costs;
 
-  public ReportEndpoint(ReportService reports, ContentCosts costs) {
+  public ReportEndpoint(ContentServices content, ContentCosts costs) {
     this.costs = costs;
-    this.reports = reports;
+    this.reports = content.reports().service();
   }
 
   /** Lists the caller's reports, or all reports for an administrator, sorted by title. */

@@ -1,5 +1,6 @@
 package dev.weir.web.server.report;
 
+import dev.weir.web.ContentServices;
 import dev.weir.web.api.report.ChartValueRange;
 import dev.weir.web.api.report.ChartValuesRequest;
 import dev.weir.web.api.report.NextRuns;
@@ -33,8 +34,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class ReportFormEndpoint {
   private final ReportFormService form;
 
-  public ReportFormEndpoint(ReportFormService form) {
-    this.form = form;
+  public ReportFormEndpoint(ContentServices content) {
+    this.form = content.reports().form();
   }
 
   /** Returns the server settings that affect reports. */

@@ -2,6 +2,7 @@ package dev.weir.web.server.report;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.web.ContentServices;
 import dev.weir.web.api.report.SubscriptionRequest;
 import dev.weir.web.api.report.SubscriptionResponse;
 import dev.weir.web.report.SubscriptionService;
@@ -30,8 +31,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class SubscriptionEndpoint {
   private final SubscriptionService subscriptions;
 
-  public SubscriptionEndpoint(SubscriptionService subscriptions) {
-    this.subscriptions = subscriptions;
+  public SubscriptionEndpoint(ContentServices content) {
+    this.subscriptions = content.reports().subscriptions();
   }
 
   /** Lists the caller's subscriptions, sorted by title. */

@@ -170,7 +170,7 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
     server.request("PUT", settings, "{\"index.blocks.write\": true}");
     try (TestingWebWarehouse warehouse = new TestingWebWarehouse();
         WebNode web = web(data, warehouse)) {
-      SharedIndex shared = web.search().shared().orElseThrow();
+      SharedIndex shared = web.library().search().shared().orElseThrow();
       while (!shared.state().detail().contains("OpenSearch")) {
         Thread.sleep(20);
       }
@@ -203,7 +203,8 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
       // Given
       awaitServer(one, true);
       awaitServer(other, true);
-      one.dashboards()
+      one.content()
+          .dashboards()
           .service()
           .put(
               warehouse.ada(),
@@ -217,7 +218,7 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
       assertThat(search(other, warehouse, "flihgts")).contains("default.flights");
 
       // When
-      assertThat(one.search().rebuild(warehouse.ada()).objects()).isEqualTo(3);
+      assertThat(one.library().search().rebuild(warehouse.ada()).objects()).isEqualTo(3);
 
       // Then
       assertThat(search(other, warehouse, "time")).first().isEqualTo("on-time");
@@ -228,10 +229,10 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
       // Then
       assertThat(search(one, warehouse, "time")).first().isEqualTo("on-time");
       assertThat(search(other, warehouse, "flihgts")).contains("default.flights");
-      assertThat(one.search().shared().orElseThrow().state().available()).isFalse();
+      assertThat(one.library().search().shared().orElseThrow().state().available()).isFalse();
 
       // When
-      one.dashboards().service().delete(warehouse.ada(), "on-time");
+      one.content().dashboards().service().delete(warehouse.ada(), "on-time");
       server.start();
       awaitServer(one, true);
 
@@ -248,13 +249,15 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
   }
 
   private static void awaitServer(WebNode web, boolean available) throws InterruptedException {
-    while (web.search().shared().orElseThrow().state().available() != available) {
+    while (web.library().search().shared().orElseThrow().state().available() != available) {
       Thread.sleep(20);
     }
   }
 
   private static List<String> search(WebNode web, TestingWebWarehouse warehouse, String text) {
-    return web.search().search(warehouse.ada(), text, 10).stream().map(SearchHit::slug).toList();
+    return web.library().search().search(warehouse.ada(), text, 10).stream()
+        .map(SearchHit::slug)
+        .toList();
   }
 
   private static List<String> find(SearchIndex where, String tenant, String text) {

@@ -1,0 +1,44 @@
+package dev.weir.web;
+
+import dev.weir.contracts.config.WebConfig;
+import dev.weir.database.activity.AuditLog;
+import dev.weir.database.session.InvitationRepository;
+import dev.weir.web.audit.AuditService;
+import dev.weir.web.catalog.MetaServiceInvoker;
+import dev.weir.web.connection.ConnectionService;
+import dev.weir.web.console.ClusterService;
+import dev.weir.web.job.JobService;
+import dev.weir.web.role.RoleChecker;
+import dev.weir.web.role.RoleService;
+import dev.weir.web.user.DirectoryService;
+import dev.weir.web.user.InvitationService;
+import dev.weir.web.user.UserService;
+
+/** The services behind the administration pages. */
+public record AdminServices(
+    UserService users,
+    InvitationService invitations,
+    DirectoryService directory,
+    RoleService roles,
+    RoleChecker roleChecker,
+    ConnectionService connections,
+    ClusterService clusters,
+    JobService jobs,
+    AuditService audit) {
+
+  static AdminServices create(WebConfig config, WebNode.Ports ports, SharedServices shared) {
+    MetaServiceInvoker meta = shared.meta();
+    AuditLog audit = ports.audit();
+    InvitationRepository invitations = new InvitationRepository(ports.database());
+    return new AdminServices(
+        new UserService(meta, ports.database(), audit, shared.clock()),
+        new InvitationService(meta, invitations, audit, config.publicUrl(), shared.clock()),
+        new DirectoryService(meta),
+        new RoleService(meta, audit),
+        new RoleChecker(meta, ports.gateway()),
+        new ConnectionService(ports.gateway()),
+        new ClusterService(shared.settings()),
+        new JobService(ports.coordination().jobs(), shared.guard()),
+        new AuditService(audit));
+  }
+}

@@ -1,0 +1,71 @@
+package dev.weir.web;
+
+import dev.weir.content.dashboard.SourceResolver;
+import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.web.catalog.CatalogService;
+import dev.weir.web.dashboard.DashboardDownloads;
+import dev.weir.web.dashboard.Dashboards;
+import dev.weir.web.dashboard.StructuredQueryService;
+import dev.weir.web.dashboard.ThumbnailService;
+import dev.weir.web.model.FieldLister;
+import dev.weir.web.model.ModelService;
+import dev.weir.web.notebook.NotebookService;
+import dev.weir.web.notebook.Notebooks;
+import dev.weir.web.report.Reports;
+
+/** The services that store and run models, dashboards, notebooks and reports. */
+public record ContentServices(
+    ModelService models,
+    StructuredQueryService structuredQueries,
+    Dashboards dashboards,
+    NotebookService notebooks,
+    Reports reports,
+    ThumbnailService thumbnails,
+    DashboardDownloads dashboardFiles) {
+
+  static ContentServices create(WebConfig config, WebNode.Ports ports, SharedServices shared) {
+    QueryGateway gateway = ports.gateway();
+    MetadataDatabase database = ports.database();
+    CatalogService catalog = shared.catalog();
+    String url = config.publicUrl();
+    SourceResolver resolver = new SourceResolver(shared.models(), shared.settings()::load);
+    ModelService models =
+        new ModelService(gateway, catalog, url, resolver, shared.dashboards(), shared.content());
+    Dashboards dashboards =
+        Dashboards.create(gateway, catalog, url, shared.dashboards(), resolver, shared.content());
+    NotebookService notebooks =
+        Notebooks.create(
+            gateway,
+            url,
+            shared.notebooks(),
+            shared.content(),
+            database,
+            shared.guard(),
+            ports.coordination(),
+            shared.users());
+    Reports reports =
+        Reports.create(
+            config,
+            new Reports.Ports(
+                gateway, database, ports.coordination().jobs(), shared.users(), ports.audit()),
+            dashboards.reports(),
+            Notebooks.reports(gateway, shared.notebooks()),
+            shared.content(),
+            shared.guard());
+    return new ContentServices(
+        models,
+        new StructuredQueryService(gateway, resolver, new FieldLister(gateway, catalog)),
+        dashboards,
+        notebooks,
+        reports,
+        dashboards.thumbnails(catalog, shared.guard(), reports.reader(), reports.writer()),
+        new DashboardDownloads(
+            dashboards.loader(),
+            dashboards.compiler(),
+            gateway,
+            reports.reader(),
+            reports.writer()));
+  }
+}

@@ -1,0 +1,70 @@
+package dev.weir.web;
+
+import dev.weir.contracts.config.SearchConfig;
+import dev.weir.contracts.config.WebConfig;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.console.ConsoleRepository;
+import dev.weir.database.lineage.ContentUseRepository;
+import dev.weir.web.catalog.CatalogService;
+import dev.weir.web.console.ConsoleService;
+import dev.weir.web.content.ContentStore;
+import dev.weir.web.content.UseScores;
+import dev.weir.web.home.AttentionFinder;
+import dev.weir.web.home.HomeService;
+import dev.weir.web.owner.OwnershipService;
+import dev.weir.web.search.SearchServer;
+import dev.weir.web.search.SearchService;
+import dev.weir.web.search.SearchSources;
+import dev.weir.web.search.opensearch.OpenSearchIndex;
+import dev.weir.web.sharing.RecipientInspector;
+import dev.weir.web.sharing.SharingService;
+import dev.weir.web.trash.TrashService;
+import java.time.InstantSource;
+
+/** The services that find, share and restore content of every kind, including saved queries. */
+public record LibraryServices(
+    HomeService home,
+    SearchService search,
+    ConsoleService console,
+    SharingService sharing,
+    TrashService trash,
+    OwnershipService ownership) {
+
+  static LibraryServices create(
+      WebConfig config, WebNode.Ports ports, SharedServices shared, ContentServices content) {
+    MetadataDatabase database = ports.database();
+    InstantSource clock = shared.clock();
+    CatalogService catalog = shared.catalog();
+    ContentStore.Dependencies stores = shared.content();
+    UseScores scores = new UseScores(new ContentUseRepository(database), clock);
+    ConsoleRepository consoles = new ConsoleRepository(database);
+    ConsoleService console = new ConsoleService(consoles, stores.visits(), ports.audit(), clock);
+    SearchSources sources = new SearchSources(shared.index(), shared.repository(), consoles);
+    SearchConfig search = config.search();
+    SearchServer server = search == null ? null : new OpenSearchIndex(search, clock);
+    RecipientInspector recipients =
+        new RecipientInspector(shared.users(), catalog, ports.gateway());
+    return new LibraryServices(
+        new HomeService(
+            stores.marks(),
+            shared.index(),
+            catalog,
+            new AttentionFinder(stores.health(), database),
+            scores,
+            content.reports().service()::list,
+            clock),
+        new SearchService(catalog, sources, scores, server),
+        console,
+        new SharingService(shared.repository(), stores, console, shared.users(), recipients),
+        new TrashService(
+            database,
+            console,
+            stores.changes(),
+            stores.managed(),
+            content.models()::requireUnused,
+            ports.audit(),
+            clock),
+        new OwnershipService(
+            shared.owners(), shared.meta(), shared.repository(), stores.managed()));
+  }
+}
