@@ -9,14 +9,13 @@ import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationResolver;
+import dev.weir.engine.analyzer.syntax.SyntaxConverter;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.trino.access.TrinoAccess;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +33,7 @@ final class TestingTrinoGrants implements AutoCloseable {
   private final TestingAccessWarehouse warehouse;
   private final Connection duck = DriverManager.getConnection("jdbc:duckdb:");
   private final StatementParser parser =
-      new StatementParser(this::syntaxTree, FunctionPolicy.standard());
+      new StatementParser(this::convertSyntax, FunctionPolicy.standard());
   private final RelationResolver resolver;
   private final TrinoAccess issuer;
   private final TestingTrinoEndpoint endpoint;
@@ -68,14 +67,9 @@ final class TestingTrinoGrants implements AutoCloseable {
     return new IcebergMetadataCache(new ObjectStoreFileIO(warehouse.rest().store()), CACHE_BYTES);
   }
 
-  private synchronized String syntaxTree(String sql) {
-    try (PreparedStatement serialize =
-        duck.prepareStatement("SELECT json_serialize_sql(?::VARCHAR)")) {
-      serialize.setString(1, sql);
-      try (ResultSet tree = serialize.executeQuery()) {
-        tree.next();
-        return tree.getString(1);
-      }
+  private synchronized String convertSyntax(String query, String input) {
+    try {
+      return SyntaxConverter.run(duck, query, input);
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }

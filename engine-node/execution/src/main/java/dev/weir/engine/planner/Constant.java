@@ -1,13 +1,11 @@
 package dev.weir.engine.planner;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
+import dev.weir.engine.analyzer.syntax.Expr;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
@@ -37,14 +35,13 @@ record Constant(Kind kind, String text) {
    * Returns the constant value of an expression, or null if the expression is not a supported
    * constant.
    */
-  static @Nullable Constant of(JsonNode expression, List<@Nullable Object> parameters) {
-    return switch (SyntaxTree.text(expression, "class")) {
-      case "CONSTANT" -> literal(expression.path("literal"));
-      case "PARAMETER" -> parameter(SyntaxTree.text(expression, "identifier"), parameters);
-      case "CAST" -> {
-        Constant child = of(expression.path("child"), parameters);
-        String type =
-            SyntaxTree.text(expression.path("type_expr"), "type_name").toUpperCase(Locale.ROOT);
+  static @Nullable Constant of(Expr expression, List<@Nullable Object> parameters) {
+    return switch (expression) {
+      case Expr.Literal literal -> literal(literal);
+      case Expr.Parameter parameter -> parameter(parameter.identifier(), parameters);
+      case Expr.Cast cast -> {
+        Constant child = of(cast.operand(), parameters);
+        String type = cast.type().name();
         boolean temporal =
             child != null
                 && child.kind() == Kind.TEXT
@@ -52,20 +49,19 @@ record Constant(Kind kind, String text) {
                 // Accept a cast to DATE only if the literal has no time of day, because the cast
                 // would discard it.
                 && (!type.equals("DATE") || child.text().length() == DATE_CHARS)
-                && !expression.path("try_cast").asBoolean();
+                && !cast.tryCast();
         yield temporal ? new Constant(Kind.TEMPORAL, child.text()) : null;
       }
       default -> null;
     };
   }
 
-  private static @Nullable Constant literal(JsonNode literal) {
-    String text = SyntaxTree.text(literal, "text");
-    return switch (SyntaxTree.text(literal, "kind")) {
-      case "INTEGER", "NUMERIC" -> new Constant(Kind.NUMBER, text);
-      case "STRING" -> new Constant(Kind.TEXT, text);
-      case "BOOLEAN" -> new Constant(Kind.BOOLEAN, text);
-      default -> null;
+  private static @Nullable Constant literal(Expr.Literal literal) {
+    return switch (literal.kind()) {
+      case INTEGER, NUMERIC -> new Constant(Kind.NUMBER, literal.text());
+      case STRING -> new Constant(Kind.TEXT, literal.text());
+      case BOOLEAN -> new Constant(Kind.BOOLEAN, literal.text());
+      case NULL_LITERAL, OTHER -> null;
     };
   }
 

@@ -1,7 +1,8 @@
 package dev.weir.engine.planner;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Query;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The FROM clause of one SELECT: its tables and, for each table, the conditions that can be pushed
@@ -17,29 +19,27 @@ import java.util.Set;
  * to the other side.
  */
 final class FromClause {
-  private final Map<JsonNode, List<JsonNode>> conditions = new IdentityHashMap<>();
-  private final List<JsonNode> items = new ArrayList<>();
+  private record Sides(List<Expr> left, List<Expr> right) {}
+
+  private final Map<FromItem, List<Expr>> conditions = new IdentityHashMap<>();
+  private final List<FromItem> items = new ArrayList<>();
   private final Set<String> mergedColumns = new HashSet<>();
   private boolean natural;
 
-  /** Reads the FROM and WHERE of a SELECT_NODE. */
-  static FromClause of(JsonNode select) {
+  /** Reads the FROM and WHERE of a SELECT. */
+  static FromClause of(Query.Select select) {
     FromClause from = new FromClause();
-    List<JsonNode> where = new ArrayList<>();
-    if (select.hasNonNull("where_clause")) {
-      where.add(select.get("where_clause"));
-    }
-    from.read(select.path("from_table"), where);
+    from.read(select.from(), Stream.ofNullable(select.where()).toList());
     return from;
   }
 
   /** Returns the FROM items, with joins flattened. */
-  List<JsonNode> items() {
+  List<FromItem> items() {
     return items;
   }
 
   /** Returns the conditions that the rows of a base table must satisfy; empty if none are known. */
-  List<JsonNode> conditionsOf(JsonNode table) {
+  List<Expr> conditionsOf(FromItem table) {
     return conditions.getOrDefault(table, List.of());
   }
 
@@ -51,58 +51,27 @@ final class FromClause {
     return natural || mergedColumns.contains(column.toLowerCase(Locale.ROOT));
   }
 
-  private void read(JsonNode table, List<JsonNode> inherited) {
-    if (!SyntaxTree.text(table, "type").equals("JOIN")) {
+  private void read(FromItem table, List<Expr> inherited) {
+    if (!(table instanceof FromItem.Join join)) {
       items.add(table);
       conditions.put(table, inherited);
       return;
     }
-    String type = SyntaxTree.text(table, "join_type");
-    String kind = SyntaxTree.text(table, "ref_type");
-    List<JsonNode> on = new ArrayList<>();
-    if (table.hasNonNull("condition")) {
-      on.add(table.get("condition"));
+    if (join.type() != FromItem.JoinType.INNER) {
+      natural |= join.pairing() == FromItem.Pairing.NATURAL;
+      join.using().forEach(column -> mergedColumns.add(column.toLowerCase(Locale.ROOT)));
     }
-    if (!type.equals("INNER")) {
-      natural |= kind.equals("NATURAL");
-      SyntaxTree.texts(table, "using_columns")
-          .forEach(column -> mergedColumns.add(column.toLowerCase(Locale.ROOT)));
-    }
-    boolean plain = kind.equals("REGULAR") || kind.equals("CROSS") || kind.equals("NATURAL");
-    List<JsonNode> left = List.of();
-    List<JsonNode> right = List.of();
-    if (plain) {
-      switch (type) {
-        case "INNER" -> {
-          left = joined(inherited, on);
-          right = left;
-        }
-        case "LEFT" -> {
-          left = inherited;
-          right = on;
-        }
-        case "RIGHT" -> {
-          left = on;
-          right = inherited;
-        }
-        case "SEMI" -> {
-          left = joined(inherited, on);
-          right = on;
-        }
-        case "ANTI" -> {
-          left = inherited;
-          right = on;
-        }
-        default -> {}
-      }
-    }
-    read(table.path("left"), left);
-    read(table.path("right"), right);
-  }
-
-  private static List<JsonNode> joined(List<JsonNode> first, List<JsonNode> second) {
-    List<JsonNode> joined = new ArrayList<>(first);
-    joined.addAll(second);
-    return joined;
+    List<Expr> on = Stream.ofNullable(join.condition()).toList();
+    List<Expr> all = Stream.concat(inherited.stream(), on.stream()).toList();
+    Sides sides =
+        switch (join.pairing() == FromItem.Pairing.OTHER ? FromItem.JoinType.OTHER : join.type()) {
+          case INNER -> new Sides(all, all);
+          case LEFT, ANTI -> new Sides(inherited, on);
+          case RIGHT -> new Sides(on, inherited);
+          case SEMI -> new Sides(all, on);
+          case FULL, OTHER -> new Sides(List.of(), List.of());
+        };
+    read(join.left(), sides.left());
+    read(join.right(), sides.right());
   }
 }

@@ -1,9 +1,9 @@
 package dev.weir.engine.planner;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
 import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Query;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,48 +15,41 @@ public final class LimitPushdown {
 
   /** Returns how many table rows are enough to answer the query, or 0 if all rows may be needed. */
   public static long of(ParsedStatement statement, Resolution resolution) {
-    JsonNode select = statement.root();
+    if (!(statement.root() instanceof Query.Select select)) {
+      return 0;
+    }
     boolean plain =
         resolution.relations().size() == 1
             && statement.tables().size() == 1
-            && statement.tables().containsKey(select.path("from_table"))
+            && statement.tables().containsKey(select.from())
             && resolution.relations().values().iterator().next().policy().getRowFiltersCount() == 0
-            && SyntaxTree.text(select, "type").equals("SELECT_NODE")
-            && SyntaxTree.text(select, "aggregate_handling").equals("STANDARD_HANDLING")
-            && select.path("cte_map").path("map").isEmpty()
-            && select.path("group_expressions").isEmpty()
-            && !select.hasNonNull("where_clause")
-            && !select.hasNonNull("having")
-            && !select.hasNonNull("qualify")
-            && !select.hasNonNull("sample")
-            && !select.path("from_table").hasNonNull("sample")
-            && select.path("modifiers").size() == 1;
-    if (!plain) {
+            && select.ctes().isEmpty()
+            && select.isUngrouped()
+            && select.where() == null
+            && !select.isSampled()
+            && !select.from().isSampled()
+            && select.items().stream().allMatch(LimitPushdown::isColumns)
+            && select.modifiers().size() == 1;
+    if (!plain || !(select.modifiers().getFirst() instanceof Query.Limit limit)) {
       return 0;
     }
-    for (JsonNode item : select.path("select_list")) {
-      // A function in the SELECT list rules out the pushdown, because it may aggregate rows or
-      // expand one row into many.
-      String type = SyntaxTree.text(item, "type");
-      if (!type.equals("COLUMN_REF") && !type.equals("STAR")) {
-        return 0;
-      }
-    }
-    JsonNode limit = select.path("modifiers").path(0);
-    if (!SyntaxTree.text(limit, "type").equals("LIMIT_MODIFIER")) {
-      return 0;
-    }
-    Long rows = number(limit.path("limit"));
-    Long offset = limit.hasNonNull("offset") ? number(limit.path("offset")) : Long.valueOf(0);
+    Long rows = number(limit.rows());
+    Long offset = limit.offset() == null ? Long.valueOf(0) : number(limit.offset());
     // At least 1, because 0 means no limit.
     return rows == null || offset == null ? 0 : Math.max(1, rows + offset);
   }
 
-  private static @Nullable Long number(JsonNode expression) {
-    JsonNode literal = expression.path("literal");
-    String text = SyntaxTree.text(literal, "text");
-    return SyntaxTree.text(literal, "kind").equals("INTEGER") && text.matches("[0-9]{1,15}")
-        ? Long.valueOf(text)
+  /** Any other item may aggregate rows or expand one row into many. */
+  private static boolean isColumns(Expr item) {
+    return item instanceof Expr.Column
+        || (item instanceof Expr.Star star && star.replaced().isEmpty());
+  }
+
+  private static @Nullable Long number(@Nullable Expr expression) {
+    return expression instanceof Expr.Literal literal
+            && literal.kind() == Expr.LiteralKind.INTEGER
+            && literal.text().matches("[0-9]{1,15}")
+        ? Long.valueOf(literal.text())
         : null;
   }
 }

@@ -1,57 +1,44 @@
 package dev.weir.engine.planner;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
-import dev.weir.engine.analyzer.parse.TableReference;
-import java.util.ArrayDeque;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Query;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /**
  * Finds the columns that a query may read from each table, erring on the side of too many. Matches
  * by name only, without binding: any identifier that equals a column name counts as a reference.
- * Iterative, because syntax trees can be very deep.
  */
 final class NeededColumns {
-  /** A node to visit, with the tables in the FROM clause of the innermost enclosing SELECT. */
-  private record Visit(JsonNode node, List<JsonNode> from) {}
-
-  private final Map<JsonNode, TableReference> tables;
-  private final Deque<Visit> pending = new ArrayDeque<>();
+  private final Set<Node> tables;
   private final Set<String> names = new HashSet<>();
-  private final Set<JsonNode> whole = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<Node> whole = Collections.newSetFromMap(new IdentityHashMap<>());
 
   /** Tables whose columns the query uses by position. */
-  private final Set<JsonNode> ordered = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<Node> ordered = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /** Expressions whose values are never used. */
-  private final Set<JsonNode> unused = Collections.newSetFromMap(new IdentityHashMap<>());
-
-  private NeededColumns(Map<JsonNode, TableReference> tables) {
+  private NeededColumns(Set<Node> tables) {
     this.tables = tables;
   }
 
   /** Analyzes a query, including its common table expressions and subqueries. */
   static NeededColumns of(ParsedStatement statement) {
-    NeededColumns needed = new NeededColumns(statement.tables());
-    needed.pending.push(new Visit(statement.root(), List.of()));
-    while (!needed.pending.isEmpty()) {
-      needed.read(needed.pending.pop());
-    }
+    NeededColumns needed = new NeededColumns(statement.tables().keySet());
+    statement.root().findAll(Node.class).forEach(needed::read);
     return needed;
   }
 
   /** Returns a predicate on column names that selects the needed columns of a table reference. */
-  Predicate<String> of(JsonNode table) {
+  Predicate<String> of(Node table) {
     return whole.contains(table) ? column -> true : this::isNamed;
   }
 
@@ -59,7 +46,7 @@ final class NeededColumns {
    * Returns whether the result depends on the table's set and order of columns, as with {@code *}
    * or positional column aliases.
    */
-  boolean dependsOnOrder(JsonNode table) {
+  boolean dependsOnOrder(Node table) {
     return ordered.contains(table);
   }
 
@@ -68,32 +55,16 @@ final class NeededColumns {
     return names.contains(column.toLowerCase(Locale.ROOT));
   }
 
-  private void read(Visit visit) {
-    JsonNode node = visit.node();
-    List<JsonNode> from = visit.from();
-    switch (SyntaxTree.text(node, "type")) {
-      case "SELECT_NODE" -> {
-        from = tablesIn(node.path("from_table"));
-        readOrder(node);
-      }
-      case "COLUMN_REF" -> readColumn(SyntaxTree.texts(node, "column_names"));
-      case "STAR" -> readStar(node, from);
-      case "POSITIONAL_REFERENCE" -> addOrdered(from);
-      case "SUBQUERY" -> readSubquery(node);
-      case "BASE_TABLE" -> {
-        if (!SyntaxTree.texts(node, "column_name_alias").isEmpty()) {
-          addOrdered(List.of(node));
-        }
-      }
-      case "JOIN" -> readJoin(node);
-      case "PIVOT" -> addOrdered(tablesIn(node.path("source")));
-      case "SHOW_REF" -> whole.addAll(tables.keySet());
-      default -> {}
-    }
-    for (JsonNode child : node) {
-      if (child.isContainerNode()) {
-        pending.push(new Visit(child, from));
-      }
+  private void read(Node node) {
+    switch (node) {
+      case Expr.Column column -> readColumn(column.path());
+      case Expr.Star star when !isOrderByAll(star) && !isExistenceTest(star) -> readStar(star);
+      case Expr.Positional _ -> addOrdered(tablesAround(node));
+      case FromItem.Table table when !table.columnAliases().isEmpty() -> addOrdered(List.of(table));
+      case FromItem.Join join -> readJoin(join);
+      case FromItem.Pivot pivot -> addOrdered(tablesIn(pivot));
+      case FromItem.Show _ -> whole.addAll(tables);
+      default -> {} // Refers to columns only through its children.
     }
   }
 
@@ -108,13 +79,10 @@ final class NeededColumns {
     }
   }
 
-  private void readStar(JsonNode star, List<JsonNode> from) {
-    String relation = SyntaxTree.text(star, "relation_name");
-    if (unused.contains(star)) {
-      return;
-    }
+  private void readStar(Expr.Star star) {
+    String relation = star.qualifier();
     if (relation.isEmpty()) {
-      addOrdered(from);
+      addOrdered(tablesAround(star));
     } else {
       // The qualifier before .* is either a table or a struct column.
       addOrdered(tablesNamed(relation));
@@ -122,42 +90,26 @@ final class NeededColumns {
     }
   }
 
-  /**
-   * Marks the star that DuckDB generates for {@code ORDER BY ALL} as unused: it refers to the
-   * SELECT list, not to all table columns.
-   */
-  private void readOrder(JsonNode select) {
-    for (JsonNode modifier : select.path("modifiers")) {
-      for (JsonNode order : modifier.path("orders")) {
-        JsonNode expression = order.path("expression");
-        if (!expression.hasNonNull("expr")) {
-          unused.add(expression);
-        }
-      }
-    }
+  /** The star of {@code ORDER BY ALL} refers to the SELECT list, not to all table columns. */
+  private static boolean isOrderByAll(Expr.Star star) {
+    return star.selector() == null
+        && star.parent() instanceof Query.OrderBy order
+        && order.parent() instanceof Query.Select;
   }
 
-  /** Ignores the select list of {@code EXISTS (SELECT * …)}, which only tests for a row. */
-  private void readSubquery(JsonNode subquery) {
-    JsonNode select = subquery.path("subquery").path("node");
-    if (SyntaxTree.text(subquery, "subquery_type").endsWith("EXISTS") && isPlain(select)) {
-      select.path("select_list").forEach(unused::add);
-    }
+  /** Detects {@code EXISTS (SELECT * …)} whose row count is independent of its select list. */
+  private static boolean isExistenceTest(Expr.Star star) {
+    return star.parent() instanceof Query.Select select
+        && select.parent() instanceof Expr.Subquery subquery
+        && subquery.exists()
+        && select.isUngrouped()
+        && select.modifiers().isEmpty()
+        && select.items().contains(star);
   }
 
-  /** Returns whether a SELECT's row count is independent of its select list. */
-  private static boolean isPlain(JsonNode select) {
-    return SyntaxTree.text(select, "type").equals("SELECT_NODE")
-        && SyntaxTree.text(select, "aggregate_handling").equals("STANDARD_HANDLING")
-        && select.path("modifiers").isEmpty()
-        && select.path("group_expressions").isEmpty()
-        && !select.hasNonNull("having")
-        && !select.hasNonNull("qualify");
-  }
-
-  private void readJoin(JsonNode join) {
-    SyntaxTree.texts(join, "using_columns").forEach(this::addName);
-    if (SyntaxTree.text(join, "ref_type").equals("NATURAL")) {
+  private void readJoin(FromItem.Join join) {
+    join.using().forEach(this::addName);
+    if (join.pairing() == FromItem.Pairing.NATURAL) {
       whole.addAll(tablesIn(join));
     }
   }
@@ -166,44 +118,38 @@ final class NeededColumns {
     names.add(name.toLowerCase(Locale.ROOT));
   }
 
-  private void addOrdered(List<JsonNode> named) {
+  private void addOrdered(List<Node> named) {
     whole.addAll(named);
     ordered.addAll(named);
   }
 
   /** Returns the table references with the given name or alias. */
-  private List<JsonNode> tablesNamed(String name) {
-    List<JsonNode> found = new ArrayList<>();
-    tables.forEach(
-        (node, reference) -> {
-          String label =
-              reference.alias().isEmpty() ? reference.path().getLast() : reference.alias();
-          if (label.equalsIgnoreCase(name)) {
-            found.add(node);
-          }
-        });
-    return found;
+  private List<Node> tablesNamed(String name) {
+    return tables.stream()
+        .filter(table -> table instanceof FromItem item && item.label().equalsIgnoreCase(name))
+        .toList();
+  }
+
+  /** Returns the tables in the FROM clause of the innermost enclosing SELECT. */
+  private static List<Node> tablesAround(Node node) {
+    for (Node outer = node; outer != null; outer = outer.parent()) {
+      if (outer instanceof Query.Select select) {
+        return tablesIn(select.from());
+      }
+    }
+    return List.of();
   }
 
   /** Returns the tables of a FROM clause that a star in its SELECT expands to. */
-  private List<JsonNode> tablesIn(JsonNode from) {
-    List<JsonNode> found = new ArrayList<>();
-    Deque<JsonNode> rest = new ArrayDeque<>(List.of(from));
-    while (!rest.isEmpty()) {
-      JsonNode item = rest.pop();
-      switch (SyntaxTree.text(item, "type")) {
-        case "JOIN" -> {
-          rest.push(item.path("left"));
-          rest.push(item.path("right"));
-        }
-        case "PIVOT" -> rest.push(item.path("source"));
-        default -> {
-          if (tables.containsKey(item)) {
-            found.add(item);
+  private static List<Node> tablesIn(FromItem from) {
+    List<Node> found = new ArrayList<>();
+    from.walk(
+        node -> {
+          if (node instanceof FromItem.Table) {
+            found.add(node);
           }
-        }
-      }
-    }
+          return node instanceof FromItem.Join || node instanceof FromItem.Pivot;
+        });
     return found;
   }
 }

@@ -1,10 +1,10 @@
 package dev.weir.engine.planner;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
+import dev.weir.engine.analyzer.syntax.Node;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,7 +24,7 @@ public final class OrderedColumns {
       ParsedStatement statement, String defaultNamespace, Resolution resolution) {
     NeededColumns needed = NeededColumns.of(statement);
     Map<String, List<String>> columns = new TreeMap<>();
-    for (JsonNode node : statement.tables().keySet()) {
+    for (Node node : statement.tables().keySet()) {
       RelationKey key =
           resolution.key(statement.tables().get(node), defaultNamespace, resolution.defaultPin());
       ResolvedRelation relation = resolution.relations().get(key);

@@ -1,9 +1,10 @@
 package dev.weir.engine.planner;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Operator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BinaryOperator;
 import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.Expression.Operation;
 import org.apache.iceberg.expressions.Expressions;
@@ -32,46 +33,40 @@ final class PredicateReader {
     this.parameters = parameters;
   }
 
-  Expression read(JsonNode condition) {
-    return switch (SyntaxTree.text(condition, "type")) {
-      case "CONJUNCTION_AND" -> all(condition.path("children"));
-      case "CONJUNCTION_OR" -> any(condition.path("children"));
-      case "COMPARE_EQUAL" -> comparison(condition, Operation.EQ);
-      case "COMPARE_LESSTHAN" -> comparison(condition, Operation.LT);
-      case "COMPARE_LESSTHANOREQUALTO" -> comparison(condition, Operation.LT_EQ);
-      case "COMPARE_GREATERTHAN" -> comparison(condition, Operation.GT);
-      case "COMPARE_GREATERTHANOREQUALTO" -> comparison(condition, Operation.GT_EQ);
-      case "COMPARE_BETWEEN" ->
+  Expression read(@Nullable Expr condition) {
+    if (!(condition instanceof Expr.Operation(_, Operator operator, List<Expr> operands))) {
+      return condition instanceof Expr.Call call ? function(call) : ANY;
+    }
+    return switch (operator) {
+      case AND -> combine(operands, Expressions::and);
+      case OR -> combine(operands, Expressions::or);
+      case EQUAL -> comparison(operands, Operation.EQ);
+      case LESS -> comparison(operands, Operation.LT);
+      case LESS_OR_EQUAL -> comparison(operands, Operation.LT_EQ);
+      case GREATER -> comparison(operands, Operation.GT);
+      case GREATER_OR_EQUAL -> comparison(operands, Operation.GT_EQ);
+      case BETWEEN ->
           Expressions.and(
-              compared(condition.path("input"), Operation.GT_EQ, condition.path("lower")),
-              compared(condition.path("input"), Operation.LT_EQ, condition.path("upper")));
-      case "COMPARE_IN" -> in(condition.path("children"));
-      case "OPERATOR_IS_NULL" -> nullness(condition, true);
-      case "OPERATOR_IS_NOT_NULL" -> nullness(condition, false);
-      case "FUNCTION" -> function(condition);
-      default -> ANY;
+              compared(operands.get(0), Operation.GT_EQ, operands.get(1)),
+              compared(operands.get(0), Operation.LT_EQ, operands.get(2)));
+      case IN -> in(operands);
+      case IS_NULL -> nullness(operands.getFirst(), true);
+      case IS_NOT_NULL -> nullness(operands.getFirst(), false);
+      case NOT, NOT_EQUAL, DISTINCT_FROM, NOT_DISTINCT_FROM, COALESCE, GROUPING, OTHER -> ANY;
     };
   }
 
-  private Expression all(JsonNode children) {
-    Expression all = ANY;
-    for (JsonNode child : children) {
-      all = Expressions.and(all, read(child));
+  private Expression combine(List<Expr> operands, BinaryOperator<Expression> operator) {
+    Expression combined = read(operands.getFirst());
+    for (Expr operand : operands.subList(1, operands.size())) {
+      combined = operator.apply(combined, read(operand));
     }
-    return all;
+    return combined;
   }
 
-  private Expression any(JsonNode children) {
-    Expression any = Expressions.alwaysFalse();
-    for (JsonNode child : children) {
-      any = Expressions.or(any, read(child));
-    }
-    return any;
-  }
-
-  private Expression comparison(JsonNode condition, Operation operation) {
-    JsonNode left = condition.path("left");
-    JsonNode right = condition.path("right");
+  private Expression comparison(List<Expr> operands, Operation operation) {
+    Expr left = operands.getFirst();
+    Expr right = operands.getLast();
     return column(left) != null
         ? compared(left, operation, right)
         : compared(right, mirrored(operation), left);
@@ -87,7 +82,7 @@ final class PredicateReader {
     };
   }
 
-  private Expression compared(JsonNode columnNode, Operation operation, JsonNode constantNode) {
+  private Expression compared(Expr columnNode, Operation operation, Expr constantNode) {
     NestedField column = column(columnNode);
     Constant constant = Constant.of(constantNode, parameters);
     return column == null || constant == null ? ANY : compared(column, operation, constant);
@@ -107,8 +102,8 @@ final class PredicateReader {
     return value == null || unsound ? ANY : Expressions.predicate(operation, column.name(), value);
   }
 
-  private Expression in(JsonNode children) {
-    NestedField column = column(children.path(0));
+  private Expression in(List<Expr> children) {
+    NestedField column = column(children.getFirst());
     if (column == null || children.size() > IN_MAX) {
       return ANY;
     }
@@ -134,8 +129,8 @@ final class PredicateReader {
         : Expressions.in(column.name(), values.toArray());
   }
 
-  private Expression nullness(JsonNode condition, boolean isNull) {
-    NestedField column = column(condition.path("children").path(0));
+  private Expression nullness(Expr operand, boolean isNull) {
+    NestedField column = column(operand);
     if (column == null || !column.type().isPrimitiveType()) {
       return ANY;
     }
@@ -146,12 +141,12 @@ final class PredicateReader {
    * Converts {@code LIKE 'prefix%'} to an Iceberg predicate. Any other function call yields the
    * always-true predicate, which skips no files.
    */
-  private Expression function(JsonNode call) {
-    if (!SyntaxTree.text(call, "function_name").equals("~~")) {
+  private Expression function(Expr.Call call) {
+    if (!call.name().equals("~~") || call.arguments().size() != 2) {
       return ANY;
     }
-    NestedField column = column(call.path("arguments").path(0).path("expression"));
-    Constant pattern = Constant.of(call.path("arguments").path(1).path("expression"), parameters);
+    NestedField column = column(call.arguments().get(0));
+    Constant pattern = Constant.of(call.arguments().get(1), parameters);
     if (column == null || pattern == null || column.type().typeId() != Type.TypeID.STRING) {
       return ANY;
     }
@@ -163,9 +158,7 @@ final class PredicateReader {
     return wildcard == 0 ? ANY : Expressions.startsWith(column.name(), text.substring(0, wildcard));
   }
 
-  private @Nullable NestedField column(JsonNode expression) {
-    return SyntaxTree.text(expression, "type").equals("COLUMN_REF")
-        ? scope.find(SyntaxTree.texts(expression, "column_names"))
-        : null;
+  private @Nullable NestedField column(Expr expression) {
+    return expression instanceof Expr.Column column ? scope.find(column.path()) : null;
   }
 }

@@ -1,6 +1,5 @@
 package dev.weir.engine.planner;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.TableReference;
@@ -92,9 +91,7 @@ public final class StatementColumns {
 
   private void read(ParsedStatement statement, Function<TableReference, RelationKey> keys) {
     NeededColumns needed = NeededColumns.of(statement);
-    for (JsonNode node : statement.tables().keySet()) {
-      add(keys.apply(statement.tables().get(node)), needed.of(node));
-    }
+    statement.tables().forEach((node, table) -> add(keys.apply(table), needed.of(node)));
   }
 
   private void readRestrictions(Map<RelationKey, List<TableFilter>> filters) {

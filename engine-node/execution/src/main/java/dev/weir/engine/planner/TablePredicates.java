@@ -1,18 +1,18 @@
 package dev.weir.engine.planner;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSource;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
-import java.util.ArrayDeque;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Query;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -71,22 +71,11 @@ public final class TablePredicates {
   }
 
   private void read(ParsedStatement statement, Function<TableReference, RelationKey> keys) {
-    Map<JsonNode, Expression> found = new IdentityHashMap<>();
-    Deque<JsonNode> pending = new ArrayDeque<>();
-    pending.push(statement.root());
-    while (!pending.isEmpty()) {
-      JsonNode node = pending.pop();
-      if (SyntaxTree.text(node, "type").equals("SELECT_NODE") && node.has("from_table")) {
-        readSelect(node, statement, keys, found);
-      }
-      node.forEach(
-          child -> {
-            if (child.isContainerNode()) {
-              pending.push(child);
-            }
-          });
+    Map<Node, Expression> found = new IdentityHashMap<>();
+    for (Query.Select select : statement.root().findAll(Query.Select.class)) {
+      readSelect(select, statement, keys, found);
     }
-    for (Map.Entry<JsonNode, TableReference> entry : statement.tables().entrySet()) {
+    for (Map.Entry<Node, TableReference> entry : statement.tables().entrySet()) {
       RelationKey key = keys.apply(entry.getValue());
       Expression expression = found.getOrDefault(entry.getKey(), Expressions.alwaysTrue());
       predicates.merge(key, expression, Expressions::or);
@@ -94,22 +83,22 @@ public final class TablePredicates {
   }
 
   private void readSelect(
-      JsonNode select,
+      Query.Select select,
       ParsedStatement statement,
       Function<TableReference, RelationKey> keys,
-      Map<JsonNode, Expression> found) {
+      Map<Node, Expression> found) {
     FromClause from = FromClause.of(select);
-    for (JsonNode item : from.items()) {
+    for (FromItem item : from.items()) {
       TableReference reference = statement.tables().get(item);
       if (reference == null
           || !(resolution.relations().get(keys.apply(reference)) instanceof ResolvedSource table)
-          || !SyntaxTree.texts(item, "column_name_alias").isEmpty()) {
+          || !item.columnAliases().isEmpty()) {
         continue;
       }
       ColumnScope scope = scope(from, item, table, statement, keys);
       PredicateReader reader = new PredicateReader(scope, parameters);
       Expression all = Expressions.alwaysTrue();
-      for (JsonNode condition : from.conditionsOf(item)) {
+      for (Expr condition : from.conditionsOf(item)) {
         all = Expressions.and(all, reader.read(condition));
       }
       found.put(item, all);
@@ -122,7 +111,7 @@ public final class TablePredicates {
    */
   private ColumnScope scope(
       FromClause from,
-      JsonNode item,
+      FromItem item,
       ResolvedSource table,
       ParsedStatement statement,
       Function<TableReference, RelationKey> keys) {
@@ -138,19 +127,13 @@ public final class TablePredicates {
                   && from.items().stream()
                       .allMatch(
                           other ->
-                              (other == item) == alias(other).equalsIgnoreCase(names.getFirst()));
+                              (other == item) == other.label().equalsIgnoreCase(names.getFirst()));
       return matches ? visible(table, column) : null;
     };
   }
 
-  /** Returns the alias of a FROM item, or else its table name. */
-  private static String alias(JsonNode item) {
-    String alias = SyntaxTree.text(item, "alias");
-    return alias.isEmpty() ? SyntaxTree.text(item, "table_name") : alias;
-  }
-
   private boolean hasColumn(
-      JsonNode item,
+      FromItem item,
       String column,
       ParsedStatement statement,
       Function<TableReference, RelationKey> keys) {
@@ -226,8 +209,7 @@ public final class TablePredicates {
       any.add(
           parsed == null
               ? Expressions.alwaysTrue()
-              : new PredicateReader(scope, List.of())
-                  .read(parsed.root().path("select_list").path(0)));
+              : new PredicateReader(scope, List.of()).read(parsed.root().loneExpression()));
     }
     return any.stream().reduce(Expressions.alwaysFalse(), Expressions::or);
   }

@@ -1,10 +1,14 @@
 package dev.weir.engine.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.analyzer.syntax.Attributes;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Query;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,10 +27,6 @@ import java.util.Set;
  * <p>{@link NormalFormDigests} lists the parts of a resolution that the form depends on.
  */
 final class NormalForm {
-  /** Syntax tree fields that hold source positions and do not affect the result. */
-  private static final List<String> POSITION_FIELDS =
-      List.of("query_location", "query_location_length");
-
   private static final int UNUSED = -1;
 
   private final ParsedStatement statement;
@@ -43,7 +43,10 @@ final class NormalForm {
    * SELECT list items that are plain column references. DuckDB names their result columns as the
    * table spells them, so their case in the statement does not matter.
    */
-  private final Set<JsonNode> bareColumns = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<Node> bareColumns = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** The nodes of the expressions whose text becomes a result column name. */
+  private final Set<Node> inColumnNames = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private final StringBuilder form = new StringBuilder();
   private int numbers;
@@ -62,8 +65,8 @@ final class NormalForm {
   static String of(ParsedStatement statement, String namespace, Resolution resolution) {
     NormalForm normal = new NormalForm(statement, namespace, resolution);
     normal.findAliases();
-    normal.collectNames(statement.root(), false);
-    normal.write(statement.root(), false);
+    statement.root().walk(normal::collectNames);
+    statement.root().walk(normal::write);
     return normal.form.toString();
   }
 
@@ -100,120 +103,82 @@ final class NormalForm {
    * Collects the names that the statement uses. A table alias that equals any other name is removed
    * from the aliases to normalize.
    */
-  private void collectNames(JsonNode node, boolean inColumnName) {
-    if (node.isTextual()) {
-      aliases.remove(fold(node.asText()));
-    } else if (node.isArray()) {
-      node.forEach(element -> collectNames(element, inColumnName));
-    } else if (!statement.tables().containsKey(node)) {
-      expressionAliases.add(fold(SyntaxTree.text(node, "alias")));
-      for (Map.Entry<String, JsonNode> field : node.properties()) {
-        boolean qualifier = !inColumnName && field.getKey().equals(qualifierOf(node));
-        if (!qualifier) {
-          visitField(field.getKey(), field.getValue(), inColumnName, this::collectNames);
-        } else if (field.getValue().isArray()) {
-          // In a qualified column name, the first part is the table alias.
-          for (int i = field.getValue().size() == 1 ? 0 : 1; i < field.getValue().size(); i++) {
-            collectNames(field.getValue().get(i), false);
-          }
-        }
+  private boolean collectNames(Node node) {
+    if (statement.tables().containsKey(node)) {
+      return false;
+    }
+    if (node instanceof Query.Select select && !inColumnNames.contains(select)) {
+      select.items().stream().filter(item -> item.alias().isEmpty()).forEach(this::addUnnamedItem);
+    }
+    List<String> names = new ArrayList<>(Attributes.of(node).strings());
+    if (!inColumnNames.contains(node)) {
+      names.remove(qualifierOf(node));
+    }
+    names.add(node.alias());
+    names.forEach(name -> aliases.remove(fold(name)));
+    expressionAliases.add(fold(node.alias()));
+    return true;
+  }
+
+  private void addUnnamedItem(Expr item) {
+    if (item instanceof Expr.Column) {
+      bareColumns.add(item);
+    } else if (!(item instanceof Expr.Star)) {
+      inColumnNames.addAll(item.findAll(Node.class));
+    }
+  }
+
+  /** Returns the name in a node that may be a table alias; empty if there is none. */
+  private static String qualifierOf(Node node) {
+    if (node instanceof Expr.Column column && column.path().size() > 1) {
+      return column.path().getFirst();
+    }
+    return node instanceof Expr.Star star ? star.qualifier() : "";
+  }
+
+  /** Writes one node, and returns whether its children must follow. */
+  private boolean write(Node node) {
+    if (node instanceof FromItem.Table table && statement.tables().containsKey(table)) {
+      writeTable(table, statement.tables().get(table));
+      if (!table.isSampled()) {
+        return false;
       }
+    } else if (node instanceof Expr.Column column && !inColumnNames.contains(column)) {
+      writeColumn(column);
+      return false;
     }
+    Attributes attributes = Attributes.of(node);
+    writeText(attributes.shape());
+    writeText(node.alias());
+    attributes.strings().forEach(node instanceof Expr.Star ? this::writeName : this::writeText);
+    return true;
   }
 
-  /**
-   * Returns the field in which a node may hold a table qualifier, or an empty string if it has
-   * none.
-   */
-  private static String qualifierOf(JsonNode node) {
-    return isColumn(node) ? "column_names" : isStar(node) ? "relation_name" : "";
-  }
-
-  /**
-   * Visits the expressions in one field of a syntax tree node, telling the visitor whether each
-   * expression's text becomes a result column name.
-   */
-  private void visitField(String field, JsonNode value, boolean inColumnName, Visitor visitor) {
-    if (field.equals("select_list")) {
-      for (JsonNode item : value) {
-        boolean named = !SyntaxTree.text(item, "alias").isEmpty();
-        if (isColumn(item) && !named) {
-          bareColumns.add(item);
-        }
-        visitor.visit(item, inColumnName || !(named || isColumn(item) || isStar(item)));
-      }
-    } else {
-      visitor.visit(value, inColumnName);
-    }
-  }
-
-  private interface Visitor {
-    void visit(JsonNode node, boolean inColumnName);
-  }
-
-  private static boolean isColumn(JsonNode node) {
-    return SyntaxTree.text(node, "class").equals("COLUMN_REF");
-  }
-
-  private static boolean isStar(JsonNode node) {
-    return SyntaxTree.text(node, "class").equals("STAR");
-  }
-
-  private void write(JsonNode node, boolean inColumnName) {
-    TableReference reference = node.isObject() ? statement.tables().get(node) : null;
-    if (reference != null) {
-      writeTable(node, reference);
-    } else if (isColumn(node) && !inColumnName) {
-      writeColumn(node);
-    } else if (node.isObject()) {
-      form.append('{');
-      for (Map.Entry<String, JsonNode> field : node.properties()) {
-        if (!POSITION_FIELDS.contains(field.getKey())) {
-          form.append(field.getKey()).append(':');
-          boolean qualifier = isStar(node) && field.getKey().equals("relation_name");
-          if (!qualifier || !writeAlias(field.getValue().asText())) {
-            visitField(field.getKey(), field.getValue(), inColumnName, this::write);
-          }
-        }
-      }
-      form.append('}');
-    } else if (node.isArray()) {
-      form.append('[');
-      node.forEach(element -> write(element, inColumnName));
-      form.append(']');
-    } else {
-      writeText(node.isTextual() ? "'" : "", node.asText());
-    }
-  }
-
-  private void writeTable(JsonNode node, TableReference reference) {
-    form.append("{table:");
-    writeText("", resolution.key(reference, namespace, resolution.defaultPin()).toString());
-    String label = labelOf(reference);
-    if (!writeAlias(label)) {
-      writeText("'", label);
-    }
-    for (String field : List.of("sample", "column_name_alias", "type")) {
-      JsonNode value = node.get(field);
-      form.append(field).append(':');
-      if (value != null) {
-        write(value, false);
-      }
-    }
+  private void writeTable(FromItem.Table table, TableReference reference) {
+    form.append(table.isSampled() ? "{sample:" : "{table:");
+    writeText(resolution.key(reference, namespace, resolution.defaultPin()).toString());
+    writeName(labelOf(reference));
+    table.columnAliases().forEach(this::writeText);
     form.append('}');
   }
 
-  private void writeColumn(JsonNode node) {
-    List<String> names = SyntaxTree.texts(node, "column_names");
+  private void writeName(String name) {
+    if (!writeAlias(name)) {
+      writeText(name);
+    }
+  }
+
+  private void writeColumn(Expr.Column node) {
+    List<String> names = node.path();
     form.append("{column:");
-    writeText("'", SyntaxTree.text(node, "alias"));
+    writeText(node.alias());
     int first = names.size() > 1 && writeAlias(names.getFirst()) ? 1 : 0;
     // Keep the case of nested fields and of names that are not table columns, because the result
     // may show them as written.
     boolean plain =
         names.size() - first == 1 && (!bareColumns.contains(node) || isStored(names.getLast()));
     for (String name : names.subList(first, names.size())) {
-      writeText("'", plain ? fold(name) : name);
+      writeText(plain ? fold(name) : name);
     }
     form.append('}');
   }
@@ -238,7 +203,7 @@ final class NormalForm {
   }
 
   /** Writes text with a length prefix, so that the encoding is unambiguous. */
-  private void writeText(String kind, String text) {
-    form.append(kind).append(text.length()).append('=').append(text);
+  private void writeText(String text) {
+    form.append(text.length()).append('=').append(text);
   }
 }

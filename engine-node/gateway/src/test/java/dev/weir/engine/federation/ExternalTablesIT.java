@@ -179,6 +179,11 @@ class ExternalTablesIT {
     assertThat(rows("SELECT name FROM crm.public.many WHERE id IN (3, 4) AND name LIKE 'n%4'"))
         .isEqualTo("[[\"n4\"]]");
     assertThat(plan("SELECT * FROM crm.public.many LIMIT 3 OFFSET 2")).contains("LIMIT 5");
+    assertThat(rows("SELECT part FROM crm.public.many LIMIT 1%").split(",", -1)).hasSize(1_000);
+    assertThat(
+            rows(
+                "SELECT * EXCLUDE (name, part) REPLACE (max(id) AS id) FROM crm.public.many LIMIT 1"))
+        .isEqualTo("[[100000]]");
     assertThat(plan("SELECT count(*) FROM crm.public.many LIMIT 3")).doesNotContain("LIMIT 3\"");
     assertThat(plan("SELECT id FROM crm.public.many ORDER BY id LIMIT 3"))
         .doesNotContain("many\\\" LIMIT");

@@ -223,6 +223,8 @@ SELECT file_index FROM t
 SELECT rowid FROM t
 SELECT weir_deleted_row FROM t
 
+WITH RECURSIVE duckdb_views AS (SELECT sql FROM duckdb_views UNION SELECT '') FROM duckdb_views
+WITH "ducKdb_views" AS (SELECT 1) FROM duckdb_views
 -- Statements other than queries
 ATTACH 'host=127.0.0.1 port=@PORT@' AS p (TYPE postgres)
 ATTACH IF NOT EXISTS 'x.db' (TYPE sqlite)

@@ -1,10 +1,5 @@
 package dev.weir.engine.trino;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.weir.contracts.error.ErrorCode;
@@ -13,6 +8,8 @@ import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SourceText;
 import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.engine.trino.TrinoStatement.Form;
 import dev.weir.engine.trino.TrinoStatement.Parameter;
 import dev.weir.engine.trino.TrinoStatement.SessionValue;
@@ -106,15 +103,14 @@ final class TrinoScan {
       inspect(visit.node(), visit.scope());
       pushChildren(visit.node(), visit.scope());
     }
-    Map<JsonNode, TableReference> references = new LinkedHashMap<>();
-    tables.forEach(table -> references.put(IntNode.valueOf(table.start()), table.reference()));
+    Map<Node, TableReference> references = new LinkedHashMap<>();
+    tables.forEach(table -> references.put(Query.opaque(), table.reference()));
     ParsedStatement parsed =
         new ParsedStatement(
             sql,
             mode,
             EditedText.of(sql, List.of()),
-            new SourceText(sql),
-            MissingNode.getInstance(),
+            Query.opaque(),
             Collections.unmodifiableMap(references),
             repeatable,
             false,
@@ -260,8 +256,8 @@ final class TrinoScan {
     tables.add(new Table(start, positions.end(node.getStop()), reference, form));
   }
 
-  /** Returns the value of a FOR … AS OF clause as the syntax tree that {@code Pin} reads. */
-  private JsonNode periodLiteral(QueryPeriodContext period) {
+  /** Returns the value of a FOR … AS OF clause in the form that {@code Pin} reads. */
+  private String periodLiteral(QueryPeriodContext period) {
     ParseTree value = period.end.getChildCount() == 1 ? period.end.getChild(0) : period.end;
     String text;
     if (value instanceof NumericLiteralContext number) {
@@ -285,9 +281,7 @@ final class TrinoScan {
           "FOR … AS OF requires a literal",
           "Write FOR VERSION AS OF 123 or FOR TIMESTAMP AS OF TIMESTAMP '2026-01-31 12:00:00 UTC'.");
     }
-    ObjectNode expression = JsonNodeFactory.instance.objectNode();
-    expression.putObject("literal").put("text", text);
-    return expression;
+    return text;
   }
 
   private static boolean isDefined(String name, @Nullable Scope innermost) {

@@ -1,14 +1,15 @@
 package dev.weir.engine.analyzer.lineage;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.query.SourceColumn;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Query;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,6 +38,7 @@ final class ColumnSources {
   private final ParsedStatement statement;
   private final Function<TableReference, @Nullable ResolvedRelation> relations;
   private final ExpressionLineage expressions = new ExpressionLineage(this::query);
+  private final Map<Query.Cte, List<ScopeColumn>> ctes = new IdentityHashMap<>();
   private int depth;
 
   private ColumnSources(
@@ -64,22 +66,16 @@ final class ColumnSources {
     }
   }
 
-  private List<ScopeColumn> query(JsonNode node, Scope outer) {
+  private List<ScopeColumn> query(Query query, Scope scope) {
     enter();
-    Map<String, List<ScopeColumn>> ctes = new HashMap<>(outer.ctes());
-    for (JsonNode entry : node.path("cte_map").path("map")) {
-      JsonNode body = entry.path("value");
-      List<ScopeColumn> columns = query(body.path("query_node"), outer.withCtes(Map.copyOf(ctes)));
-      ctes.put(
-          SyntaxTree.text(entry, "key").toLowerCase(Locale.ROOT),
-          named(columns, "", SyntaxTree.texts(body, "aliases")));
+    for (Query.Cte cte : query.ctes()) {
+      ctes.put(cte, named(query(cte.query(), scope), "", cte.columnAliases()));
     }
-    Scope scope = outer.withCtes(ctes);
     List<ScopeColumn> columns =
-        switch (SyntaxTree.text(node, "type")) {
-          case "SELECT_NODE" -> select(node, scope);
-          case "SET_OPERATION_NODE" -> setOperation(node, scope);
-          default -> throw new UnknownLineageException();
+        switch (query) {
+          case Query.Select select -> select(select, scope);
+          case Query.SetOperation operation -> setOperation(operation, scope);
+          case Query.Recursive _, Query.Other _ -> throw new UnknownLineageException();
         };
     depth--;
     return columns;
@@ -91,24 +87,23 @@ final class ColumnSources {
     }
   }
 
-  private List<ScopeColumn> setOperation(JsonNode node, Scope scope) {
+  private List<ScopeColumn> setOperation(Query.SetOperation operation, Scope scope) {
     List<List<ScopeColumn>> operands = new ArrayList<>();
-    node.path("children").forEach(child -> operands.add(query(child, scope)));
-    String type = SyntaxTree.text(node, "setop_type");
+    operation.operands().forEach(child -> operands.add(query(child, scope)));
     if (operands.isEmpty()) {
       throw new UnknownLineageException();
     }
-    if (!type.startsWith("UNION")) {
+    if (!operation.union()) {
       // In EXCEPT and INTERSECT, the other operands only filter rows and contribute no values.
       return operands.getFirst();
     }
     List<ScopeColumn> all = new ArrayList<>(operands.getFirst());
     for (List<ScopeColumn> operand : operands.subList(1, operands.size())) {
-      if (!type.equals("UNION_BY_NAME") && operand.size() != all.size()) {
+      if (!operation.byName() && operand.size() != all.size()) {
         throw new UnknownLineageException();
       }
       for (int i = 0; i < operand.size(); i++) {
-        int at = type.equals("UNION_BY_NAME") ? indexOf(operand.get(i), all) : i;
+        int at = operation.byName() ? indexOf(operand.get(i), all) : i;
         if (at < 0) {
           all.add(operand.get(i));
         } else {
@@ -138,18 +133,17 @@ final class ColumnSources {
     return -1;
   }
 
-  private List<ScopeColumn> select(JsonNode node, Scope scope) {
-    Scope inside = scope.with(from(node.path("from_table"), scope));
+  private List<ScopeColumn> select(Query.Select select, Scope scope) {
+    Scope inside = scope.with(from(select.from(), scope));
     List<ScopeColumn> selected = new ArrayList<>();
-    for (JsonNode item : node.path("select_list")) {
-      if (SyntaxTree.text(item, "type").equals("STAR")) {
-        selected.addAll(star(item, inside));
+    for (Expr item : select.items()) {
+      if (item instanceof Expr.Star star) {
+        selected.addAll(star(star, inside));
         continue;
       }
       ValueLineage value = expressions.read(item, inside);
-      String alias = SyntaxTree.text(item, "alias");
-      List<String> path = SyntaxTree.texts(item, "column_names");
-      String own = path.isEmpty() ? null : path.getLast();
+      String alias = item.alias();
+      String own = item instanceof Expr.Column column ? column.path().getLast() : null;
       selected.add(ScopeColumn.of(alias.isEmpty() ? own : alias, value));
       if (!alias.isEmpty()) {
         inside.aliases().putIfAbsent(alias.toLowerCase(Locale.ROOT), value);
@@ -158,35 +152,19 @@ final class ColumnSources {
     return selected;
   }
 
-  private List<ScopeColumn> star(JsonNode star, Scope inside) {
-    if (star.path("columns").asBoolean()
-        || star.hasNonNull("expr")
-        || !star.path("qualified_exclude_list").isEmpty()) {
+  private List<ScopeColumn> star(Expr.Star star, Scope inside) {
+    if (star.columns() || star.selector() != null || star.excludesQualified()) {
       throw new UnknownLineageException();
     }
-    String relation = SyntaxTree.text(star, "relation_name");
-    Set<String> excluded = ExpressionLineage.lower(SyntaxTree.texts(star, "exclude_list"));
-    Map<String, ValueLineage> replaced = new HashMap<>();
-    for (JsonNode entry : star.path("replace_list")) {
-      replaced.put(
-          SyntaxTree.text(entry, "key").toLowerCase(Locale.ROOT),
-          expressions.read(entry.path("value"), inside));
-    }
-    Map<String, String> renamed = new HashMap<>();
-    for (JsonNode entry : star.path("rename_list")) {
-      renamed.put(
-          SyntaxTree.text(entry.path("key"), "column").toLowerCase(Locale.ROOT),
-          SyntaxTree.text(entry, "value"));
-    }
+    String relation = star.qualifier();
     List<ScopeColumn> columns = new ArrayList<>();
     for (ScopeColumn column : inside.columns()) {
       String name = column.name() == null ? "" : column.name().toLowerCase(Locale.ROOT);
       if ((relation.isEmpty() ? !column.merged() : column.belongsTo(relation))
-          && !excluded.contains(name)) {
-        columns.add(
-            ScopeColumn.of(
-                renamed.getOrDefault(name, column.name()),
-                replaced.getOrDefault(name, column.value())));
+          && !star.excluded().contains(name)) {
+        Expr replaced = star.replaced().get(name);
+        ValueLineage value = replaced == null ? column.value() : expressions.read(replaced, inside);
+        columns.add(ScopeColumn.of(star.renamed().getOrDefault(name, column.name()), value));
       }
     }
     if (columns.isEmpty()) {
@@ -196,22 +174,23 @@ final class ColumnSources {
     return columns;
   }
 
-  private List<ScopeColumn> from(JsonNode table, Scope outer) {
+  private List<ScopeColumn> from(FromItem item, Scope outer) {
     enter();
-    List<String> names = SyntaxTree.texts(table, "column_name_alias");
-    String alias = SyntaxTree.text(table, "alias");
     List<ScopeColumn> columns =
-        switch (SyntaxTree.text(table, "type")) {
-          case "EMPTY" -> List.of();
-          case "BASE_TABLE" -> relation(table, alias, names, outer);
-          case "SUBQUERY" -> named(query(table.path("subquery").path("node"), outer), alias, names);
-          case "EXPRESSION_LIST" -> named(values(table, outer), alias, names);
-          case "TABLE_FUNCTION" -> named(List.of(function(table, outer)), alias, names);
-          case "JOIN" -> join(table, outer);
-          default -> throw new UnknownLineageException();
+        switch (item) {
+          case FromItem.Empty _ -> List.of();
+          case FromItem.Table table -> relation(table);
+          case FromItem.Subquery subquery -> query(subquery.query(), outer);
+          case FromItem.Values values -> values(values, outer);
+          case FromItem.TableFunction function -> List.of(function(function, outer));
+          case FromItem.Join join -> join(join, outer);
+          case FromItem.Pivot _, FromItem.Show _, FromItem.Other _ ->
+              throw new UnknownLineageException();
         };
     depth--;
-    return columns;
+    return item instanceof FromItem.Join
+        ? columns
+        : named(columns, item.label(), item.columnAliases());
   }
 
   /**
@@ -227,36 +206,24 @@ final class ColumnSources {
     return named;
   }
 
-  private List<ScopeColumn> relation(
-      JsonNode table, String alias, List<String> names, Scope outer) {
+  private List<ScopeColumn> relation(FromItem.Table table) {
     TableReference reference = statement.tables().get(table);
-    List<String> path = SyntaxTree.texts(table.path("qualified_name"), "path");
-    String label = alias.isEmpty() ? path.getLast() : alias;
     if (reference == null) {
-      List<ScopeColumn> ctes = outer.ctes().get(path.getLast().toLowerCase(Locale.ROOT));
-      if (ctes == null) {
-        // Lineage is not computed for a recursive common table expression.
-        throw new UnknownLineageException();
-      }
-      return named(ctes, label, names);
+      return ctes.get(table.findCte());
     }
     ResolvedRelation relation = relations.apply(reference);
     if (relation == null || relation instanceof ResolvedSchemaView) {
       throw new UnknownLineageException();
     }
-    List<ScopeColumn> columns =
-        relation.columns().stream()
-            .map(
-                name ->
-                    ScopeColumn.of(
-                        name, ValueLineage.of(new SourceColumn(relation.name().toString(), name))))
-            .toList();
-    return named(columns, label, names);
+    String source = relation.name().toString();
+    return relation.columns().stream()
+        .map(name -> ScopeColumn.of(name, ValueLineage.of(new SourceColumn(source, name))))
+        .toList();
   }
 
-  private List<ScopeColumn> values(JsonNode list, Scope outer) {
+  private List<ScopeColumn> values(FromItem.Values list, Scope outer) {
     List<ScopeColumn> columns = new ArrayList<>();
-    for (JsonNode row : list.path("values")) {
+    for (List<Expr> row : list.rows()) {
       for (int i = 0; i < row.size(); i++) {
         ValueLineage value = expressions.read(row.get(i), outer);
         if (i == columns.size()) {
@@ -269,25 +236,22 @@ final class ColumnSources {
     return columns;
   }
 
-  private ScopeColumn function(JsonNode table, Scope outer) {
-    JsonNode function = table.path("function");
-    String name =
-        ONE_COLUMN.get(SyntaxTree.text(function, "function_name").toLowerCase(Locale.ROOT));
-    if (name == null || SyntaxTree.text(table, "with_ordinality").equals("WITH_ORDINALITY")) {
+  private ScopeColumn function(FromItem.TableFunction function, Scope outer) {
+    String name = ONE_COLUMN.get(function.call().name());
+    if (name == null || function.withOrdinality()) {
       throw new UnknownLineageException();
     }
-    return ScopeColumn.of(name, expressions.read(function, outer));
+    return ScopeColumn.of(name, expressions.read(function.call(), outer));
   }
 
-  private List<ScopeColumn> join(JsonNode join, Scope outer) {
-    List<ScopeColumn> left = new ArrayList<>(from(join.path("left"), outer));
-    List<ScopeColumn> right = new ArrayList<>(from(join.path("right"), outer.with(left)));
-    String type = SyntaxTree.text(join, "join_type");
-    if (type.equals("SEMI") || type.equals("ANTI")) {
+  private List<ScopeColumn> join(FromItem.Join join, Scope outer) {
+    List<ScopeColumn> left = new ArrayList<>(from(join.left(), outer));
+    List<ScopeColumn> right = new ArrayList<>(from(join.right(), outer.with(left)));
+    if (join.type() == FromItem.JoinType.SEMI || join.type() == FromItem.JoinType.ANTI) {
       return left;
     }
-    List<String> using = SyntaxTree.texts(join, "using_columns");
-    if (SyntaxTree.text(join, "ref_type").equals("NATURAL")) {
+    List<String> using = new ArrayList<>(join.using());
+    if (join.pairing() == FromItem.Pairing.NATURAL) {
       left.stream()
           .filter(column -> !column.merged() && column.name() != null)
           .map(ScopeColumn::name)
@@ -295,7 +259,7 @@ final class ColumnSources {
           .forEach(using::add);
     }
     for (String name : using) {
-      merge(name, type, left, right);
+      merge(name, join.type(), left, right);
     }
     left.addAll(right);
     return left;
@@ -305,7 +269,7 @@ final class ColumnSources {
    * Merges the two columns of a USING or NATURAL join into one, at the position of the left column.
    */
   private static void merge(
-      String name, String type, List<ScopeColumn> left, List<ScopeColumn> right) {
+      String name, FromItem.JoinType type, List<ScopeColumn> left, List<ScopeColumn> right) {
     int inLeft = indexOf(name, left);
     int inRight = indexOf(name, right);
     if (inLeft < 0 || inRight < 0) {
@@ -315,9 +279,9 @@ final class ColumnSources {
     ValueLineage second = right.get(inRight).value();
     ValueLineage shown =
         switch (type) {
-          case "INNER", "LEFT" -> first;
-          case "RIGHT" -> second;
-          default -> first.union(second);
+          case INNER, LEFT, SEMI, ANTI -> first;
+          case RIGHT -> second;
+          case FULL, OTHER -> first.union(second);
         };
     left.set(inLeft, left.get(inLeft).asMerged());
     right.set(inRight, right.get(inRight).asMerged());

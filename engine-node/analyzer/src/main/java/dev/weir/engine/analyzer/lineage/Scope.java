@@ -16,15 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param columns the columns of the FROM clause
  * @param aliases earlier select list aliases, by lowercase name; extended while the select list is
  *     read
- * @param ctes the columns of common table expressions, by lowercase name
  * @param outer the enclosing scope; null at the top level
  */
-record Scope(
-    List<ScopeColumn> columns,
-    Map<String, ValueLineage> aliases,
-    Map<String, List<ScopeColumn>> ctes,
-    @Nullable Scope outer) {
-  static final Scope EMPTY = new Scope(List.of(), Map.of(), Map.of(), null);
+record Scope(List<ScopeColumn> columns, Map<String, ValueLineage> aliases, @Nullable Scope outer) {
+
+  static final Scope EMPTY = new Scope(List.of(), Map.of(), null);
 
   /**
    * Names that DuckDB treats as function calls without parentheses unless a column has the same
@@ -35,12 +31,7 @@ record Scope(
 
   /** Returns the nested scope of a FROM clause with the given columns. */
   Scope with(List<ScopeColumn> from) {
-    return new Scope(from, new HashMap<>(), ctes, this);
-  }
-
-  /** Returns this scope with the given common table expressions. */
-  Scope withCtes(Map<String, List<ScopeColumn>> visibleCtes) {
-    return new Scope(columns, aliases, visibleCtes, outer);
+    return new Scope(from, new HashMap<>(), this);
   }
 
   /**

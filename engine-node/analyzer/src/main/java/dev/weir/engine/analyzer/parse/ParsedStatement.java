@@ -1,20 +1,19 @@
 package dev.weir.engine.analyzer.parse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.SourcePosition;
+import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.sql.EditedText;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * A query that has been parsed and passed the allow-list checks. Immutable; callers must not modify
- * the syntax trees.
+ * A query that has been parsed and passed the allow-list checks. Immutable.
  *
  * @param sql the original text
  * @param mode whether to run or explain the query
  * @param text the text for DuckDB, before table names are rewritten
- * @param source the same text, for converting DuckDB's byte offsets
  * @param root the query's syntax tree
  * @param tables every table reference by its syntax tree node, unordered and excluding common table
  *     expressions
@@ -29,9 +28,8 @@ public record ParsedStatement(
     String sql,
     Dialect.Mode mode,
     EditedText text,
-    SourceText source,
-    JsonNode root,
-    Map<JsonNode, TableReference> tables,
+    Query root,
+    Map<Node, TableReference> tables,
     boolean repeatable,
     boolean usesNumbers,
     Set<String> userNames,

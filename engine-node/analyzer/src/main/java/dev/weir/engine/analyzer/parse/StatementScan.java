@@ -1,18 +1,17 @@
 package dev.weir.engine.analyzer.parse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.UserFunctions;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -20,22 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Walks a syntax tree once to collect its table references and reject disallowed constructs.
  * Anything not known to be safe is rejected, so a node type added by a DuckDB upgrade causes an
- * error rather than a security hole. Iterative, because syntax trees can be very deep.
+ * error rather than a security hole.
  */
 final class StatementScan {
-  private static final Set<String> TABLE_NODES =
-      Set.of(
-          "BASE_TABLE",
-          "SUBQUERY",
-          "JOIN",
-          "TABLE_FUNCTION",
-          "EXPRESSION_LIST",
-          "EMPTY",
-          "PIVOT",
-          "SHOW_REF");
-  private static final Set<String> QUERY_NODES =
-      Set.of("SELECT_NODE", "SET_OPERATION_NODE", "RECURSIVE_CTE_NODE", "CTE_NODE");
-
   /**
    * Functions that Weir overrides with a macro. A qualified call would reach DuckDB's version and
    * return the name of an internal database.
@@ -43,14 +29,11 @@ final class StatementScan {
   private static final Set<String> CATALOG_FUNCTIONS =
       Set.of("current_database", "current_catalog");
 
-  private record Visit(JsonNode node, Set<String> cteNames) {}
-
   private final SourceText source;
   private final EditedText edited;
   private final String sql;
   private final FunctionPolicy policy;
-  private final Deque<Visit> pending = new ArrayDeque<>();
-  private final Map<JsonNode, TableReference> tables = new IdentityHashMap<>();
+  private final Map<Node, TableReference> tables = new IdentityHashMap<>();
   private final Set<String> userNames = new HashSet<>();
   private boolean repeatable = true;
   private boolean usesNumbers;
@@ -62,7 +45,7 @@ final class StatementScan {
     this.policy = policy;
   }
 
-  Map<JsonNode, TableReference> tables() {
+  Map<Node, TableReference> tables() {
     return tables;
   }
 
@@ -78,137 +61,65 @@ final class StatementScan {
     return Set.copyOf(userNames);
   }
 
-  void scan(JsonNode root) {
-    pending.push(new Visit(root, Set.of()));
-    while (!pending.isEmpty()) {
-      Visit visit = pending.pop();
-      if (visit.node().isArray()) {
-        visit.node().forEach(child -> push(child, visit.cteNames()));
-      } else if (visit.node().isObject()) {
-        scanObject(visit.node(), visit.cteNames());
+  void scan(Query root) {
+    for (Node node : root.findAll(Node.class)) {
+      repeatable &= !node.isSampled();
+      switch (node) {
+        case Query.Other _ ->
+            throw unsupported(
+                "this query form",
+                node,
+                "A WITH clause can define only queries. Run INSERT, UPDATE and DELETE on their own.");
+        // A reference to such a name from outside its scope would make DuckDB read a file.
+        case Query.Cte cte when cte.name().contains("/") || cte.name().contains("\\") ->
+            throw unsupported("a WITH name that contains a slash or backslash", node, null);
+        case FromItem item -> scanFromItem(item);
+        case Expr.Call call when !isTableFunction(call) -> scanFunction(call);
+        case Expr.Column column -> scanColumn(column.path());
+        case Query.Select _, Query.SetOperation _, Query.Recursive _ -> {}
+        case Query.Cte _, Query.Modifier _, Expr _ -> {}
       }
     }
   }
 
-  private void scanObject(JsonNode node, Set<String> cteNames) {
-    String type = SyntaxTree.text(node, "type");
-    if (node.has("cte_map")) {
-      scanQuery(node, type, cteNames);
-      return;
-    }
-    if (!node.has("class")
-        && (TABLE_NODES.contains(type) || (node.has("sample") && node.has("alias")))) {
-      scanTable(node, type, cteNames);
-      return;
-    }
-    if (node.has("function_name")) {
-      scanFunction(node, policy.allowsExpression(SyntaxTree.text(node, "function_name")));
-    } else if (type.equals("COLUMN_REF")) {
-      scanColumn(node);
-    }
-    pushChildren(node, cteNames, "");
+  private static boolean isTableFunction(Expr.Call call) {
+    return call.parent() instanceof FromItem.TableFunction function && function.call() == call;
   }
 
-  /**
-   * Scans a query node. A common table expression (CTE) is visible to later CTEs and to the query
-   * body. It is visible to itself only if it is recursive.
-   */
-  private void scanQuery(JsonNode node, String type, Set<String> outer) {
-    if (!QUERY_NODES.contains(type)) {
-      throw notAllowed(
-          ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "this query form",
-          node,
-          "A WITH clause can define only queries. Run INSERT, UPDATE and DELETE on their own.");
-    }
-    Set<String> seen = outer;
-    for (JsonNode entry : node.get("cte_map").path("map")) {
-      String name = SyntaxTree.text(entry, "key").toLowerCase(Locale.ROOT);
-      if (name.contains("/") || name.contains("\\")) {
-        // Reject a WITH name that looks like a path: a reference to it from outside its scope would
-        // make DuckDB read the file at that path.
-        throw notAllowed(
-            ErrorCode.STATEMENT_NOT_SUPPORTED,
-            "a WITH name that contains a slash or backslash",
-            node,
-            null);
-      }
-      Set<String> withName = new HashSet<>(seen);
-      withName.add(name);
-      JsonNode body = entry.path("value").path("query_node");
-      boolean recursive = SyntaxTree.text(body, "type").equals("RECURSIVE_CTE_NODE");
-      push(entry.path("value"), recursive ? withName : seen);
-      seen = withName;
-    }
-    if (node.hasNonNull("sample")) {
-      repeatable = false;
-    }
-    pushChildren(node, seen, "cte_map");
-  }
-
-  private void scanTable(JsonNode node, String type, Set<String> cteNames) {
-    if (!TABLE_NODES.contains(type)) {
-      throw notAllowed(ErrorCode.STATEMENT_NOT_SUPPORTED, "this kind of FROM item", node, null);
-    }
-    if (node.hasNonNull("sample")) {
-      repeatable = false;
-    }
-    String checkedField = "";
-    switch (type) {
-      case "BASE_TABLE" -> {
-        List<String> path = SyntaxTree.texts(node.path("qualified_name"), "path");
-        if (path.size() > 1 || !cteNames.contains(path.getFirst().toLowerCase(Locale.ROOT))) {
-          tables.put(node, reference(node, path));
-        }
-      }
-      case "TABLE_FUNCTION" -> {
-        JsonNode function = node.path("function");
-        String name = SyntaxTree.text(function, "function_name").toLowerCase(Locale.ROOT);
+  private void scanFromItem(FromItem item) {
+    switch (item) {
+      case FromItem.Table table when table.findCte() == null -> tables.put(table, reference(table));
+      case FromItem.TableFunction function -> {
+        String name = function.call().name();
         if (!policy.allowsTable(name)) {
-          throw unknownFunction(name, node, policy.tables());
+          throw unknownFunction(name, item, policy.tables());
         }
         usesNumbers |= name.equals("numbers") || name.equals("numbers_mt");
-        // The table function was checked above; only its arguments remain to be checked as
-        // expressions.
-        checkedField = "function";
-        pushChildren(function, cteNames, "");
       }
-      case "SHOW_REF" -> {
-        String kind = SyntaxTree.text(node, "show_type");
-        if (node.path("query").isMissingNode()
-            || node.path("query").isNull()
-            || !(kind.equals("DESCRIBE") || kind.equals("SUMMARY"))) {
-          throw notAllowed(ErrorCode.STATEMENT_NOT_SUPPORTED, "SHOW in FROM", node, null);
-        }
-      }
-      default -> {}
+      case FromItem.Show show when !show.describesQuery() ->
+          throw unsupported("SHOW in FROM", item, null);
+      case FromItem.Other _ -> throw unsupported("this kind of FROM item", item, null);
+      case FromItem.Table _, FromItem.Show _, FromItem.Join _, FromItem.Subquery _ -> {}
+      case FromItem.Values _, FromItem.Pivot _, FromItem.Empty _ -> {}
     }
-    pushChildren(node, cteNames, checkedField);
   }
 
-  private TableReference reference(JsonNode node, List<String> path) {
-    int location = SyntaxTree.location(node);
-    int start = location < 0 ? -1 : source.charAt(location);
-    int end = location < 0 ? -1 : source.charAt(location + SyntaxTree.locationLength(node));
-    JsonNode at = node.path("at_clause");
-    boolean pinned = at.isObject();
+  private TableReference reference(FromItem.Table table) {
+    int start = table.origin().start() < 0 ? -1 : source.charAt(table.origin().start());
+    int length = start < 0 ? 0 : source.charAt(table.origin().end()) - start;
+    Expr at = table.at() instanceof Expr.Cast cast ? cast.operand() : table.at();
+    String atLiteral = at instanceof Expr.Literal literal ? literal.text() : null;
     return new TableReference(
-        path,
-        SyntaxTree.text(node, "alias"),
-        pinned ? SyntaxTree.text(at, "unit") : null,
-        pinned ? at.get("expr") : null,
-        start,
-        Math.max(0, end - start));
+        table.path(), table.alias(), table.atUnit(), atLiteral, start, length);
   }
 
-  private void scanFunction(JsonNode node, boolean allowed) {
-    String name = SyntaxTree.text(node, "function_name").toLowerCase(Locale.ROOT);
+  private void scanFunction(Expr.Call node) {
+    String name = node.name();
     boolean user = UserFunctions.contains(name);
     if (user) {
       userNames.add(name + "()");
     }
-    if ((user || CATALOG_FUNCTIONS.contains(name))
-        && node.path("qualified_name").path("path").size() > 1) {
+    if ((user || CATALOG_FUNCTIONS.contains(name)) && node.path().size() > 1) {
       throw notAllowed(
           ErrorCode.FUNCTION_NOT_ALLOWED,
           "a schema before " + name,
@@ -217,14 +128,13 @@ final class StatementScan {
     }
     if (policy.isVolatile(name)) {
       repeatable = false;
-    } else if (!allowed) {
+    } else if (!policy.allowsExpression(name)) {
       throw unknownFunction(name, node, policy.expressions());
     }
   }
 
   /** Detects {@code current_date} and similar functions, which parse as column references. */
-  private void scanColumn(JsonNode node) {
-    List<String> names = SyntaxTree.texts(node, "column_names");
+  private void scanColumn(List<String> names) {
     if (names.size() == 1 && UserFunctions.contains(names.getFirst())) {
       userNames.add(names.getFirst());
     }
@@ -233,23 +143,11 @@ final class StatementScan {
     }
   }
 
-  private void pushChildren(JsonNode node, Set<String> cteNames, String except) {
-    Iterator<Map.Entry<String, JsonNode>> fields = node.fields();
-    while (fields.hasNext()) {
-      Map.Entry<String, JsonNode> field = fields.next();
-      if (!field.getKey().equals(except)) {
-        push(field.getValue(), cteNames);
-      }
-    }
+  private WeirException unsupported(String construct, Node node, @Nullable String hint) {
+    return notAllowed(ErrorCode.STATEMENT_NOT_SUPPORTED, construct, node, hint);
   }
 
-  private void push(JsonNode node, Set<String> cteNames) {
-    if (node.isContainerNode() && !node.isEmpty()) {
-      pending.push(new Visit(node, cteNames));
-    }
-  }
-
-  private WeirException unknownFunction(String name, JsonNode node, Iterable<String> known) {
+  private WeirException unknownFunction(String name, Node node, Iterable<String> known) {
     if (policy.denies(name)) {
       return notAllowed(
           ErrorCode.FUNCTION_NOT_ALLOWED,
@@ -268,18 +166,18 @@ final class StatementScan {
   }
 
   private WeirException notAllowed(
-      ErrorCode code, String construct, JsonNode node, @Nullable String hint) {
+      ErrorCode code, String construct, Node node, @Nullable String hint) {
     return new WeirException(
         code, construct + " is not allowed in queries", hint, position(node), null);
   }
 
-  private @Nullable SourcePosition position(JsonNode node) {
-    int location = SyntaxTree.location(node);
+  private @Nullable SourcePosition position(Node node) {
+    int location = node.origin().start();
     if (location < 0) {
       return null;
     }
     int start = source.charAt(location);
-    int end = source.charAt(location + SyntaxTree.locationLength(node));
+    int end = source.charAt(node.origin().end());
     int from = edited.toOriginal(start);
     return new SourceText(sql).position(from, Math.max(from, edited.toOriginal(end)));
   }

@@ -1,6 +1,5 @@
 package dev.weir.engine.analyzer.parse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code [weir, namespace, table]}
  * @param alias empty if there is none
  * @param atUnit {@code VERSION} or {@code TIMESTAMP}; null if there is no AT clause
- * @param atExpression syntax tree of the version or time; null if there is no AT clause
+ * @param atLiteral the version or time; null unless there is an AT clause with a literal
  * @param start index of the first character in the text passed to DuckDB, or -1 if DuckDB reports
  *     none
  * @param length length in characters, including the alias and the AT clause
@@ -20,6 +19,6 @@ public record TableReference(
     List<String> path,
     String alias,
     @Nullable String atUnit,
-    @Nullable JsonNode atExpression,
+    @Nullable String atLiteral,
     int start,
     int length) {}

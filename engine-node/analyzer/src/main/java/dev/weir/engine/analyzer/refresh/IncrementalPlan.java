@@ -1,9 +1,10 @@
 package dev.weir.engine.analyzer.refresh;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
 import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Query;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -51,21 +52,23 @@ public record IncrementalPlan(List<Merge> merges, @Nullable String obstacle) {
           "BOOLEAN|U?(TINYINT|SMALLINT|INTEGER|BIGINT)|HUGEINT|DECIMAL\\(\\d+,\\d+\\)|FLOAT|DOUBLE"
               + "|VARCHAR|BLOB|UUID|DATE|TIME|TIMESTAMP( WITH TIME ZONE)?");
 
-  private static final List<String> OTHER_CLAUSES = List.of("having", "qualify", "sample");
-
   /** Analyzes the syntax of a query and of its views and policies. */
   public static IncrementalPlan of(RefreshQuery query) {
-    JsonNode root = query.statement().root();
-    boolean aggregate = isAggregate(root);
+    Query.Select aggregate =
+        query.statement().root() instanceof Query.Select select && isAggregate(select)
+            ? select
+            : null;
     Optional<String> obstacle =
         query
             .volatility()
-            .or(() -> findUnsupported(query, aggregate).map(part -> "the query uses " + part))
-            .or(() -> aggregate ? checkGroups(query) : Optional.empty());
+            .or(
+                () ->
+                    findUnsupported(query, aggregate != null).map(part -> "the query uses " + part))
+            .or(() -> aggregate == null ? Optional.empty() : checkGroups(query, aggregate));
     List<Merge> merges =
-        aggregate
-            ? root.path("select_list").valueStream().map(IncrementalPlan::merge).toList()
-            : List.of();
+        aggregate == null
+            ? List.of()
+            : aggregate.items().stream().map(IncrementalPlan::merge).toList();
     return new IncrementalPlan(merges, obstacle.orElse(null));
   }
 
@@ -88,19 +91,14 @@ public record IncrementalPlan(List<Merge> merges, @Nullable String obstacle) {
     return this;
   }
 
-  private static boolean isAggregate(JsonNode select) {
-    return !select.path("group_sets").isEmpty()
-        || isGroupByAll(select)
-        || select.path("select_list").valueStream().anyMatch(item -> merge(item) != Merge.GROUP);
+  private static boolean isAggregate(Query.Select select) {
+    return select.grouping() != Query.Grouping.NONE
+        || select.items().stream().anyMatch(item -> merge(item) != Merge.GROUP);
   }
 
-  private static boolean isGroupByAll(JsonNode select) {
-    return SyntaxTree.text(select, "aggregate_handling").equals("FORCE_AGGREGATES");
-  }
-
-  private static Merge merge(JsonNode item) {
-    return SyntaxTree.text(item, "class").equals("FUNCTION")
-        ? AGGREGATES.getOrDefault(RowExpressions.functionName(item), Merge.GROUP)
+  private static Merge merge(Expr item) {
+    return item instanceof Expr.Call call && !call.window()
+        ? AGGREGATES.getOrDefault(call.name(), Merge.GROUP)
         : Merge.GROUP;
   }
 
@@ -111,7 +109,7 @@ public record IncrementalPlan(List<Merge> merges, @Nullable String obstacle) {
             .map(part -> part.map(name -> "a view with " + name));
     Stream<Optional<String>> policies =
         query.policies().stream()
-            .map(policy -> RowExpressions.findUnsupported(policy.root().path("select_list")))
+            .map(policy -> RowExpressions.findUnsupported(policy.root()))
             .map(
                 part ->
                     part.map(
@@ -121,105 +119,88 @@ public record IncrementalPlan(List<Merge> merges, @Nullable String obstacle) {
   }
 
   private static Optional<String> findUnsupported(ParsedStatement statement, boolean aggregate) {
-    JsonNode select = statement.root();
-    if (!SyntaxTree.text(select, "type").equals("SELECT_NODE")) {
+    if (!(statement.root() instanceof Query.Select select)) {
       return Optional.of("a set operation");
     }
-    if (!select.path("cte_map").path("map").isEmpty()) {
+    if (!select.ctes().isEmpty()) {
       return Optional.of("WITH");
     }
-    JsonNode from = select.path("from_table");
-    TableReference table = statement.tables().get(from);
-    if (table == null || table.atUnit() != null || !from.path("column_name_alias").isEmpty()) {
+    TableReference table = statement.tables().get(select.from());
+    if (table == null || table.atUnit() != null || !select.from().columnAliases().isEmpty()) {
       return Optional.of("a FROM clause other than one table or view");
     }
-    for (JsonNode modifier : select.path("modifiers")) {
-      if (!SyntaxTree.text(modifier, "type").equals("ORDER_MODIFIER")) {
-        return Optional.of("DISTINCT, LIMIT or OFFSET");
-      }
+    if (!select.modifiers().stream().allMatch(Query.OrderBy.class::isInstance)) {
+      return Optional.of("DISTINCT, LIMIT or OFFSET");
     }
     if (!aggregate && isAggregate(select)) {
       return Optional.of("an aggregate");
     }
-    List<JsonNode> expressions = new ArrayList<>(List.of(select.path("where_clause")));
-    expressions.add(select.path(aggregate ? "group_expressions" : "modifiers"));
-    for (JsonNode item : select.path("select_list")) {
+    if (select.having() != null || select.qualify() != null || select.isSampled()) {
+      return Optional.of(
+          select.having() != null ? "HAVING" : select.isSampled() ? "SAMPLE" : "QUALIFY");
+    }
+    List<Node> expressions = new ArrayList<>(Stream.ofNullable(select.where()).toList());
+    expressions.addAll(aggregate ? select.groupBy() : select.modifiers());
+    for (Expr item : select.items()) {
       if (merge(item) == Merge.GROUP) {
         expressions.add(item);
-      } else if (isPlainCall(item)) {
-        expressions.addAll(List.of(item.path("arguments"), item.path("filter")));
+      } else if (item instanceof Expr.Call call && isPlainCall(call)) {
+        expressions.addAll(call.children());
       } else {
         return Optional.of("an aggregate with DISTINCT, ORDER BY or several arguments");
       }
     }
-    return OTHER_CLAUSES.stream()
-        .filter(select::hasNonNull)
-        .map(clause -> clause.toUpperCase(Locale.ROOT))
-        .findFirst()
-        .or(
-            () ->
-                expressions.stream()
-                    .flatMap(each -> RowExpressions.findUnsupported(each).stream())
-                    .findFirst());
+    return expressions.stream()
+        .flatMap(each -> RowExpressions.findUnsupported(each).stream())
+        .findFirst();
   }
 
-  private static boolean isPlainCall(JsonNode call) {
-    return !call.path("distinct").asBoolean()
-        && !call.path("export_state").asBoolean()
-        && SyntaxTree.text(call, "schema").isEmpty()
-        && call.path("order_bys").path("orders").isEmpty()
-        && call.path("arguments").size() <= 1;
+  private static boolean isPlainCall(Expr.Call call) {
+    return !call.modified() && call.path().size() == 1 && call.arguments().size() <= 1;
   }
 
   /** Checks that the columns which are not aggregates identify a group, and nothing more. */
-  private static Optional<String> checkGroups(RefreshQuery query) {
-    JsonNode select = query.statement().root();
-    List<JsonNode> items = select.path("select_list").valueStream().toList();
-    List<JsonNode> keys = items.stream().filter(item -> merge(item) == Merge.GROUP).toList();
+  private static Optional<String> checkGroups(RefreshQuery query, Query.Select select) {
+    List<Expr> items = select.items();
+    List<Expr> keys = items.stream().filter(item -> merge(item) == Merge.GROUP).toList();
     Set<String> aggregates =
         items.stream()
             .filter(item -> merge(item) != Merge.GROUP)
             .map(IncrementalPlan::alias)
             .collect(Collectors.toSet());
-    if (RowExpressions.expressions(select.path("select_list")).stream()
-        .anyMatch(node -> SyntaxTree.text(node, "class").equals("STAR"))) {
+    if (items.stream().anyMatch(item -> !item.findAll(Expr.Star.class).isEmpty())) {
       return Optional.of("the query uses * or COLUMNS in an aggregate");
     }
     if (keys.stream()
-        .flatMap(key -> RowExpressions.expressions(key).stream())
-        .flatMap(node -> SyntaxTree.texts(node, "column_names").stream())
+        .flatMap(key -> key.findAll(Expr.Column.class).stream())
+        .flatMap(column -> column.path().stream())
         .anyMatch(name -> aggregates.contains(name.toLowerCase(Locale.ROOT)))) {
       return Optional.of("a column is computed from an aggregate");
     }
-    JsonNode groups = select.path("group_expressions");
-    JsonNode sets = select.path("group_sets");
-    if (sets.size() > 1 || sets.path(0).size() != groups.size()) {
+    if (select.grouping() == Query.Grouping.SETS) {
       return Optional.of("the query uses grouping sets");
     }
-    if (isGroupByAll(select) && !select.path("modifiers").isEmpty()) {
+    if (select.grouping() == Query.Grouping.ALL && !select.modifiers().isEmpty()) {
       // A sort expression that is not selected could become a grouping key.
       return Optional.of("the query uses ORDER BY with GROUP BY ALL");
     }
     Set<String> inputs = inputNames(query);
-    return groups.valueStream().allMatch(group -> isSelected(group, keys, inputs))
+    return select.groupBy().stream().allMatch(group -> isSelected(group, keys, inputs))
         ? Optional.empty()
         : Optional.of("a GROUP BY expression is not a column of the result");
   }
 
-  private static boolean isSelected(JsonNode group, List<JsonNode> keys, Set<String> inputs) {
-    if (SyntaxTree.text(group, "class").equals("CONSTANT")) {
+  private static boolean isSelected(Expr group, List<Expr> keys, Set<String> inputs) {
+    if (group instanceof Expr.Literal) {
       // A position in the select list, or a value that is the same in all rows.
       return true;
     }
-    JsonNode normal = RowExpressions.normalize(group);
-    List<String> path = SyntaxTree.texts(group, "column_names");
+    List<String> path = group instanceof Expr.Column column ? column.path() : List.of();
     // In GROUP BY, an input column takes precedence over an alias of the same name.
     String name = path.size() == 1 ? path.getFirst().toLowerCase(Locale.ROOT) : null;
     return keys.stream()
         .anyMatch(
-            key ->
-                RowExpressions.normalize(key).equals(normal)
-                    || (alias(key).equals(name) && !inputs.contains(name)));
+            key -> key.isSameAs(group) || (alias(key).equals(name) && !inputs.contains(name)));
   }
 
   /** Returns the names that may refer to the input: its columns, and the input itself. */
@@ -235,7 +216,7 @@ public record IncrementalPlan(List<Merge> merges, @Nullable String obstacle) {
         .collect(Collectors.toSet());
   }
 
-  private static String alias(JsonNode item) {
-    return SyntaxTree.text(item, "alias").toLowerCase(Locale.ROOT);
+  private static String alias(Expr item) {
+    return item.alias().toLowerCase(Locale.ROOT);
   }
 }

@@ -1,15 +1,13 @@
 package dev.weir.engine.analyzer.refresh;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Operator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes expressions whose value depends on one row only. It is an allow list: an expression
@@ -41,64 +39,28 @@ final class RowExpressions {
               .strip()
               .split("\\s+"));
 
-  private static final Set<String> CLASSES =
-      Set.of(
-          "BETWEEN",
-          "CASE",
-          "CAST",
-          "COLUMN_REF",
-          "COMPARISON",
-          "CONJUNCTION",
-          "CONSTANT",
-          "OPERATOR",
-          "STAR",
-          "TYPE");
-
   private RowExpressions() {}
 
   /** Names the first part of a syntax tree that is not allowed; empty if there is none. */
-  static Optional<String> findUnsupported(JsonNode tree) {
-    for (JsonNode node : expressions(tree)) {
-      String type = SyntaxTree.text(node, "class");
-      if (type.equals("FUNCTION")) {
-        if (!FUNCTIONS.contains(functionName(node))) {
-          return Optional.of("the function " + functionName(node) + " in this position");
-        }
-      } else if (SyntaxTree.text(node, "type").equals("GROUPING_FUNCTION")) {
-        return Optional.of("GROUPING");
-      } else if (!CLASSES.contains(type)) {
-        return Optional.of("a " + type.toLowerCase(Locale.ROOT).replace('_', ' ') + " expression");
-      }
-    }
-    return Optional.empty();
+  static Optional<String> findUnsupported(Node tree) {
+    return tree.findAll(Expr.class).stream()
+        .flatMap(expression -> Stream.ofNullable(nameIfUnsupported(expression)))
+        .findFirst();
   }
 
-  static String functionName(JsonNode node) {
-    return SyntaxTree.text(node, "function_name").toLowerCase(Locale.ROOT);
-  }
-
-  /** Returns all expressions in a syntax tree, the outer ones first. */
-  static List<JsonNode> expressions(JsonNode tree) {
-    List<JsonNode> found = new ArrayList<>();
-    Deque<JsonNode> pending = new ArrayDeque<>(List.of(tree));
-    while (!pending.isEmpty()) {
-      JsonNode node = pending.poll();
-      if (node.has("class")) {
-        found.add(node);
-      }
-      node.forEach(pending::add);
-    }
-    return found;
-  }
-
-  /** Returns a copy of an expression that equals the copies of the same expression elsewhere. */
-  static JsonNode normalize(JsonNode expression) {
-    ObjectNode copy = expression.deepCopy();
-    // An inner alias is significant: it names a field of a struct.
-    copy.remove("alias");
-    for (JsonNode node : expressions(copy)) {
-      ((ObjectNode) node).remove(List.of("query_location", "query_location_length"));
-    }
-    return copy;
+  private static @Nullable String nameIfUnsupported(Expr expression) {
+    return switch (expression) {
+      case Expr.Call call when call.window() -> "a window expression";
+      case Expr.Call call ->
+          FUNCTIONS.contains(call.name())
+              ? null
+              : "the function " + call.name() + " in this position";
+      case Expr.Operation operation ->
+          operation.operator() == Operator.GROUPING ? "GROUPING" : null;
+      case Expr.Case _, Expr.Cast _, Expr.Column _, Expr.Literal _, Expr.Star _, Expr.TypeName _ ->
+          null;
+      case Expr.Lambda _, Expr.Parameter _, Expr.Positional _, Expr.Subquery _, Expr.Other _ ->
+          "a " + expression.origin().toString().toLowerCase(Locale.ROOT) + " expression";
+    };
   }
 }

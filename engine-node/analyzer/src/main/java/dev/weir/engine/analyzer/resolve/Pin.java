@@ -1,10 +1,8 @@
 package dev.weir.engine.analyzer.resolve;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
 import dev.weir.engine.analyzer.parse.TableReference;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -14,7 +12,6 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.Objects;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotRef;
@@ -43,12 +40,15 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis, @Nullab
    * reference has no AT clause.
    */
   public static Pin of(TableReference reference, Pin general) {
-    JsonNode expression = reference.atExpression();
-    if (reference.atUnit() == null || expression == null) {
+    if (reference.atUnit() == null) {
       return general;
     }
-    Pin pin =
-        parse(!reference.atUnit().toUpperCase(Locale.ROOT).equals("VERSION"), literal(expression));
+    if (reference.atLiteral() == null) {
+      throw invalid(
+          "AT requires a literal: AT (VERSION => 123) or AT (TIMESTAMP => '2026-01-31 12:00')",
+          null);
+    }
+    Pin pin = parse(!reference.atUnit().equalsIgnoreCase("VERSION"), reference.atLiteral());
     return SnapshotRef.MAIN_BRANCH.equals(pin.ref()) ? general : pin;
   }
 
@@ -88,17 +88,6 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis, @Nullab
     return ref == null
         ? "Pin[snapshotId=" + snapshotId + ", epochMillis=" + epochMillis + "]"
         : "Pin[ref=" + HexFormat.of().formatHex(ref.getBytes(StandardCharsets.UTF_8)) + "]";
-  }
-
-  private static String literal(JsonNode expression) {
-    JsonNode value = expression.has("child") ? expression.get("child") : expression;
-    JsonNode text = value.path("literal").path("text");
-    if (text.isMissingNode()) {
-      throw invalid(
-          "AT requires a literal: AT (VERSION => 123) or AT (TIMESTAMP => '2026-01-31 " + "12:00')",
-          null);
-    }
-    return SyntaxTree.text(value.path("literal"), "text");
   }
 
   /**

@@ -2,15 +2,15 @@ package dev.weir.engine.analyzer.resolve;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.StatementParser;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
 import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Query;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,10 +45,6 @@ public record ViewDefinition(
 
   private static final List<String> DIALECTS = List.of("weir", "duckdb");
   private static final ObjectMapper JSON = JsonMappers.STRICT;
-
-  /** Syntax tree fields of the modifiers that change the columns of a {@code *}. */
-  private static final List<String> STAR_CHANGES =
-      List.of("exclude_list", "qualified_exclude_list", "replace_list", "rename_list");
 
   static ViewDefinition of(
       RelationName name, String location, ViewMetadata metadata, StatementParser parser) {
@@ -122,16 +118,13 @@ public record ViewDefinition(
   }
 
   private static @Nullable TableReference loneStar(ParsedStatement statement) {
-    JsonNode items = statement.root().path("select_list");
-    JsonNode star = items.path(0);
-    JsonNode from = statement.root().path("from_table");
-    boolean lone =
-        items.size() == 1
-            && SyntaxTree.text(star, "type").equals("STAR")
-            && !star.path("columns").asBoolean()
-            && STAR_CHANGES.stream().allMatch(change -> star.path(change).isEmpty())
-            && from.path("column_name_alias").isEmpty();
-    return lone ? statement.tables().get(from) : null;
+    return statement.root() instanceof Query.Select select
+            && select.items().size() == 1
+            && select.items().getFirst() instanceof Expr.Star star
+            && star.isPlain()
+            && select.from().columnAliases().isEmpty()
+        ? statement.tables().get(select.from())
+        : null;
   }
 
   private static Optional<SQLViewRepresentation> representation(ViewVersion version) {

@@ -3,7 +3,7 @@ package dev.weir.engine.execution.duckdb;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.parse.SyntaxReader;
+import dev.weir.engine.analyzer.syntax.SyntaxConverter;
 import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ import org.duckdb.DuckDBConnection;
  * configuration, no extension loading, no network access and no access to files outside its
  * directories. Thread-safe.
  */
-public final class DuckEngine implements SyntaxReader, AutoCloseable {
+public final class DuckEngine implements SyntaxConverter, AutoCloseable {
   /** Maximum number of idle pooled connections. Generous because connections are cheap. */
   private static final int IDLE_MAX = 64;
 
@@ -212,8 +212,8 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
   }
 
   @Override
-  public String read(String sql) {
-    return syntax.read(sql);
+  public String convert(String query, String input) {
+    return syntax.convert(query, input);
   }
 
   @Override

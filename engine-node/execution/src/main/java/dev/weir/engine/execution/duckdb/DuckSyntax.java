@@ -1,21 +1,22 @@
 package dev.weir.engine.execution.duckdb;
 
-import dev.weir.engine.analyzer.parse.SyntaxReader;
+import dev.weir.engine.analyzer.syntax.SyntaxConverter;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import org.duckdb.DuckDBConnection;
 
 /**
- * Parses SQL with DuckDB's parser. Pools the prepared parsing statement, which halves the time per
- * parse. Thread-safe.
+ * Runs DuckDB's parser and printer. Pools the prepared statements, which halves the time per parse.
+ * Thread-safe.
  */
-final class DuckSyntax implements SyntaxReader, AutoCloseable {
+final class DuckSyntax implements SyntaxConverter, AutoCloseable {
   private static final int IDLE_MAX = 4;
 
-  private record Reader(DuckDBConnection connection, PreparedStatement statement) {}
+  private record Reader(DuckDBConnection connection, Map<String, PreparedStatement> statements) {}
 
   private final DuckEngine engine;
   private final Deque<Reader> idle = new ArrayDeque<>();
@@ -26,18 +27,17 @@ final class DuckSyntax implements SyntaxReader, AutoCloseable {
   }
 
   @Override
-  public String read(String sql) {
+  public String convert(String query, String input) {
     try {
       Reader reader = borrow();
       boolean usable = false;
       try {
-        reader.statement().setString(1, sql);
-        try (ResultSet result = reader.statement().executeQuery()) {
-          result.next();
-          String tree = result.getString(1);
-          usable = true;
-          return tree;
+        if (!reader.statements().containsKey(query)) {
+          reader.statements().put(query, reader.connection().prepareStatement(query));
         }
+        String output = SyntaxConverter.run(reader.statements().get(query), input);
+        usable = true;
+        return output;
       } finally {
         release(reader, usable);
       }
@@ -54,18 +54,7 @@ final class DuckSyntax implements SyntaxReader, AutoCloseable {
       }
     }
     // A pooled connection would profile and stream each result.
-    DuckDBConnection connection = engine.connect();
-    boolean done = false;
-    try {
-      PreparedStatement statement =
-          connection.prepareStatement("SELECT json_serialize_sql(?::VARCHAR)");
-      done = true;
-      return new Reader(connection, statement);
-    } finally {
-      if (!done) {
-        connection.close();
-      }
-    }
+    return new Reader(engine.connect(), new HashMap<>());
   }
 
   private void release(Reader reader, boolean usable) throws SQLException {

@@ -10,6 +10,8 @@ import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import dev.weir.engine.analyzer.resolve.SnapshotPolicy;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Query;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -112,13 +114,8 @@ public final class PolicyExpressions {
 
   private String check(RelationName relation, String expression) {
     try {
-      ParsedStatement statement = parsed(expression);
-      boolean plain =
-          statement.tables().isEmpty()
-              && statement.root().path("select_list").size() == 1
-              && statement.root().path("from_table").path("type").asText().equals("EMPTY")
-              && !statement.root().toString().contains("\"class\":\"SUBQUERY\"");
-      if (plain) {
+      Expr lone = parsed(expression).root().loneExpression();
+      if (lone != null && lone.findAll(Query.class).isEmpty()) {
         return "(" + expression + "\n)";
       }
     } catch (WeirException e) {

@@ -1,7 +1,6 @@
 package dev.weir.engine.execution.explain;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,10 +26,10 @@ record PlanNode(
   static PlanNode of(JsonNode node) {
     List<PlanNode> children = new ArrayList<>();
     node.path("children").forEach(child -> children.add(of(child)));
-    String name = SyntaxTree.text(node, node.has("name") ? "name" : "type");
+    String name = node.path(node.has("name") ? "name" : "type").asText("");
     JsonNode info = node.path("extra_info");
     if (name.equals("TABLE_SCAN") && info.has("Function")) {
-      name = SyntaxTree.text(info, "Function");
+      name = info.path("Function").asText("");
     }
     return new PlanNode(
         name,
@@ -45,7 +44,7 @@ record PlanNode(
   List<String> strings(String field) {
     JsonNode value = info.path(field);
     if (value.isArray()) {
-      return SyntaxTree.texts(info, field);
+      return value.valueStream().map(JsonNode::asText).toList();
     }
     return value.isMissingNode() || value.asText().isEmpty() ? List.of() : List.of(value.asText());
   }

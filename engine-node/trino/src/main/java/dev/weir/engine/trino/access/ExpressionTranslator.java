@@ -1,10 +1,8 @@
 package dev.weir.engine.trino.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
+import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.sql.SqlText;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -37,7 +35,7 @@ final class ExpressionTranslator {
    *
    * @throws UntranslatableException if the expression is outside the subset
    */
-  TrinoExpression translate(JsonNode node) {
+  TrinoExpression translate(Expr node) {
     if (++depth > DEPTH_MAX) {
       throw new UntranslatableException("more than " + DEPTH_MAX + " levels of nesting");
     }
@@ -46,44 +44,50 @@ final class ExpressionTranslator {
     return result;
   }
 
-  private TrinoExpression dispatch(JsonNode node) {
-    String type = SyntaxTree.text(node, "type");
-    return switch (type) {
-      case "COLUMN_REF" -> column(SyntaxTree.texts(node, "column_names"));
-      case "VALUE_CONSTANT" -> literal(node.path("literal"));
-      case "CONJUNCTION_AND" -> join(node, " AND ");
-      case "CONJUNCTION_OR" -> join(node, " OR ");
-      case "OPERATOR_NOT" ->
-          TrinoExpression.condition("NOT " + Conditionals.predicate(children(node).getFirst()));
-      case "OPERATOR_IS_NULL" ->
-          TrinoExpression.condition(children(node).getFirst().sql() + " IS NULL");
-      case "OPERATOR_IS_NOT_NULL" ->
-          TrinoExpression.condition(children(node).getFirst().sql() + " IS NOT NULL");
-      case "COMPARE_EQUAL" -> compare(node, "=");
-      case "COMPARE_NOTEQUAL" -> compare(node, "<>");
-      case "COMPARE_LESSTHAN" -> compare(node, "<");
-      case "COMPARE_LESSTHANOREQUALTO" -> compare(node, "<=");
-      case "COMPARE_GREATERTHAN" -> compare(node, ">");
-      case "COMPARE_GREATERTHANOREQUALTO" -> compare(node, ">=");
-      case "COMPARE_DISTINCT_FROM" -> compare(node, "IS DISTINCT FROM");
-      case "COMPARE_NOT_DISTINCT_FROM" -> compare(node, "IS NOT DISTINCT FROM");
-      case "COMPARE_IN" -> Comparisons.in(children(node));
-      case "COMPARE_BETWEEN" ->
-          Comparisons.between(
-              translate(node.path("input")),
-              translate(node.path("lower")),
-              translate(node.path("upper")));
-      case "OPERATOR_COALESCE" -> Conditionals.coalesce(children(node));
-      case "CASE_EXPR" -> choose(node);
-      case "OPERATOR_CAST" -> cast(node);
-      case "FUNCTION" -> call(node);
-      case "SUBQUERY" -> throw new UntranslatableException("a subquery");
-      default -> throw new UntranslatableException(type.replace("OPERATOR_", "").replace('_', ' '));
+  private TrinoExpression dispatch(Expr node) {
+    return switch (node) {
+      case Expr.Column column -> column(column.path());
+      case Expr.Literal literal -> literal(literal);
+      case Expr.Operation operation -> operation(operation);
+      case Expr.Case choice -> Conditionals.choose(all(choice.conditions()), all(choice.results()));
+      case Expr.Cast cast when cast.tryCast() -> throw new UntranslatableException("TRY_CAST");
+      case Expr.Cast cast -> Coercions.cast(translate(cast.operand()), castType(cast.type()));
+      case Expr.Call call when !call.window() -> call(call);
+      case Expr.Subquery _ -> throw new UntranslatableException("a subquery");
+      default -> throw new UntranslatableException(node.origin().toString());
     };
   }
 
-  private List<TrinoExpression> children(JsonNode node) {
-    return node.path("children").valueStream().map(this::translate).toList();
+  private TrinoExpression operation(Expr.Operation operation) {
+    List<Expr> operands = operation.operands();
+    return switch (operation.operator()) {
+      case AND -> join(operands, " AND ");
+      case OR -> join(operands, " OR ");
+      case NOT ->
+          TrinoExpression.condition(
+              "NOT " + Conditionals.predicate(translate(operands.getFirst())));
+      case IS_NULL -> TrinoExpression.condition(translate(operands.getFirst()).sql() + " IS NULL");
+      case IS_NOT_NULL ->
+          TrinoExpression.condition(translate(operands.getFirst()).sql() + " IS NOT NULL");
+      case EQUAL -> compare(operands, "=");
+      case NOT_EQUAL -> compare(operands, "<>");
+      case LESS -> compare(operands, "<");
+      case LESS_OR_EQUAL -> compare(operands, "<=");
+      case GREATER -> compare(operands, ">");
+      case GREATER_OR_EQUAL -> compare(operands, ">=");
+      case DISTINCT_FROM -> compare(operands, "IS DISTINCT FROM");
+      case NOT_DISTINCT_FROM -> compare(operands, "IS NOT DISTINCT FROM");
+      case IN -> Comparisons.in(all(operands));
+      case BETWEEN ->
+          Comparisons.between(
+              translate(operands.get(0)), translate(operands.get(1)), translate(operands.get(2)));
+      case COALESCE -> Conditionals.coalesce(all(operands));
+      case GROUPING, OTHER -> throw new UntranslatableException(operation.origin().toString());
+    };
+  }
+
+  private List<TrinoExpression> all(List<Expr> nodes) {
+    return nodes.stream().map(this::translate).toList();
   }
 
   private TrinoExpression column(List<String> path) {
@@ -97,55 +101,34 @@ final class ExpressionTranslator {
                     String.join(".", path) + ", which is not a column of the table"));
   }
 
-  private static TrinoExpression literal(JsonNode literal) {
-    String text = SyntaxTree.text(literal, "text");
-    String kind = SyntaxTree.text(literal, "kind");
-    if ((kind.equals("INTEGER") || kind.equals("NUMERIC"))
-        && EXACT_NUMBER.matcher(text).matches()) {
-      return TrinoExpression.number(new BigDecimal(text));
-    }
-    return switch (kind) {
-      case "NULL_LITERAL" -> TrinoExpression.NULL;
-      case "STRING" -> TrinoExpression.string(text);
-      case "BOOLEAN" -> TrinoExpression.condition(String.valueOf(Boolean.parseBoolean(text)));
-      default -> throw new UntranslatableException("the literal " + text);
+  private static TrinoExpression literal(Expr.Literal literal) {
+    String text = literal.text();
+    return switch (literal.kind()) {
+      case NULL_LITERAL -> TrinoExpression.NULL;
+      case STRING -> TrinoExpression.string(text);
+      case BOOLEAN -> TrinoExpression.condition(String.valueOf(Boolean.parseBoolean(text)));
+      case INTEGER, NUMERIC, OTHER -> {
+        if (literal.kind() == Expr.LiteralKind.OTHER || !EXACT_NUMBER.matcher(text).matches()) {
+          throw new UntranslatableException("the literal " + text);
+        }
+        yield TrinoExpression.number(new BigDecimal(text));
+      }
     };
   }
 
-  private TrinoExpression join(JsonNode node, String operator) {
+  private TrinoExpression join(List<Expr> operands, String operator) {
     return TrinoExpression.condition(
-        children(node).stream().map(Conditionals::predicate).collect(Collectors.joining(operator)));
+        all(operands).stream().map(Conditionals::predicate).collect(Collectors.joining(operator)));
   }
 
-  private TrinoExpression compare(JsonNode node, String operator) {
-    return Comparisons.compare(
-        translate(node.path("left")), operator, translate(node.path("right")));
+  private TrinoExpression compare(List<Expr> operands, String operator) {
+    return Comparisons.compare(translate(operands.get(0)), operator, translate(operands.get(1)));
   }
 
-  private TrinoExpression choose(JsonNode node) {
-    List<TrinoExpression> conditions = new ArrayList<>();
-    List<TrinoExpression> results = new ArrayList<>();
-    for (JsonNode check : node.path("case_checks")) {
-      conditions.add(translate(check.path("when_expr")));
-      results.add(translate(check.path("then_expr")));
-    }
-    results.add(translate(node.path("else_expr")));
-    return Conditionals.choose(conditions, results);
-  }
-
-  private TrinoExpression cast(JsonNode node) {
-    if (node.path("try_cast").asBoolean()) {
-      throw new UntranslatableException("TRY_CAST");
-    }
-    return Coercions.cast(translate(node.path("child")), castType(node.path("type_expr")));
-  }
-
-  private Type castType(JsonNode type) {
-    String name =
-        String.join(".", SyntaxTree.texts(type.path("qualified_name"), "path"))
-            .toUpperCase(Locale.ROOT);
+  private Type castType(Expr.TypeName type) {
+    String name = type.name();
     List<TrinoExpression> parameters =
-        name.equals("DECIMAL") || name.equals("NUMERIC") ? children(type) : List.of();
+        name.equals("DECIMAL") || name.equals("NUMERIC") ? all(type.parameters()) : List.of();
     if (parameters.size() == 2
         && parameters.getFirst().literal() instanceof BigDecimal precision
         && parameters.getLast().literal() instanceof BigDecimal scale
@@ -155,7 +138,7 @@ final class ExpressionTranslator {
         && precision.compareTo(BigDecimal.valueOf(TrinoExpression.PRECISION_MAX)) <= 0) {
       return Types.DecimalType.of(precision.intValue(), scale.intValue());
     }
-    return switch (type.path("children").isEmpty() ? name : "") {
+    return switch (type.parameters().isEmpty() ? name : "") {
       case "BOOLEAN", "BOOL" -> Types.BooleanType.get();
       case "INTEGER", "INT" -> Types.IntegerType.get();
       case "BIGINT" -> Types.LongType.get();
@@ -169,27 +152,13 @@ final class ExpressionTranslator {
     };
   }
 
-  private TrinoExpression call(JsonNode node) {
-    String name =
-        String.join(".", SyntaxTree.texts(node.path("qualified_name"), "path"))
-            .toLowerCase(Locale.ROOT);
-    JsonNode arguments = node.path("arguments");
-    if (node.path("distinct").asBoolean()
-        || node.path("export_state").asBoolean()
-        || node.hasNonNull("filter")
-        || !node.path("order_bys").path("orders").isEmpty()
-        || arguments
-            .valueStream()
-            .anyMatch(argument -> !SyntaxTree.text(argument, "name").isEmpty())) {
+  private TrinoExpression call(Expr.Call call) {
+    String name = String.join(".", call.path()).toLowerCase(Locale.ROOT);
+    boolean named = !call.argumentNames().stream().allMatch(String::isEmpty);
+    if (call.modified() || call.filter() != null || named) {
       throw new UntranslatableException(
           "the function " + name + " with modifiers or named arguments");
     }
-    return new FunctionCall(
-            name,
-            arguments
-                .valueStream()
-                .map(argument -> translate(argument.path("expression")))
-                .toList())
-        .translate();
+    return new FunctionCall(name, all(call.arguments())).translate();
   }
 }

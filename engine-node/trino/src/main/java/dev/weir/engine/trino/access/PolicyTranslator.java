@@ -1,6 +1,5 @@
 package dev.weir.engine.trino.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.ErrorCode;
@@ -8,9 +7,9 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.StatementParser;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.types.SqlTypeNames;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Type.TypeID;
 import org.apache.iceberg.types.Types.NestedField;
@@ -138,19 +136,11 @@ final class PolicyTranslator {
     } catch (WeirException e) {
       throw new UntranslatableException("invalid SQL (" + e.getMessage() + ")");
     }
-    JsonNode select = statement.root();
-    if (!statement.text().text().equals(sql) || !isSingleExpression(select)) {
+    Expr lone = statement.root().loneExpression();
+    if (!statement.text().text().equals(sql) || lone == null) {
       throw new UntranslatableException("SQL that is not a single expression");
     }
-    return new ExpressionTranslator(schema).translate(select.path("select_list").path(0));
-  }
-
-  private static boolean isSingleExpression(JsonNode select) {
-    return select.path("select_list").size() == 1
-        && SyntaxTree.text(select.path("from_table"), "type").equals("EMPTY")
-        && Stream.of(
-                "where_clause", "group_expressions", "having", "qualify", "sample", "modifiers")
-            .allMatch(clause -> select.path(clause).isEmpty());
+    return new ExpressionTranslator(schema).translate(lone);
   }
 
   private static String orClose(RelationName table, String policy, Supplier<String> translation) {

@@ -1,21 +1,17 @@
 package dev.weir.engine.write.table;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
-import dev.weir.engine.analyzer.parse.SyntaxTree;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.sql.TokenSpan;
 import dev.weir.sql.UserFunctions;
 import dev.weir.types.SqlTypeNames;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import org.apache.iceberg.types.Type;
 
@@ -102,28 +98,23 @@ public final class DefaultExpressions {
     }
   }
 
-  private static void requireSelfContained(JsonNode query) {
-    Deque<JsonNode> pending = new ArrayDeque<>(List.of(query));
-    while (!pending.isEmpty()) {
-      JsonNode node = pending.pop();
-      node.forEach(pending::push);
-      switch (SyntaxTree.text(node, "class")) {
-        case "SUBQUERY" -> throw notAllowed("a subquery");
-        case "PARAMETER" -> throw notAllowed("a parameter");
-        case "STAR", "POSITIONAL_REFERENCE" -> throw notAllowed("a column reference");
-        case "COLUMN_REF" -> {
+  private static void requireSelfContained(Query query) {
+    for (Expr expression : query.findAll(Expr.class)) {
+      switch (expression) {
+        case Expr.Subquery _ -> throw notAllowed("a subquery");
+        case Expr.Parameter _ -> throw notAllowed("a parameter");
+        case Expr.Star _, Expr.Positional _ -> throw notAllowed("a column reference");
+        case Expr.Column column -> {
           // current_date and similar functions parse as column references.
-          String name = String.join(".", SyntaxTree.texts(node, "column_names"));
+          String name = String.join(".", column.path());
           if (!FunctionPolicy.standard().isVolatile(name)) {
             throw notAllowed("a reference to " + name);
           }
         }
-        default -> {
-          String function = SyntaxTree.text(node, "function_name").toLowerCase(Locale.ROOT);
-          if (SESSION_FUNCTIONS.contains(function) || UserFunctions.contains(function)) {
-            throw notAllowed("the function " + function);
-          }
-        }
+        case Expr.Call call
+            when SESSION_FUNCTIONS.contains(call.name()) || UserFunctions.contains(call.name()) ->
+            throw notAllowed("the function " + call.name());
+        default -> {} // Depends only on its children, which are also checked.
       }
     }
   }

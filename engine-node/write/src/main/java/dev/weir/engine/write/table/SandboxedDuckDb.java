@@ -3,11 +3,10 @@ package dev.weir.engine.write.table;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.StatementParser;
+import dev.weir.engine.analyzer.syntax.SyntaxConverter;
 import dev.weir.engine.execution.duckdb.DuckErrors;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Properties;
@@ -49,17 +48,12 @@ public final class SandboxedDuckDb implements AutoCloseable {
 
   /** Parses and checks a query like {@link StatementParser#parse}. */
   public ParsedStatement parse(String query) {
-    return new StatementParser(this::syntaxTree, FunctionPolicy.standard()).parse(query);
+    return new StatementParser(this::convertSyntax, FunctionPolicy.standard()).parse(query);
   }
 
-  private String syntaxTree(String sql) {
-    try (PreparedStatement parse =
-        connection.prepareStatement("SELECT json_serialize_sql(?::VARCHAR)")) {
-      parse.setString(1, sql);
-      try (ResultSet tree = parse.executeQuery()) {
-        tree.next();
-        return tree.getString(1);
-      }
+  private String convertSyntax(String query, String input) {
+    try {
+      return SyntaxConverter.run(connection, query, input);
     } catch (SQLException failure) {
       throw DuckErrors.plain(failure);
     }

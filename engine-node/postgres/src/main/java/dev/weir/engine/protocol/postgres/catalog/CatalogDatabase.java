@@ -1,6 +1,7 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
 import dev.weir.engine.analyzer.resolve.RelationName;
+import dev.weir.engine.analyzer.syntax.SyntaxConverter;
 import dev.weir.sql.SqlText;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -152,10 +153,10 @@ final class CatalogDatabase implements AutoCloseable {
     return keywords;
   }
 
-  /** Returns the syntax tree of a statement as JSON. */
-  String syntaxTree(String sql) throws SQLException {
+  /** Implements {@link SyntaxConverter}. */
+  String convertSyntax(String query, String input) throws SQLException {
     try (Lease lease = lease(CatalogContents.EMPTY, null)) {
-      return strings(lease.connection(), "SELECT json_serialize_sql(?::VARCHAR)", sql).getFirst();
+      return SyntaxConverter.run(lease.connection(), query, input);
     }
   }
 
@@ -253,12 +254,7 @@ final class CatalogDatabase implements AutoCloseable {
   }
 
   private List<String> strings(String sql, String parameter) throws SQLException {
-    return strings(root, sql, parameter);
-  }
-
-  private static List<String> strings(DuckDBConnection connection, String sql, String parameter)
-      throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+    try (PreparedStatement statement = root.prepareStatement(sql)) {
       statement.setString(1, parameter);
       List<String> values = new ArrayList<>();
       try (ResultSet rows = statement.executeQuery()) {

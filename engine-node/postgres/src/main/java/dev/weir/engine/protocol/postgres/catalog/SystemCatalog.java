@@ -49,7 +49,7 @@ public final class SystemCatalog implements AutoCloseable {
   private final CatalogSource source;
   private final BufferAllocator allocator;
   private final StatementParser parser =
-      new StatementParser(this::syntaxTree, SystemFunctions.POLICY);
+      new StatementParser(this::convertSyntax, SystemFunctions.POLICY);
   private final Cache<String, Optional<CatalogQuery>> queries = newCache();
   private final Cache<String, PgDescription> descriptions = newCache();
   private @Nullable CatalogDatabase database;
@@ -181,9 +181,9 @@ public final class SystemCatalog implements AutoCloseable {
         error.code(), SystemFunctions.withoutPrefix(error.getMessage()), error.hint(), e);
   }
 
-  private String syntaxTree(String sql) {
+  private String convertSyntax(String query, String input) {
     try {
-      return database().syntaxTree(sql);
+      return database().convertSyntax(query, input);
     } catch (SQLException e) {
       throw failure(e);
     }

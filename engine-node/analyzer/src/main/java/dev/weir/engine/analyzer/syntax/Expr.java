@@ -1,0 +1,109 @@
+package dev.weir.engine.analyzer.syntax;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** An expression. The short name avoids a clash with Iceberg's {@code Expression}. */
+public sealed interface Expr extends Node {
+  /** Returns whether two expressions differ at most in their position and their own alias. */
+  default boolean isSameAs(Expr other) {
+    return content().equals(other.content());
+  }
+
+  private List<?> content() {
+    // An inner alias is significant: it names a field of a struct.
+    return findAll(Node.class).stream()
+        .map(node -> Map.entry(node == this ? "" : node.alias(), Attributes.of(node)))
+        .toList();
+  }
+
+  /** A name such as {@code t.column.field}. {@code current_date} also parses as a column. */
+  record Column(Origin origin, List<String> path) implements Expr {}
+
+  /** A column by position, such as {@code #1}. */
+  record Positional(Origin origin) implements Expr {}
+
+  /**
+   * A {@code *} or, if {@code columns}, a {@code COLUMNS(…)}. Column names are lowercase.
+   *
+   * @param qualifier the table or struct before {@code .*}; empty if there is none
+   * @param selector the pattern, list or lambda function that selects columns
+   * @param excludesQualified whether EXCLUDE also has qualified names, which {@code excluded} omits
+   */
+  record Star(
+      Origin origin,
+      String qualifier,
+      boolean columns,
+      @Nullable Expr selector,
+      List<String> excluded,
+      boolean excludesQualified,
+      Map<String, Expr> replaced,
+      Map<String, String> renamed)
+      implements Expr {
+    /** Returns whether the star yields all columns unchanged. */
+    public boolean isPlain() {
+      return !columns
+          && !excludesQualified
+          && excluded.isEmpty()
+          && replaced.isEmpty()
+          && renamed.isEmpty();
+    }
+  }
+
+  /** A literal. The text of a string is unquoted. */
+  record Literal(Origin origin, LiteralKind kind, String text) implements Expr {}
+
+  /** The kind of a literal. {@code NUMERIC} has a fraction or an exponent. */
+  enum LiteralKind {
+    INTEGER,
+    NUMERIC,
+    STRING,
+    BOOLEAN,
+    NULL_LITERAL,
+    OTHER
+  }
+
+  /** A placeholder, identified by its name or its one-based number. */
+  record Parameter(Origin origin, String identifier) implements Expr {}
+
+  /**
+   * A call of a function or of an operator such as {@code +} or {@code ~~} (LIKE).
+   *
+   * @param name the lowercase last part of {@code path}
+   * @param argumentNames one for each argument; empty for a positional argument
+   * @param window whether the call has an OVER clause
+   * @param modified whether the call has DISTINCT, ORDER BY or EXPORT_STATE
+   */
+  record Call(
+      Origin origin,
+      String name,
+      List<String> path,
+      List<Expr> arguments,
+      List<String> argumentNames,
+      @Nullable Expr filter,
+      boolean window,
+      boolean modified)
+      implements Expr {}
+
+  /** An operator that is not a function. NOT IN and NOT BETWEEN parse as two operations. */
+  record Operation(Origin origin, Operator operator, List<Expr> operands) implements Expr {}
+
+  /** A CASE, with one result for each condition followed by the result of ELSE. */
+  record Case(Origin origin, List<Expr> conditions, List<Expr> results) implements Expr {}
+
+  /** A cast, or a typed literal such as {@code DATE '2026-01-31'}. */
+  record Cast(Origin origin, Expr operand, TypeName type, boolean tryCast) implements Expr {}
+
+  /** A type by its uppercase qualified name. The parameters are literals or nested types. */
+  record TypeName(Origin origin, String name, List<Expr> parameters) implements Expr {}
+
+  /** A lambda function. With {@code arrow}, it may also be the JSON operator {@code ->}. */
+  record Lambda(Origin origin, Expr parameters, Expr body, boolean arrow) implements Expr {}
+
+  /** A scalar, EXISTS, IN or ANY subquery. */
+  record Subquery(Origin origin, Query query, boolean exists) implements Expr {}
+
+  /** Any other kind, such as COLLATE. */
+  record Other(Origin origin) implements Expr {}
+}

@@ -1,0 +1,35 @@
+package dev.weir.engine.analyzer.syntax;
+
+import java.util.stream.Stream;
+
+/** The operator of an {@link Expr.Operation}. */
+public enum Operator {
+  AND("CONJUNCTION_AND"),
+  OR("CONJUNCTION_OR"),
+  NOT("OPERATOR_NOT"),
+  EQUAL("COMPARE_EQUAL"),
+  NOT_EQUAL("COMPARE_NOTEQUAL"),
+  LESS("COMPARE_LESSTHAN"),
+  LESS_OR_EQUAL("COMPARE_LESSTHANOREQUALTO"),
+  GREATER("COMPARE_GREATERTHAN"),
+  GREATER_OR_EQUAL("COMPARE_GREATERTHANOREQUALTO"),
+  DISTINCT_FROM("COMPARE_DISTINCT_FROM"),
+  NOT_DISTINCT_FROM("COMPARE_NOT_DISTINCT_FROM"),
+  BETWEEN("COMPARE_BETWEEN"),
+  IN("COMPARE_IN"),
+  IS_NULL("OPERATOR_IS_NULL"),
+  IS_NOT_NULL("OPERATOR_IS_NOT_NULL"),
+  COALESCE("OPERATOR_COALESCE"),
+  GROUPING("GROUPING_FUNCTION"),
+  OTHER("");
+
+  private final String jsonType;
+
+  Operator(String jsonType) {
+    this.jsonType = jsonType;
+  }
+
+  static Operator of(String type) {
+    return Stream.of(values()).filter(each -> each.jsonType.equals(type)).findAny().orElse(OTHER);
+  }
+}

@@ -1,0 +1,109 @@
+package dev.weir.engine.analyzer.syntax;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prints syntax trees as SQL with DuckDB's own printer, optionally replacing nodes. The result is
+ * unchecked text: pass it to {@code StatementParser} before running it.
+ */
+public final class SqlPrinter {
+  /**
+   * DuckDB's printer is recursive. At about 850 levels, it overflows a 1 MB stack and ends the JVM.
+   */
+  private static final int DEPTH_MAX = 300;
+
+  /**
+   * The replacement of a node. An expression or FROM item retains its alias, if it has one.
+   *
+   * @param template a node of the same category from any tree, such as {@code round($1, 2)}
+   * @param arguments the values of {@code $1}, {@code $2} and so on. The replaced node and its
+   *     descendants are inserted with the replacements within them. Without arguments, parameters
+   *     of the template are retained.
+   */
+  public record Replacement(Node template, List<Expr> arguments) {}
+
+  private final SyntaxConverter converter;
+
+  public SqlPrinter(SyntaxConverter converter) {
+    this.converter = converter;
+  }
+
+  public String print(Query query) {
+    return print(query, node -> null);
+  }
+
+  /**
+   * Prints a query after applying {@code rule}, which returns null to retain a node.
+   *
+   * @throws WeirException STATEMENT_NOT_SUPPORTED if the result is nested too deeply
+   */
+  public String print(Query query, Function<Node, @Nullable Replacement> rule) {
+    Map<JsonNode, JsonNode> copies = new IdentityHashMap<>();
+    for (Node node : query.findAll(Node.class).reversed()) {
+      copies.put(node.origin().json, copy(node.origin().json, copies));
+      Replacement replacement = rule.apply(node);
+      if (replacement != null) {
+        JsonNode json = instantiate(replacement, copies);
+        copies.put(node.origin().json, node.alias().isEmpty() ? json : aliased(json, node.alias()));
+      }
+    }
+    requireShallow(copies.get(query.origin().json), 1);
+    ObjectNode tree = SyntaxTree.JSON.createObjectNode().put("error", false);
+    tree.putArray("statements").addObject().set("node", copies.get(query.origin().json));
+    try {
+      String json = SyntaxTree.JSON.writeValueAsString(tree);
+      return converter.convert("SELECT json_deserialize_sql(?::JSON)", json);
+    } catch (JsonProcessingException e) {
+      throw SyntaxTree.nestedTooDeeply(e);
+    }
+  }
+
+  private static void requireShallow(JsonNode json, int depth) {
+    if (depth > DEPTH_MAX) {
+      throw SyntaxTree.nestedTooDeeply(null);
+    }
+    for (JsonNode child : json) {
+      requireShallow(child, NodeReader.isNode(child) ? depth + 1 : depth);
+    }
+  }
+
+  private static JsonNode instantiate(Replacement replacement, Map<JsonNode, JsonNode> rewritten) {
+    List<Expr> arguments = replacement.arguments();
+    Map<JsonNode, JsonNode> copies = new IdentityHashMap<>();
+    for (Node node : replacement.template().findAll(Node.class).reversed()) {
+      JsonNode json = node.origin().json;
+      if (node instanceof Expr.Parameter parameter && !arguments.isEmpty()) {
+        JsonNode value = arguments.get(Integer.parseInt(parameter.identifier()) - 1).origin().json;
+        copies.put(json, aliased(rewritten.getOrDefault(value, value), node.alias()));
+      } else {
+        copies.put(json, copy(json, copies));
+      }
+    }
+    return copies.get(replacement.template().origin().json);
+  }
+
+  /** Copies the JSON of one node. The recursion ends at its children, which have their copies. */
+  private static JsonNode copy(JsonNode json, Map<JsonNode, JsonNode> copies) {
+    if (json.isEmpty() || copies.containsKey(json)) {
+      return copies.getOrDefault(json, json);
+    } else if (json instanceof ArrayNode array) {
+      return array.arrayNode().addAll(array.valueStream().map(each -> copy(each, copies)).toList());
+    }
+    ObjectNode object = SyntaxTree.JSON.createObjectNode();
+    json.forEachEntry((field, value) -> object.set(field, copy(value, copies)));
+    return object;
+  }
+
+  private static JsonNode aliased(JsonNode json, String alias) {
+    ObjectNode copy = SyntaxTree.JSON.createObjectNode().setAll((ObjectNode) json);
+    return copy.put("alias", alias);
+  }
+}
