@@ -28,6 +28,7 @@
     <module>libs/client</module>
     <module>libs/config</module>
     <module>libs/datadir</module>
+    <module>libs/testlog</module>
     <module>meta-node</module>
     <module>engine-node</module>
     <module>web</module>
@@ -75,7 +76,7 @@
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>1.35.0</google-java-format.version>
     <checkstyle.version>12.3.1</checkstyle.version>
-    <!-- Tests with this tag run only with the "all" option of ./weir test, which clears this property; see CONTRIBUTING.md. -->
+    <!-- Tests with this tag run only with the "all" and "long" options of ./weir test, which clear this property; see CONTRIBUTING.md. -->
     <excludedGroups>long</excludedGroups>
     <!-- Set to true to skip compiling tests, as ./weir up does. Tests are a third of the compilation. -->
     <weir.tests.uncompiled>false</weir.tests.uncompiled>

@@ -38,6 +38,10 @@
     <allow pkg="(java|org.jspecify|dev.weir.sql)" regex="true"/>
   </subpackage>
 
+  <subpackage name="testlog">
+    <allow pkg="org.junit.platform"/>
+  </subpackage>
+
   <subpackage name="contracts">
     <subpackage name="tracing">
       <allow pkg="io.opentelemetry.(api|context)" regex="true"/>

@@ -35,8 +35,9 @@
     <plugins>
       <plugin><groupId>io.quarkus.platform</groupId><artifactId>quarkus-maven-plugin</artifactId><extensions>true</extensions></plugin>
       <plugin>
+        <!-- For the acceptance tests. The quarkus packaging builds no JAR by default. -->
         <artifactId>maven-jar-plugin</artifactId>
-        <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>
+        <executions><execution><goals><goal>jar</goal><goal>test-jar</goal></goals></execution></executions>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>

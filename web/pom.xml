@@ -10,7 +10,6 @@
     <skipTests>false</skipTests>
     <weir.ui.skip>false</weir.ui.skip>
     <skipUiTests>${skipTests}</skipUiTests>
-    <maven.test.failure.ignore>false</maven.test.failure.ignore>
   </properties>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
@@ -101,7 +100,6 @@
                 <argument>${project.basedir}/ui/build.sh</argument>
                 <argument>test</argument>
               </arguments>
-              <environmentVariables><IGNORE_TEST_FAILURES>${maven.test.failure.ignore}</IGNORE_TEST_FAILURES></environmentVariables>
             </configuration>
           </execution>
         </executions>

@@ -3,7 +3,7 @@
 #   build.sh build DIR     builds the app into DIR
 #   build.sh pictures DIR  bundles the server-side chart renderer and its fonts into DIR
 #   build.sh notebook DIR  bundles the server-side notebook document code into DIR
-#   build.sh test          runs checks and unit tests; with IGNORE_TEST_FAILURES=true a failed test is only reported
+#   build.sh test          runs checks and unit tests; further options are passed to Vitest
 #   build.sh install       installs the packages, including test tools
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
@@ -98,15 +98,10 @@ notebook() {
 }
 
 run_tests() {
-  local report=../target/surefire-reports/TEST-ui.xml
   require_node
   install all
   npm run --silent check
-  rm -f "$report"
-  if ! npm test --silent -- --reporter=default --reporter=junit --outputFile.junit="$report"; then
-    # A failure that the report does not show always fails the build.
-    [ "${IGNORE_TEST_FAILURES:-}" = true ] && grep -qs '<failure' "$report"
-  fi
+  npm test --silent -- "$@"
 }
 
 case "${1:-}" in
@@ -117,7 +112,7 @@ case "${1:-}" in
     require_node
     install all
     ;;
-  test) run_tests ;;
+  test) run_tests "${@:2}" ;;
   *)
     log "usage: build.sh build DIR | pictures DIR | notebook DIR | test | install"
     exit 2

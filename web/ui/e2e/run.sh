@@ -3,6 +3,7 @@
 #   WEIR_URL=http://127.0.0.1:7400 WEIR_TOKEN=… web/ui/e2e/run.sh [FILE…]
 #   WEIR_SCREENS=1 also save screenshots in e2e/screens
 #   WEIR_CA=FILE   also trust this CA certificate (PEM) in the tests that opt in
+#   WEIR_TEST_LOGS=DIR also write the results to DIR, in the format of .ci/runner/log.mjs
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -47,7 +48,13 @@ if [ -n "${WEIR_CA:-}" ]; then
 fi
 
 ./build.sh install
-run() { node --test-reporter=spec e2e/all.mjs "$@"; }
+run() {
+  local reporters=(--test-reporter=spec --test-reporter-destination=stdout)
+  if [ -n "${WEIR_TEST_LOGS:-}" ]; then
+    reporters+=(--test-reporter=../../.ci/runner/node-reporter.mjs --test-reporter-destination="$WEIR_TEST_LOGS/${1##*/}.tsv")
+  fi
+  env -u WEIR_TEST_LOGS node "${reporters[@]}" e2e/all.mjs "$@"
+}
 if [ "$#" -gt 0 ]; then
   run "$@"
   exit

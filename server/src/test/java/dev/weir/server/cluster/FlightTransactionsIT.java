@@ -32,13 +32,11 @@ import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.memory.RootAllocator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests transactions and temporary tables through the Flight SQL client and the JDBC driver. */
-@Tag("long")
 @Timeout(120)
 class FlightTransactionsIT {
   private static final Caller ADMIN = TestingCluster.ADMIN;

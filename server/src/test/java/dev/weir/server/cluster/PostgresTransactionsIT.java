@@ -20,7 +20,6 @@ import java.sql.Statement;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +28,6 @@ import org.postgresql.PGConnection;
 /**
  * Tests transactions and temporary tables through pgjdbc, with a real meta node and a compute node.
  */
-@Tag("long")
 @Timeout(120)
 class PostgresTransactionsIT {
   @TempDir static Path folder;

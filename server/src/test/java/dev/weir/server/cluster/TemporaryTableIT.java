@@ -18,7 +18,6 @@ import java.util.List;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -205,7 +204,6 @@ class TemporaryTableIT {
   }
 
   @Test
-  @Tag("long")
   void shouldLimitTheTablesOfASessionAndOfATransaction() {
     TestingSqlSession session = warehouse.admin();
     for (int i = 0; i < 100; i++) {

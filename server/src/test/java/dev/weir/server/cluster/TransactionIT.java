@@ -24,7 +24,6 @@ import java.util.stream.IntStream;
 import org.apache.iceberg.Table;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -193,7 +192,6 @@ class TransactionIT {
   }
 
   @Test
-  @Tag("long")
   void shouldNotExpireWhileAStatementRuns() {
     warehouse
         .rest()
@@ -259,7 +257,6 @@ class TransactionIT {
   }
 
   @Test
-  @Tag("long")
   void shouldCommitEightWritersOfDifferentRowsAndKeepFewMetadataFiles() throws Exception {
     other.run(
         "CREATE TABLE busy_a PRIMARY KEY (k) AS SELECT range AS k, 0 AS n FROM range(8)",
@@ -296,7 +293,6 @@ class TransactionIT {
   }
 
   @Test
-  @Tag("long")
   void shouldStageFewMetadataFilesForManyStatements() {
     create("chatty");
     TestingSqlSession session = begin();

@@ -10,10 +10,8 @@ import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.testing.TestingTrino;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("long") // starts Trino
 class TrinoAuthorizationIT extends AuthorizationContractTest {
   private static final String CLUSTER = "trino";
 

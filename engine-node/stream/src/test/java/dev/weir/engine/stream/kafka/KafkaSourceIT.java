@@ -37,12 +37,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Streams from a real broker. Each test has a topic and a table of the same name. */
-@Tag("long")
 class KafkaSourceIT {
   private static final String PASSWORD = "a\"b\\c; required d='e'";
   private static final AtomicInteger TOPICS = new AtomicInteger();

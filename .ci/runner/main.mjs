@@ -1,0 +1,128 @@
+// The entry point of ./weir test: select, build, run, summarize.
+/** @import { Job } from './jobs.mjs' */
+/** @import { Options } from './options.mjs' */
+/** @import { Suite } from './project.mjs' */
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { runJob, schedule } from './jobs.mjs';
+import { readLogs } from './log.mjs';
+import {
+  build,
+  classesJob,
+  deleteFailsafeSummaries,
+  linkArtifacts,
+  namedTestsJob,
+  selectModules,
+} from './maven.mjs';
+import { ExitError, parseOptions, USAGE } from './options.mjs';
+import { installPrerequisites, precompileCluster } from './prerequisites.mjs';
+import { execute } from './process.mjs';
+import { findSuites, ROOT, readList, WEB_APP } from './project.mjs';
+import { groupIntoJobs, isInTier, selectShard } from './selection.mjs';
+import { classTimes, succeeded, summarize } from './summary.mjs';
+import { expectedSeconds, parseTimes, TIMES_FILE, updateTimes } from './times.mjs';
+
+const RESULTS = join(ROOT, 'target/tests/results');
+
+/** Returns the exit status. @param {Options} options */
+async function main(options) {
+  const { flags, tier } = options;
+  if (flags.has('help')) {
+    console.log(USAGE);
+    return 0;
+  }
+  const printsSummary = !process.env.WEIR_TEST_NO_SUMMARY;
+  delete process.env.WEIR_TEST_NO_SUMMARY;
+  selectCluster(options);
+  const modules = await selectModules(options);
+  const groups = groupIntoJobs(selectSuites(modules, options));
+  if (flags.has('list')) {
+    for (const { seconds, module, name } of groups.flat()) console.log(`${seconds}\t${module}\t${name}`);
+    return 0;
+  }
+
+  if (!flags.has('append')) rmSync(RESULTS, { recursive: true, force: true });
+  mkdirSync(RESULTS, { recursive: true });
+  const missing = installPrerequisites(tier);
+  if (options.reactor.length === 0) precompileCluster(tier);
+  // Install the test tools first, so that the build and the parallel jobs do not replace the packages.
+  const needsNpm = modules.some((module) => /^(web|server|codestyle|e2e\/.*)$/.test(module));
+  if (needsNpm && (await execute(['web/ui/build.sh', 'install'])) !== 0) return 4;
+  if (!flags.has('no-build')) await build(modules, options);
+  linkArtifacts();
+  deleteFailsafeSummaries();
+
+  const jobs =
+    options.names.length > 0
+      ? [namedTestsJob(modules, options)]
+      : groups.map((suites) =>
+          suites[0].kind === 'script' ? scriptJob(suites[0]) : classesJob(suites, options),
+        );
+  await schedule(jobs, (job) => runJob(job, RESULTS));
+
+  const entries = readLogs(RESULTS);
+  writeFileSync(join(RESULTS, '../times.txt'), `${classTimes(entries).join('\n')}\n`);
+  if (flags.has('record-times')) {
+    writeFileSync(
+      join(ROOT, TIMES_FILE),
+      updateTimes(findSuites(), parseTimes(readList(TIMES_FILE)), entries),
+    );
+  }
+  const hint = tier === 'all' ? '' : '; ./weir test --all runs all tiers';
+  console.log(`\nweir test: ran ${tier} tests in ${(process.uptime() / 60).toFixed(1)} min${hint}`);
+  if (printsSummary) console.log(summarize(entries, missing));
+  return succeeded(entries) ? 0 : 1;
+}
+
+/** @param {Options} options */
+function selectCluster({ flags, kubeconfig }) {
+  if (flags.has('kind')) process.env.WEIR_TEST_KIND = '1';
+  if (kubeconfig === undefined) return;
+  if (!existsSync(kubeconfig)) throw new ExitError(2, '--kubeconfig needs an existing kubeconfig file');
+  process.env.WEIR_TEST_KUBECONFIG = resolve(kubeconfig);
+}
+
+/** @param {string[]} modules @param {Options} options */
+function selectSuites(modules, { tier, shard, maven }) {
+  const extended = readList('.ci/extended.txt');
+  const times = parseTimes(readList(TIMES_FILE));
+  const skipsWebApp = maven.some((arg) => /^-Dskip(Ui)?Tests(=true)?$/.test(arg));
+  const suites = findSuites()
+    .filter((suite) => modules.includes(suite.module) && isInTier(suite, tier, extended))
+    .filter((suite) => !(skipsWebApp && suite === WEB_APP))
+    .map((suite) => ({ ...suite, seconds: expectedSeconds(suite, tier, times) }));
+  return selectShard(suites, shard);
+}
+
+/** @param {Suite} suite @returns {Job} */
+function scriptJob({ name }) {
+  const runner = join(ROOT, '.ci/runner');
+  /** @type {Job['command']} */
+  const command = (directory) =>
+    name === WEB_APP.name
+      ? [
+          'env',
+          `WEIR_TEST_LOG=${directory}/vitest.tsv`,
+          'web/ui/build.sh',
+          'test',
+          '--reporter=default',
+          `--reporter=${runner}/vitest-reporter.mjs`,
+        ]
+      : [
+          '.ci/check',
+          '--test-reporter=spec',
+          '--test-reporter-destination=stdout',
+          `--test-reporter=${runner}/node-reporter.mjs`,
+          `--test-reporter-destination=${directory}/node.tsv`,
+        ];
+  return { name, slots: 1, command, expected: [] };
+}
+
+// The default handlers would skip the exit listeners, which end the child processes.
+process.on('SIGINT', () => process.exit(130)).on('SIGTERM', () => process.exit(143));
+try {
+  process.exitCode = await main(parseOptions(process.argv.slice(2)));
+} catch (error) {
+  console.error('weir test:', error instanceof ExitError ? error.message : error);
+  process.exitCode = error instanceof ExitError ? error.status : 4;
+}

@@ -1,0 +1,75 @@
+// Installs the programs that tests need, if that is possible without a prompt.
+/** @import { Tier } from './options.mjs' */
+import { spawn, spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { ROOT } from './project.mjs';
+
+/** The command, its purpose, and its Debian packages if there are suitable ones. */
+const STANDARD = [
+  ['shellcheck', 'linting shell scripts', 'shellcheck'],
+  ['mariadbd', 'tests of MariaDB as a connection and as the metadata DB', 'mariadb-server-core'],
+  ['psql', 'tests with psql', 'postgresql-client'],
+  ['odbcinst', 'tests with ODBC', 'odbcinst unixodbc odbc-postgresql'],
+  ['pgbouncer', 'tests of the metadata DB behind PgBouncer', 'pgbouncer'],
+  ['redis-server', 'tests of Redis 7 ACL users', 'redis-server'],
+  ['python3', 'tests with PyIceberg and ADBC', 'python3 python3-venv'],
+  ['go', 'building the test cluster (Go 1.24 or newer)'],
+];
+const PODS = [
+  ['ip', 'tests on pods', 'iproute2'],
+  ['nsenter', 'tests on pods', 'util-linux'],
+  ['sysctl', 'tests on pods', 'procps'],
+];
+const LONG = [
+  ['pgbench', 'the kill test of streams', 'postgresql postgresql-client'],
+  ['micromamba', 'tests of MySQL as the metadata DB'],
+];
+const BROWSER = ['chromium-headless-shell', 'browser tests', 'chromium-headless-shell fonts-liberation'];
+
+/** @param {string} command */
+const exists = (command) => spawnSync('sh', ['-c', `command -v ${command}`]).status === 0;
+
+/** Returns whether a program is present after trying to install it. @param {string[]} program */
+function install([command, purpose, packages]) {
+  if (!exists(command) && packages && process.getuid?.() === 0 && exists('apt-get')) {
+    console.error(`weir test: installing ${packages} for ${purpose}`);
+    const script = `apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends ${packages}`;
+    spawnSync('sh', ['-c', script], { stdio: 'ignore' });
+  }
+  return exists(command);
+}
+
+/** Installs a tier's programs and describes those that remain missing. @param {Tier} tier */
+export function installPrerequisites(tier) {
+  const all = [...STANDARD, ...PODS, ...LONG];
+  const needed = { standard: STANDARD, extended: [...STANDARD, ...PODS], long: all, all }[tier];
+  const missing = needed.filter((program) => !install(program));
+  // The headless shell uses fewer resources than the full browser, which is the fallback.
+  if (!install(BROWSER) && !exists('chromium')) {
+    missing.push(BROWSER);
+    process.env.WEIR_SKIP_BROWSER = '1';
+  }
+  if (!exists('python3')) process.env.WEIR_SKIP_PYTHON = '1';
+  return missing.map(
+    ([command, purpose, packages]) =>
+      `${purpose}: ${command} is not on the PATH${packages ? ` (Debian: apt-get install ${packages})` : ''}`,
+  );
+}
+
+/**
+ * Without micromamba, a new machine compiles Kubernetes for ten minutes. Starts that at low priority, with the
+ * same options as GoBuild.
+ * @param {Tier} tier
+ */
+export function precompileCluster(tier) {
+  if (!exists('go') || exists('micromamba')) return;
+  const programs = tier === 'long' || tier === 'all' ? ['./...', 'tool'] : ['./kubernetes'];
+  const go = ['go', 'list', '-export', '-deps', '-trimpath', '-gcflags=all=-dwarf=false', ...programs];
+  const child = spawn('nice', ['-n', '19', ...go], {
+    cwd: join(ROOT, 'e2e/cluster/go'),
+    env: { ...process.env, CGO_ENABLED: '0', GOGC: '400' },
+    stdio: 'ignore',
+  });
+  child.unref();
+  process.on('exit', () => child.kill());
+}
