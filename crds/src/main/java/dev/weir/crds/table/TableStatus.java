@@ -37,4 +37,11 @@ public record TableStatus(
     loaded = SpecDefaults.copyOf(loaded);
     warnings = SpecDefaults.copyOf(warnings);
   }
+
+  /** Returns a copy with the outcome of a reconcile. */
+  public TableStatus withConditions(
+      List<Condition> reported, @Nullable Long generation, @Nullable String error) {
+    return new TableStatus(
+        reported, generation, table, uuid, rows, bytes, files, loaded, warnings, error, dynamic);
+  }
 }

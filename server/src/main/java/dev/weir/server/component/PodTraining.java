@@ -121,19 +121,7 @@ public final class PodTraining {
     QueryRequest plain =
         QueryRequest.of(ProcessComponents.SERVICE, sql, Origin.of(Origin.Kind.CONSOLE));
     // Bypass the result cache; otherwise only the first query would reach the compute node.
-    QueryRequest request =
-        new QueryRequest(
-            plain.caller(),
-            plain.sql(),
-            plain.parameters(),
-            plain.filters(),
-            plain.defaultNamespace(),
-            plain.origin(),
-            plain.cluster(),
-            plain.asOf(),
-            plain.timeoutMillis(),
-            plain.rowsMax(),
-            false);
+    QueryRequest request = plain.withoutCache();
     gateway.run(request).writeJsonRows(0, 10, OutputStream.nullOutputStream());
   }
 

@@ -26,7 +26,6 @@ import dev.weir.web.api.job.JobResponse;
 import dev.weir.web.job.JobService;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -79,18 +78,10 @@ public final class ExportService {
           "For example: {\"sql\": \"SELECT * FROM flights\", \"format\": \"PARQUET\"}");
     }
     QueryRequest query =
-        new QueryRequest(
-            caller,
-            sql,
-            JsonParameters.convert(request.parameters()),
-            List.of(),
-            request.namespace(),
-            Origin.of(Origin.Kind.REST),
-            request.cluster(),
-            null,
-            0,
-            0,
-            true);
+        QueryRequest.of(caller, sql, Origin.of(Origin.Kind.REST))
+            .withParameters(JsonParameters.convert(request.parameters()))
+            .withDefaultNamespace(request.namespace())
+            .withCluster(request.cluster());
     String kind = gateway.describe(query).kind();
     if (!kind.equals("SELECT")) {
       throw new WeirException(
@@ -168,18 +159,8 @@ public final class ExportService {
       BackgroundQuery query = JSON.readValue(job.arguments(), BackgroundExport.class).query();
       var unused =
           gateway.describe(
-              new QueryRequest(
-                  caller,
-                  query.sql(),
-                  List.of(),
-                  List.of(),
-                  query.namespace(),
-                  Origin.of(Origin.Kind.REST),
-                  null,
-                  null,
-                  0,
-                  0,
-                  true));
+              QueryRequest.of(caller, query.sql(), Origin.of(Origin.Kind.REST))
+                  .withDefaultNamespace(query.namespace()));
     } else if (!guard.forViewer(caller).allows(access)) {
       throw OutputGuard.denied();
     }

@@ -133,9 +133,7 @@ public final class QueryChecks {
       String path, String owner, String sql, boolean generated) {
     try {
       StatementDescription description =
-          describer.apply(
-              new QueryRequest(
-                  caller, sql, List.of(), List.of(), namespace, origin, null, null, 0, 0, true));
+          describer.apply(QueryRequest.of(caller, sql, origin).withDefaultNamespace(namespace));
       if (!description.kind().equals(SELECT)) {
         problems.add(
             Problem.of(

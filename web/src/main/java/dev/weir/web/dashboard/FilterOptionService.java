@@ -81,21 +81,18 @@ public final class FilterOptionService {
       Caller caller, LoadedDashboard dashboard, Filter filter, FilterOptionQuery query) {
     QueryHandle handle =
         gateway.runForJson(
-            new QueryRequest(
-                caller,
-                query.sql(),
-                query.parameters(),
-                List.of(),
-                dashboard.spec().namespace(),
-                new Origin(
-                    Origin.Kind.DASHBOARD, dashboard.slug().label(), "filter " + filter.name()),
-                dashboard.spec().computeClusterRef() == null
-                    ? null
-                    : dashboard.spec().computeClusterRef().name(),
-                null,
-                0,
-                LIMIT_MAX + 1,
-                true));
+            QueryRequest.of(
+                    caller,
+                    query.sql(),
+                    new Origin(
+                        Origin.Kind.DASHBOARD, dashboard.slug().label(), "filter " + filter.name()))
+                .withParameters(query.parameters())
+                .withDefaultNamespace(dashboard.spec().namespace())
+                .withCluster(
+                    dashboard.spec().computeClusterRef() == null
+                        ? null
+                        : dashboard.spec().computeClusterRef().name())
+                .withRowsMax(LIMIT_MAX + 1));
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
       handle.writeJsonRows(0, LIMIT_MAX + 1, out);

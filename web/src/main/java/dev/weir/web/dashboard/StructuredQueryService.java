@@ -136,17 +136,9 @@ public final class StructuredQueryService {
 
   private static QueryRequest request(
       Caller caller, StructuredQueryRequest request, PreparedChart.Structured structured) {
-    return new QueryRequest(
-        caller,
-        structured.compiled().sql(),
-        List.of(),
-        List.of(),
-        request.namespace(),
-        Origin.PREVIEW,
-        request.cluster(),
-        null,
-        0,
-        ChartQuery.rowsMax(request.rowsMax(), null),
-        true);
+    return QueryRequest.of(caller, structured.compiled().sql(), Origin.PREVIEW)
+        .withDefaultNamespace(request.namespace())
+        .withCluster(request.cluster())
+        .withRowsMax(ChartQuery.rowsMax(request.rowsMax(), null));
   }
 }

@@ -100,17 +100,7 @@ final class ContentStatements {
   }
 
   private static QueryRequest request(Caller caller, @Nullable String sql, String namespace) {
-    return new QueryRequest(
-        caller,
-        Objects.requireNonNull(sql),
-        List.of(),
-        List.of(),
-        namespace,
-        Origin.of(Origin.Kind.SYSTEM),
-        null,
-        null,
-        0,
-        0,
-        true);
+    return QueryRequest.of(caller, Objects.requireNonNull(sql), Origin.of(Origin.Kind.SYSTEM))
+        .withDefaultNamespace(namespace);
   }
 }

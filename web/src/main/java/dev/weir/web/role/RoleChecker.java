@@ -235,18 +235,8 @@ public final class RoleChecker {
     }
 
     private QueryRequest request(String sql, long timeoutMillis) {
-      return new QueryRequest(
-          caller,
-          sql,
-          List.of(),
-          List.of(),
-          null,
-          Origin.of(Origin.Kind.SYSTEM),
-          null,
-          null,
-          timeoutMillis,
-          0,
-          true);
+      return QueryRequest.of(caller, sql, Origin.of(Origin.Kind.SYSTEM))
+          .withTimeoutMillis(timeoutMillis);
     }
   }
 }

@@ -164,18 +164,11 @@ public final class ReportRunner implements JobHandler {
                 .target
                 .read(report -> dependencies.reader().load(report, author, asOf))
                 .query(condition.chart())
-            : new QueryRequest(
-                author,
-                Objects.requireNonNull(condition.sql()),
-                List.of(),
-                List.of(),
-                spec.namespace(),
-                origin,
-                spec.computeClusterRef() == null ? null : spec.computeClusterRef().name(),
-                asOf.toInstant(),
-                0,
-                0,
-                true);
+            : QueryRequest.of(author, Objects.requireNonNull(condition.sql()), origin)
+                .withDefaultNamespace(spec.namespace())
+                .withCluster(
+                    spec.computeClusterRef() == null ? null : spec.computeClusterRef().name())
+                .withAsOf(asOf.toInstant());
     QueryHandle result =
         gateway.run(
             query

@@ -126,17 +126,6 @@ public final class InitialTableLoader {
 
   private static TableStatus with(
       TableStatus status, Conditions conditions, @Nullable String lastError) {
-    return new TableStatus(
-        conditions.toList(),
-        status.observedGeneration(),
-        status.table(),
-        status.uuid(),
-        status.rows(),
-        status.bytes(),
-        status.files(),
-        status.loaded(),
-        status.warnings(),
-        lastError,
-        status.dynamic());
+    return status.withConditions(conditions.toList(), status.observedGeneration(), lastError);
   }
 }

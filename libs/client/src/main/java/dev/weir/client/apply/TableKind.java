@@ -167,18 +167,7 @@ final class TableKind implements KindApplier<Table, TableStatus> {
       @Nullable Long generation,
       @Nullable String lastError) {
     TableStatus known = facts == null ? facts(resource, null) : facts;
-    return new TableStatus(
-        conditions,
-        generation,
-        known.table(),
-        known.uuid(),
-        known.rows(),
-        known.bytes(),
-        known.files(),
-        known.loaded(),
-        known.warnings(),
-        lastError,
-        known.dynamic());
+    return known.withConditions(conditions, generation, lastError);
   }
 
   @Override

@@ -168,18 +168,15 @@ public final class NotebookChartSource implements ChartSource {
       Predicate<String> tables,
       ZonedDateTime asOf) {
     CellStatement statement = CellStatement.of(spec, cell, tables);
-    return new QueryRequest(
+    return QueryRequest.of(
             caller,
             statement.sql(),
-            statement.parameters(),
-            List.of(),
-            spec.namespace(),
-            new Origin(Origin.Kind.NOTEBOOK, Slug.parse(slug).label(), cell.name()),
-            spec.computeClusterRef() == null ? null : spec.computeClusterRef().name(),
-            asOf.toInstant(),
-            0,
-            CellStatement.ROWS_MAX,
-            true)
+            new Origin(Origin.Kind.NOTEBOOK, Slug.parse(slug).label(), cell.name()))
+        .withParameters(statement.parameters())
+        .withDefaultNamespace(spec.namespace())
+        .withCluster(spec.computeClusterRef() == null ? null : spec.computeClusterRef().name())
+        .withAsOf(asOf.toInstant())
+        .withRowsMax(CellStatement.ROWS_MAX)
         .withTimeZone(asOf.getZone());
   }
 

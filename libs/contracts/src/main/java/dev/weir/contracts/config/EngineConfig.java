@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -151,38 +152,18 @@ public record EngineConfig(
     }
 
     public Caches withDiskFreeShare(double share) {
-      return new Caches(
-          resultBytesMax,
-          resultEntryBytesMax,
-          sharedResultBytesMax,
-          statementBytesMax,
-          metadataBytesMax,
-          manifestFilesMax,
-          footersMax,
-          viewSetsMax,
-          fileBytesMax,
-          fileFetchesMax,
-          hotBytesMax,
-          share);
+      return withDisk(fileBytesMax, hotBytesMax, share);
     }
 
     public Caches withFileBytesMax(long bytes) {
-      return new Caches(
-          resultBytesMax,
-          resultEntryBytesMax,
-          sharedResultBytesMax,
-          statementBytesMax,
-          metadataBytesMax,
-          manifestFilesMax,
-          footersMax,
-          viewSetsMax,
-          bytes,
-          fileFetchesMax,
-          hotBytesMax,
-          diskFreeShare);
+      return withDisk(bytes, hotBytesMax, diskFreeShare);
     }
 
     public Caches withHotBytesMax(long bytes) {
+      return withDisk(fileBytesMax, bytes, diskFreeShare);
+    }
+
+    private Caches withDisk(long fileBytes, long hotBytes, double share) {
       return new Caches(
           resultBytesMax,
           resultEntryBytesMax,
@@ -192,10 +173,10 @@ public record EngineConfig(
           manifestFilesMax,
           footersMax,
           viewSetsMax,
-          fileBytesMax,
+          fileBytes,
           fileFetchesMax,
-          bytes,
-          diskFreeShare);
+          hotBytes,
+          share);
     }
   }
 
@@ -249,18 +230,7 @@ public record EngineConfig(
   }
 
   public EngineConfig withCluster(String name) {
-    return new EngineConfig(
-        name,
-        stagingFolder,
-        spillFolder,
-        resultFolder,
-        cacheFolder,
-        secretsFolder,
-        sqlEngine,
-        admission,
-        statement,
-        result,
-        caches);
+    return with(copy -> copy.cluster = name);
   }
 
   /** Returns the directory of supplied JDBC drivers, next to the one given to {@link #defaults}. */
@@ -276,33 +246,11 @@ public record EngineConfig(
   public EngineConfig withSecretsFolder(@Nullable String folder) {
     return folder == null || folder.isBlank()
         ? this
-        : new EngineConfig(
-            cluster,
-            stagingFolder,
-            spillFolder,
-            resultFolder,
-            cacheFolder,
-            Path.of(folder.strip()).toAbsolutePath(),
-            sqlEngine,
-            admission,
-            statement,
-            result,
-            caches);
+        : with(copy -> copy.secretsFolder = Path.of(folder.strip()).toAbsolutePath());
   }
 
   public EngineConfig withAdmission(Admission limits) {
-    return new EngineConfig(
-        cluster,
-        stagingFolder,
-        spillFolder,
-        resultFolder,
-        cacheFolder,
-        secretsFolder,
-        sqlEngine,
-        limits,
-        statement,
-        result,
-        caches);
+    return with(copy -> copy.admission = limits);
   }
 
   /**
@@ -333,17 +281,31 @@ public record EngineConfig(
   }
 
   public EngineConfig withCaches(Caches sizes) {
+    return with(copy -> copy.caches = sizes);
+  }
+
+  private EngineConfig with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new EngineConfig(
-        cluster,
+        copy.cluster,
         stagingFolder,
         spillFolder,
         resultFolder,
         cacheFolder,
-        secretsFolder,
+        copy.secretsFolder,
         sqlEngine,
-        admission,
+        copy.admission,
         statement,
         result,
-        sizes);
+        copy.caches);
+  }
+
+  /** The components that a copy can change. */
+  private final class Copy {
+    String cluster = cluster();
+    Path secretsFolder = secretsFolder();
+    Admission admission = admission();
+    Caches caches = caches();
   }
 }

@@ -6,6 +6,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Principal;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -122,59 +123,25 @@ public record Caller(
 
   /** Returns a copy in the given session, or in none if {@code sessionId} is null. */
   public Caller withSession(@Nullable String sessionId) {
-    return new Caller(
-        tenant,
-        principal,
-        displayName,
-        roles,
-        admin,
-        id,
-        roleRevisions,
-        limitedBy,
-        tokenId,
-        sessionId,
-        transaction,
-        viewer,
-        unattended,
-        historyDenied);
+    return with(copy -> copy.session = sessionId);
   }
 
   /** Returns a copy in the given transaction, or in none if {@code transactionId} is null. */
   public Caller withTransaction(@Nullable String transactionId) {
-    return new Caller(
-        tenant,
-        principal,
-        displayName,
-        roles,
-        admin,
-        id,
-        roleRevisions,
-        limitedBy,
-        tokenId,
-        session,
-        transactionId,
-        viewer,
-        unattended,
-        historyDenied);
+    return with(copy -> copy.transaction = transactionId);
   }
 
   /** Returns a read-only copy for the administrator with this ID. */
   public Caller viewedBy(String adminId) {
-    return new Caller(
-        tenant,
-        principal,
-        displayName,
-        roles,
-        admin,
-        id,
-        roleRevisions,
-        limitedBy,
-        "",
-        null,
-        null,
-        adminId,
-        false,
-        false);
+    return with(
+        copy -> {
+          copy.tokenId = "";
+          copy.session = null;
+          copy.transaction = null;
+          copy.viewer = adminId;
+          copy.unattended = false;
+          copy.historyDenied = false;
+        });
   }
 
   /**
@@ -254,20 +221,18 @@ public record Caller(
    * remains one, so a command needs {@link #limitedBy(Caller)} instead.
    */
   public Caller withLimits(List<String> userIds) {
-    return copy(
-        Stream.concat(limitedBy.stream(), userIds.stream()).distinct().toList(),
-        unattended,
-        historyDenied);
+    List<String> all = Stream.concat(limitedBy.stream(), userIds.stream()).distinct().toList();
+    return with(copy -> copy.limitedBy = all);
   }
 
   /** Returns a copy for work that runs without its user. */
   public Caller asUnattended() {
-    return copy(limitedBy, true, historyDenied);
+    return with(copy -> copy.unattended = true);
   }
 
   /** Returns a copy that may not select a snapshot or a time. */
   public Caller withoutHistory() {
-    return copy(limitedBy, unattended, true);
+    return with(copy -> copy.historyDenied = true);
   }
 
   /** Throws PERMISSION_DENIED unless the caller may select a snapshot or a time. */
@@ -280,7 +245,9 @@ public record Caller(
     }
   }
 
-  private Caller copy(List<String> limits, boolean runsUnattended, boolean deniesHistory) {
+  private Caller with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new Caller(
         tenant,
         principal,
@@ -289,12 +256,23 @@ public record Caller(
         admin,
         id,
         roleRevisions,
-        limits,
-        tokenId,
-        session,
-        transaction,
-        viewer,
-        runsUnattended,
-        deniesHistory);
+        copy.limitedBy,
+        copy.tokenId,
+        copy.session,
+        copy.transaction,
+        copy.viewer,
+        copy.unattended,
+        copy.historyDenied);
+  }
+
+  /** The components that a copy can change. */
+  private final class Copy {
+    List<String> limitedBy = limitedBy();
+    String tokenId = tokenId();
+    @Nullable String session = session();
+    @Nullable String transaction = transaction();
+    @Nullable String viewer = viewer();
+    boolean unattended = unattended();
+    boolean historyDenied = historyDenied();
   }
 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,185 +83,103 @@ public record QueryRequest(
   }
 
   public QueryRequest withParameters(List<@Nullable Object> replacement) {
-    return new QueryRequest(
-        caller,
-        sql,
-        replacement,
-        filters,
-        defaultNamespace,
-        origin,
-        cluster,
-        asOf,
-        timeoutMillis,
-        rowsMax,
-        useCache,
-        parameterRows,
-        writeId,
-        timeZone);
+    return with(copy -> copy.parameters = replacement);
   }
 
   public QueryRequest withSql(String replacement) {
-    return new QueryRequest(
-        caller,
-        replacement,
-        parameters,
-        filters,
-        defaultNamespace,
-        origin,
-        cluster,
-        asOf,
-        timeoutMillis,
-        rowsMax,
-        useCache,
-        parameterRows,
-        writeId,
-        timeZone);
+    return with(copy -> copy.sql = replacement);
   }
 
   public QueryRequest withCluster(@Nullable String name) {
-    return new QueryRequest(
-        caller,
-        sql,
-        parameters,
-        filters,
-        defaultNamespace,
-        origin,
-        name,
-        asOf,
-        timeoutMillis,
-        rowsMax,
-        useCache,
-        parameterRows,
-        writeId,
-        timeZone);
+    return with(copy -> copy.cluster = name);
   }
 
   /** Returns a copy that runs once for each row of a file; see {@link #parameterRows}. */
   public QueryRequest withParameterRows(String file) {
-    return new QueryRequest(
-        caller,
-        sql,
-        List.of(),
-        filters,
-        defaultNamespace,
-        origin,
-        cluster,
-        asOf,
-        timeoutMillis,
-        rowsMax,
-        useCache,
-        file,
-        writeId,
-        timeZone);
+    return with(
+        copy -> {
+          copy.parameters = List.of();
+          copy.parameterRows = file;
+        });
   }
 
   public QueryRequest withWriteId(@Nullable String id) {
-    return new QueryRequest(
-        caller,
-        sql,
-        parameters,
-        filters,
-        defaultNamespace,
-        origin,
-        cluster,
-        asOf,
-        timeoutMillis,
-        rowsMax,
-        useCache,
-        parameterRows,
-        id,
-        timeZone);
+    return with(copy -> copy.writeId = id);
   }
 
   /** Returns a copy whose filters are replaced, not extended. */
   public QueryRequest withFilters(List<TableFilter> replacement) {
-    return new QueryRequest(
-        caller,
-        sql,
-        parameters,
-        replacement,
-        defaultNamespace,
-        origin,
-        cluster,
-        asOf,
-        timeoutMillis,
-        rowsMax,
-        useCache,
-        parameterRows,
-        writeId,
-        timeZone);
+    return with(copy -> copy.filters = replacement);
   }
 
   public QueryRequest withTimeZone(ZoneId zone) {
-    return new QueryRequest(
-        caller,
-        sql,
-        parameters,
-        filters,
-        defaultNamespace,
-        origin,
-        cluster,
-        asOf,
-        timeoutMillis,
-        rowsMax,
-        useCache,
-        parameterRows,
-        writeId,
-        zone.normalized());
+    return with(copy -> copy.timeZone = zone.normalized());
   }
 
   public QueryRequest withOrigin(Origin replacement) {
-    return new QueryRequest(
-        caller,
-        sql,
-        parameters,
-        filters,
-        defaultNamespace,
-        replacement,
-        cluster,
-        asOf,
-        timeoutMillis,
-        rowsMax,
-        useCache,
-        parameterRows,
-        writeId,
-        timeZone);
+    return with(copy -> copy.origin = replacement);
   }
 
   public QueryRequest withRowsMax(long limit) {
-    return new QueryRequest(
-        caller,
-        sql,
-        parameters,
-        filters,
-        defaultNamespace,
-        origin,
-        cluster,
-        asOf,
-        timeoutMillis,
-        limit,
-        useCache,
-        parameterRows,
-        writeId,
-        timeZone);
+    return with(copy -> copy.rowsMax = limit);
+  }
+
+  public QueryRequest withDefaultNamespace(@Nullable String namespace) {
+    return with(copy -> copy.defaultNamespace = namespace);
+  }
+
+  public QueryRequest withAsOf(@Nullable Instant instant) {
+    return with(copy -> copy.asOf = instant);
+  }
+
+  public QueryRequest withTimeoutMillis(long millis) {
+    return with(copy -> copy.timeoutMillis = millis);
+  }
+
+  public QueryRequest withoutCache() {
+    return with(copy -> copy.useCache = false);
   }
 
   /** Returns a copy that runs outside the caller's transaction. */
   public QueryRequest withoutTransaction() {
+    return with(copy -> copy.caller = caller.withTransaction(null));
+  }
+
+  private QueryRequest with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new QueryRequest(
-        caller.withTransaction(null),
-        sql,
-        parameters,
-        filters,
-        defaultNamespace,
-        origin,
-        cluster,
-        asOf,
-        timeoutMillis,
-        rowsMax,
-        useCache,
-        parameterRows,
-        writeId,
-        timeZone);
+        copy.caller,
+        copy.sql,
+        copy.parameters,
+        copy.filters,
+        copy.defaultNamespace,
+        copy.origin,
+        copy.cluster,
+        copy.asOf,
+        copy.timeoutMillis,
+        copy.rowsMax,
+        copy.useCache,
+        copy.parameterRows,
+        copy.writeId,
+        copy.timeZone);
+  }
+
+  /** The components that a copy can change. */
+  private final class Copy {
+    Caller caller = caller();
+    String sql = sql();
+    List<@Nullable Object> parameters = parameters();
+    List<TableFilter> filters = filters();
+    @Nullable String defaultNamespace = defaultNamespace();
+    Origin origin = origin();
+    @Nullable String cluster = cluster();
+    @Nullable Instant asOf = asOf();
+    long timeoutMillis = timeoutMillis();
+    long rowsMax = rowsMax();
+    boolean useCache = useCache();
+    @Nullable String parameterRows = parameterRows();
+    @Nullable String writeId = writeId();
+    ZoneId timeZone = timeZone();
   }
 }

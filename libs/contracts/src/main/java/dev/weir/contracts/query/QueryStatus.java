@@ -2,6 +2,7 @@ package dev.weir.contracts.query;
 
 import dev.weir.contracts.error.ErrorBody;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,36 +88,20 @@ public record QueryStatus(
 
   /** Returns a copy with the ID and submission time of the job under which the result is stored. */
   public QueryStatus ofJob(String jobId, long submitted) {
-    return new QueryStatus(
-        jobId,
-        sql,
-        principal,
-        origin,
-        state,
-        statementKind,
-        columns,
-        stats,
-        error,
-        submitted,
-        warnings,
-        access);
+    return with(
+        copy -> {
+          copy.id = jobId;
+          copy.submittedEpochMillis = submitted;
+        });
   }
 
   /** Returns a copy with another statement text and error. */
   public QueryStatus withText(String shownSql, ErrorBody.@Nullable Detail shownError) {
-    return new QueryStatus(
-        id,
-        shownSql,
-        principal,
-        origin,
-        state,
-        statementKind,
-        columns,
-        stats,
-        shownError,
-        submittedEpochMillis,
-        warnings,
-        access);
+    return with(
+        copy -> {
+          copy.sql = shownSql;
+          copy.error = shownError;
+        });
   }
 
   /**
@@ -124,34 +109,42 @@ public record QueryStatus(
    * error.
    */
   public QueryStatus withoutOutput(ErrorBody.@Nullable Detail hiddenError) {
-    return new QueryStatus(
-        id,
-        sql,
-        principal,
-        origin,
-        state,
-        statementKind,
-        columns,
-        stats,
-        hiddenError,
-        submittedEpochMillis,
-        List.of(),
-        access);
+    return with(
+        copy -> {
+          copy.error = hiddenError;
+          copy.warnings = List.of();
+        });
   }
 
   public QueryStatus withAccess(@Nullable OutputAccess replacement) {
+    return with(copy -> copy.access = replacement);
+  }
+
+  private QueryStatus with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new QueryStatus(
-        id,
-        sql,
+        copy.id,
+        copy.sql,
         principal,
         origin,
         state,
         statementKind,
         columns,
         stats,
-        error,
-        submittedEpochMillis,
-        warnings,
-        replacement);
+        copy.error,
+        copy.submittedEpochMillis,
+        copy.warnings,
+        copy.access);
+  }
+
+  /** The components that a copy can change. */
+  private final class Copy {
+    String id = id();
+    String sql = sql();
+    ErrorBody.@Nullable Detail error = error();
+    long submittedEpochMillis = submittedEpochMillis();
+    List<String> warnings = warnings();
+    @Nullable OutputAccess access = access();
   }
 }

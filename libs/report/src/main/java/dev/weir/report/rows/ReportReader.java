@@ -233,18 +233,14 @@ public final class ReportReader {
       return attributed(report, chart == null ? all : all.only(chart));
     }
     QueryRequest query =
-        new QueryRequest(
+        QueryRequest.of(
                 caller,
                 Objects.requireNonNull(spec.content().sql()),
-                List.of(),
-                List.of(),
-                spec.namespace(),
-                new Origin(Origin.Kind.REPORT, name(report), null),
-                spec.computeClusterRef() == null ? null : spec.computeClusterRef().name(),
-                asOf.toInstant(),
-                0,
-                RENDERED_ROWS,
-                true)
+                new Origin(Origin.Kind.REPORT, name(report), null))
+            .withDefaultNamespace(spec.namespace())
+            .withCluster(spec.computeClusterRef() == null ? null : spec.computeClusterRef().name())
+            .withAsOf(asOf.toInstant())
+            .withRowsMax(RENDERED_ROWS)
             .withTimeZone(asOf.getZone());
     ObjectNode charts = JsonNodeFactory.instance.objectNode();
     charts

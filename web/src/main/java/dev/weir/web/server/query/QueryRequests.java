@@ -86,18 +86,12 @@ final class QueryRequests {
   }
 
   static QueryRequest of(Caller caller, DescribeStatement body) {
-    return new QueryRequest(
-        inSession(caller, body.session(), body.transaction()),
-        requireSql(body.sql()),
-        List.of(),
-        List.of(),
-        body.namespace(),
-        Origin.of(Origin.Kind.CONSOLE),
-        body.cluster(),
-        null,
-        0,
-        0,
-        true);
+    return QueryRequest.of(
+            inSession(caller, body.session(), body.transaction()),
+            requireSql(body.sql()),
+            Origin.of(Origin.Kind.CONSOLE))
+        .withDefaultNamespace(body.namespace())
+        .withCluster(body.cluster());
   }
 
   static List<DescribeStatement> describeRequests(WarmQueries body) {
@@ -127,18 +121,10 @@ final class QueryRequests {
     return body.queries().stream()
         .map(
             sql ->
-                new QueryRequest(
-                    caller,
-                    "EXPLAIN " + sql,
-                    List.of(),
-                    List.of(),
-                    body.namespace(),
-                    Origin.of(Origin.Kind.REST),
-                    body.cluster(),
-                    null,
-                    0,
-                    0,
-                    false))
+                QueryRequest.of(caller, "EXPLAIN " + sql, Origin.of(Origin.Kind.REST))
+                    .withDefaultNamespace(body.namespace())
+                    .withCluster(body.cluster())
+                    .withoutCache())
         .toList();
   }
 

@@ -104,18 +104,14 @@ public final class TaskMessages {
 
   static QueryContext context(Task task, Origin.Kind origin) {
     QueryRequest request =
-        new QueryRequest(
-                caller(task.getCaller()),
-                task.getSql(),
-                TaskValues.values(task.getParametersList()),
-                task.getFiltersList().stream().map(TaskMessages::filter).toList(),
-                task.getDefaultNamespace(),
-                Origin.of(origin),
-                null,
-                task.hasAsOfEpochMillis() ? Instant.ofEpochMilli(task.getAsOfEpochMillis()) : null,
-                task.getTimeoutMillis(),
-                0,
-                false)
+        QueryRequest.of(caller(task.getCaller()), task.getSql(), Origin.of(origin))
+            .withParameters(TaskValues.values(task.getParametersList()))
+            .withFilters(task.getFiltersList().stream().map(TaskMessages::filter).toList())
+            .withDefaultNamespace(task.getDefaultNamespace())
+            .withAsOf(
+                task.hasAsOfEpochMillis() ? Instant.ofEpochMilli(task.getAsOfEpochMillis()) : null)
+            .withTimeoutMillis(task.getTimeoutMillis())
+            .withoutCache()
             .withTimeZone(task.hasTimeZone() ? ZoneId.of(task.getTimeZone()) : ZoneOffset.UTC);
     Instant now = Instant.now();
     return new QueryContext(

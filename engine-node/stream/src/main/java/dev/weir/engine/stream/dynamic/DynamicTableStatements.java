@@ -300,18 +300,10 @@ final class DynamicTableStatements {
   private static QueryContext withoutSession(QueryContext context) {
     QueryRequest request = context.request();
     QueryRequest permanent =
-        new QueryRequest(
-                request.caller().withSession(null),
-                request.sql(),
-                List.of(),
-                List.of(),
-                request.defaultNamespace(),
-                request.origin(),
-                request.cluster(),
-                null,
-                0,
-                0,
-                false)
+        QueryRequest.of(request.caller().withSession(null), request.sql(), request.origin())
+            .withDefaultNamespace(request.defaultNamespace())
+            .withCluster(request.cluster())
+            .withoutCache()
             .withTimeZone(request.timeZone());
     return new QueryContext(context.queryId(), permanent, context.submitted(), context.deadline());
   }

@@ -115,18 +115,10 @@ final class RefreshGraph {
   private static QueryContext contextOf(
       DynamicTableDefinition definition, Caller author, String sql, QueryContext parent) {
     QueryRequest request =
-        new QueryRequest(
-                author,
-                sql,
-                List.of(),
-                List.of(),
-                definition.query().defaultNamespace(),
-                parent.origin(),
-                definition.schedule().cluster(),
-                null,
-                0,
-                0,
-                false)
+        QueryRequest.of(author, sql, parent.origin())
+            .withDefaultNamespace(definition.query().defaultNamespace())
+            .withCluster(definition.schedule().cluster())
+            .withoutCache()
             .withTimeZone(ZoneId.of(definition.query().timeZone()));
     return new QueryContext(parent.queryId(), request, parent.submitted(), parent.deadline());
   }
