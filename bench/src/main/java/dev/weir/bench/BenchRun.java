@@ -5,6 +5,7 @@ import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.WeirBuild;
 import dev.weir.bench.weir.WeirInstance;
 import dev.weir.bench.weir.WeirProcess;
+import dev.weir.contracts.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,7 +169,7 @@ public final class BenchRun implements AutoCloseable {
     try {
       stop();
     } finally {
-      DirectoryCache.deleteTree(directory);
+      FileTrees.delete(directory);
       allocator.close();
     }
   }

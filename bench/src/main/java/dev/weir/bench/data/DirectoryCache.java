@@ -1,16 +1,12 @@
 package dev.weir.bench.data;
 
+import dev.weir.contracts.files.FileTrees;
+import dev.weir.contracts.hash.Sha256;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Comparator;
-import java.util.HexFormat;
-import java.util.stream.Stream;
 
 /**
  * Caches directories that are expensive to generate, keyed by a hash of their inputs. Directories
@@ -41,7 +37,7 @@ public record DirectoryCache(Path root) {
    * @param recipe all inputs that determine the content
    */
   public Path directory(String name, String recipe, Generator generator) throws IOException {
-    Path folder = root.resolve(name + "-" + hash(recipe));
+    Path folder = root.resolve(name + "-" + Sha256.hex(recipe, 6));
     if (Files.isDirectory(folder)) {
       return folder;
     }
@@ -51,21 +47,9 @@ public record DirectoryCache(Path root) {
       generator.generate(work);
       publish(work, folder);
     } finally {
-      deleteTree(work);
+      FileTrees.delete(work);
     }
     return folder;
-  }
-
-  /** Deletes a directory recursively if it exists. */
-  public static void deleteTree(Path folder) throws IOException {
-    if (!Files.exists(folder)) {
-      return;
-    }
-    try (Stream<Path> tree = Files.walk(folder)) {
-      for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(path);
-      }
-    }
   }
 
   private static void publish(Path work, Path folder) throws IOException {
@@ -77,16 +61,6 @@ public record DirectoryCache(Path root) {
       if (!Files.isDirectory(folder)) {
         throw conflict;
       }
-    }
-  }
-
-  private static String hash(String recipe) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(recipe.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest, 0, 6);
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
     }
   }
 }

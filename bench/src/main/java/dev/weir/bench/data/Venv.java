@@ -1,5 +1,6 @@
 package dev.weir.bench.data;
 
+import dev.weir.contracts.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ public final class Venv {
     Path environment = marker.resolve("env");
     Path complete = marker.resolve("complete");
     if (!Files.exists(complete)) {
-      DirectoryCache.deleteTree(environment);
+      FileTrees.delete(environment);
       ExternalCommand.run(
           marker, SECONDS_MAX, List.of("python3", "-m", "venv", environment.toString()));
       List<String> install = new ArrayList<>();

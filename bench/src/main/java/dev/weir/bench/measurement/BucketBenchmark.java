@@ -5,7 +5,6 @@ import dev.weir.bench.BenchQueries;
 import dev.weir.bench.BenchResult;
 import dev.weir.bench.BenchRun;
 import dev.weir.bench.Benchmark;
-import dev.weir.bench.data.DirectoryCache;
 import dev.weir.bench.data.TpchData;
 import dev.weir.bench.peer.DuckPeer;
 import dev.weir.bench.weir.BenchApi;
@@ -13,6 +12,7 @@ import dev.weir.bench.weir.BenchFlightClient;
 import dev.weir.bench.weir.ThrottlingProxy;
 import dev.weir.bench.weir.WeirBuild;
 import dev.weir.bench.weir.WeirProcess;
+import dev.weir.contracts.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,7 +89,7 @@ public final class BucketBenchmark implements Benchmark {
    */
   private static WeirProcess startCold(BenchRun run, Path data, Map<String, String> remoteSettings)
       throws Exception {
-    DirectoryCache.deleteTree(data.resolve("scratch").resolve("files"));
+    FileTrees.delete(data.resolve("scratch").resolve("files"));
     WeirProcess weir = WeirProcess.start(WeirBuild.current(), data, List.of(), remoteSettings);
     try (BenchFlightClient flight =
         new BenchFlightClient(run.allocator(), weir.flightPort(), weir.token())) {

@@ -6,10 +6,10 @@ import dev.weir.bench.Benchmark;
 import dev.weir.bench.InterleavedTimer;
 import dev.weir.bench.Quantity;
 import dev.weir.bench.Samples;
-import dev.weir.bench.data.DirectoryCache;
 import dev.weir.bench.data.ExternalCommand;
 import dev.weir.bench.weir.WeirBuild;
 import dev.weir.bench.weir.WeirProcess;
+import dev.weir.contracts.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ public final class CloneBenchmark implements Benchmark {
       ExternalCommand.run(clone, SECONDS_MAX, down(clone, data), environment);
       return nanos;
     } finally {
-      DirectoryCache.deleteTree(folder);
+      FileTrees.delete(folder);
     }
   }
 

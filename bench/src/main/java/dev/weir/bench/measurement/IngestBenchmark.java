@@ -5,12 +5,12 @@ import dev.weir.bench.BenchRun;
 import dev.weir.bench.Benchmark;
 import dev.weir.bench.InterleavedTimer;
 import dev.weir.bench.Samples;
-import dev.weir.bench.data.DirectoryCache;
 import dev.weir.bench.peer.DuckPeer;
 import dev.weir.bench.peer.PostgresPeer;
 import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.BenchFlightClient;
 import dev.weir.bench.weir.RowSender;
+import dev.weir.contracts.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +69,7 @@ public final class IngestBenchmark implements Benchmark {
       compare(run, duck);
       visibility(run, rest, duck);
     } finally {
-      DirectoryCache.deleteTree(folder);
+      FileTrees.delete(folder);
     }
   }
 

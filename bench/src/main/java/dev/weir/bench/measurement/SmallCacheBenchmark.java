@@ -9,13 +9,13 @@ import dev.weir.bench.Quantity;
 import dev.weir.bench.Samples;
 import dev.weir.bench.Target;
 import dev.weir.bench.WeirTables;
-import dev.weir.bench.data.DirectoryCache;
 import dev.weir.bench.data.ExternalCommand;
 import dev.weir.bench.data.TpchData;
 import dev.weir.bench.peer.DuckPeer;
 import dev.weir.bench.peer.MaterializedResult;
 import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.WeirInstance;
+import dev.weir.contracts.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -80,7 +80,7 @@ public final class SmallCacheBenchmark implements Benchmark {
 
   /** Copies a data directory without its file cache. */
   private static Path copy(BenchRun run, Path data) throws IOException {
-    DirectoryCache.deleteTree(data.resolve("scratch"));
+    FileTrees.delete(data.resolve("scratch"));
     Path copy = run.createDirectory("small-cache");
     ExternalCommand.run(data, COPY_SECONDS_MAX, List.of("cp", "-pR", ".", copy.toString()));
     return copy;

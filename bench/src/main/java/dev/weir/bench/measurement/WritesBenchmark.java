@@ -7,10 +7,10 @@ import dev.weir.bench.InterleavedTimer;
 import dev.weir.bench.Quantity;
 import dev.weir.bench.Samples;
 import dev.weir.bench.Target;
-import dev.weir.bench.data.DirectoryCache;
 import dev.weir.bench.peer.DuckPeer;
 import dev.weir.bench.weir.BenchFlightClient;
 import dev.weir.bench.weir.WeirProcess;
+import dev.weir.contracts.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,7 +149,7 @@ public final class WritesBenchmark implements Benchmark {
                   "yes",
                   difference.isEmpty()));
     } finally {
-      DirectoryCache.deleteTree(folder);
+      FileTrees.delete(folder);
     }
     drop(weir, "bench_upserts");
   }

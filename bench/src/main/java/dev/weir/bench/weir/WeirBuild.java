@@ -2,6 +2,7 @@ package dev.weir.bench.weir;
 
 import dev.weir.bench.data.DirectoryCache;
 import dev.weir.bench.data.ExternalCommand;
+import dev.weir.contracts.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ public record WeirBuild(String name, Path root) {
         BUILD_SECONDS_MAX,
         List.of(launcher.toString(), "--help"),
         Map.of("WEIR_NO_BUILD", ""));
-    DirectoryCache.deleteTree(folder.resolve("web/ui/node_modules"));
+    FileTrees.delete(folder.resolve("web/ui/node_modules"));
   }
 
   /** Returns the path of the {@code weir} command. */

@@ -2,6 +2,7 @@ package dev.weir.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.weir.contracts.hash.Sha256;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.DirectoryStream;
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.stream.StreamSupport;
 import org.duckdb.DuckDBDriver;
@@ -34,14 +34,12 @@ final class EngineBuild {
   /** Returns the identifier of the build whose JARs are in {@code libraries}. */
   static String name(Path libraries) {
     try (DirectoryStream<Path> jars = Files.newDirectoryStream(libraries, ENGINE_JARS)) {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      MessageDigest digest = Sha256.newDigest();
       for (Path jar : StreamSupport.stream(jars.spliterator(), false).sorted().toList()) {
         digest.update(Files.readAllBytes(jar));
       }
       digest.update(fileOf(DuckDBDriver.class).getFileName().toString().getBytes(UTF_8));
       return HexFormat.of().formatHex(digest.digest(), 0, NAME_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
     } catch (IOException e) {
       throw new IllegalStateException("cannot read the engine's JARs in " + libraries, e);
     }

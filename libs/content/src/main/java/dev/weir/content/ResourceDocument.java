@@ -1,10 +1,10 @@
 package dev.weir.content;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.condition.ConditionType;
@@ -25,11 +25,7 @@ public final class ResourceDocument {
 
   /** Parses a document from the database. */
   public static ObjectNode read(String json) {
-    try {
-      return (ObjectNode) MAPPER.readTree(json);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored resource is not valid JSON", e);
-    }
+    return (ObjectNode) InternalJson.readTree(MAPPER, json);
   }
 
   /**

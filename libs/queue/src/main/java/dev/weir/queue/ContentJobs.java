@@ -1,9 +1,9 @@
 package dev.weir.queue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;
@@ -25,12 +25,7 @@ public final class ContentJobs {
   /** Finds the object of a job that has these {@link #arguments}, under its current name. */
   public static Optional<StoredContent> find(
       ContentRepository contents, ContentKind kind, Job job) {
-    JsonNode arguments;
-    try {
-      arguments = JsonMappers.LENIENT.readTree(job.arguments());
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the stored job arguments are not valid JSON", e);
-    }
+    JsonNode arguments = InternalJson.readTree(JsonMappers.LENIENT, job.arguments());
     ContentKey key = new ContentKey(job.tenant(), kind, arguments.path("slug").asText());
     return find(contents, key, arguments.path("id").textValue(), job);
   }

@@ -1,11 +1,12 @@
 package dev.weir.queue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.OutputAccess;
 import org.jspecify.annotations.Nullable;
@@ -24,22 +25,13 @@ public final class JobFailures {
 
   /** Returns the permissions stored by {@link #write}, or null if there are none. */
   public static @Nullable OutputAccess readAccess(@Nullable String json) {
-    try {
-      return json == null
-          ? null
-          : JSON.treeToValue(JSON.readTree(json).get("access"), OutputAccess.class);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored job failure is not valid JSON", e);
-    }
+    JsonNode access = json == null ? null : InternalJson.readTree(JSON, json).get("access");
+    return access == null ? null : InternalJson.read(JSON, access, OutputAccess.class);
   }
 
   /** Deserializes the error stored by {@link #write}. Returns null for null. */
   public static ErrorBody.@Nullable Detail read(@Nullable String json) {
-    try {
-      return json == null ? null : JSON.readValue(json, ErrorBody.Detail.class);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored job failure is not valid JSON", e);
-    }
+    return json == null ? null : InternalJson.read(JSON, json, ErrorBody.Detail.class);
   }
 
   /** Returns the error for a job whose worker was lost during the last attempt. */

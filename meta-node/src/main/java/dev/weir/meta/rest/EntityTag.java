@@ -1,10 +1,7 @@
 package dev.weir.meta.rest;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.weir.contracts.hash.Sha256;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.Locale;
 import org.apache.iceberg.rest.RESTCatalogProperties.SnapshotMode;
 import org.jspecify.annotations.Nullable;
@@ -19,16 +16,8 @@ final class EntityTag {
   private EntityTag() {}
 
   static String of(String metadataLocation, SnapshotMode mode) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256")
-              .digest(
-                  (mode.name().toLowerCase(Locale.ROOT) + " " + metadataLocation)
-                      .getBytes(StandardCharsets.UTF_8));
-      return "W/\"" + HexFormat.of().formatHex(digest, 0, BYTES) + "\"";
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
-    }
+    String version = mode.name().toLowerCase(Locale.ROOT) + " " + metadataLocation;
+    return "W/\"" + Sha256.hex(version, BYTES) + "\"";
   }
 
   /** Returns whether an {@code If-None-Match} header contains the tag. */

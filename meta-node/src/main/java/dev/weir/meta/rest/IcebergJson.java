@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import dev.weir.contracts.json.InternalJson;
 import java.io.IOException;
 import org.apache.iceberg.exceptions.BadRequestException;
 import org.apache.iceberg.rest.RESTSerializers;
@@ -49,10 +50,6 @@ final class IcebergJson {
   }
 
   static byte[] write(Object response) {
-    try {
-      return MAPPER.writeValueAsBytes(response);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("cannot write a response", e);
-    }
+    return InternalJson.writeBytes(MAPPER, response);
   }
 }

@@ -1,6 +1,7 @@
 package dev.weir.meta.rest;
 
 import com.google.protobuf.ByteString;
+import dev.weir.contracts.hash.Sha256;
 import dev.weir.meta.catalog.CatalogContext;
 import dev.weir.meta.catalog.CatalogListing;
 import dev.weir.meta.catalog.NamespaceStore;
@@ -8,7 +9,6 @@ import dev.weir.meta.catalog.TableCommitter;
 import dev.weir.meta.catalog.WeirCatalog;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -64,12 +64,7 @@ record RestCall(
    * request.
    */
   static ByteString fingerprint(RestRequest request) {
-    MessageDigest digest;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
-    }
+    MessageDigest digest = Sha256.newDigest();
     digest.update(
         (request.method() + " " + request.path() + "\n").getBytes(StandardCharsets.UTF_8));
     return ByteString.copyFrom(digest.digest(request.body()));

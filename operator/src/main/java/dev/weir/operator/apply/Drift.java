@@ -4,12 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.weir.contracts.hash.Sha256;
+import dev.weir.contracts.json.InternalJson;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Quantity;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Map;
 
 /**
@@ -28,15 +26,7 @@ public final class Drift {
 
   /** Returns the hex-encoded hash of all desired fields. */
   public static String hash(HasMetadata desired) {
-    try {
-      byte[] text =
-          JSON.writeValueAsString(JSON.convertValue(desired, Map.class))
-              .getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, 16);
-    } catch (com.fasterxml.jackson.core.JsonProcessingException | NoSuchAlgorithmException e) {
-      throw new IllegalStateException(
-          e); // serialization and hashing do not fail for any valid object
-    }
+    return Sha256.hex(InternalJson.write(JSON, JSON.convertValue(desired, Map.class)), 16);
   }
 
   /** Returns whether any field of {@code desired} is missing or different in {@code live}. */

@@ -1,6 +1,7 @@
 package dev.weir.operator.compute;
 
 import dev.weir.contracts.component.TlsDirectory;
+import dev.weir.contracts.hash.Sha256;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.cluster.TrinoCoordinator;
 import dev.weir.crds.warehouse.InternalTls;
@@ -18,7 +19,6 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -160,9 +160,7 @@ final class TrinoSecrets {
     String claims =
         encode(base64, "{\"alg\":\"HS256\"}") + "." + encode(base64, "{\"sub\":\"pod\"}");
     try {
-      byte[] key =
-          MessageDigest.getInstance("SHA-256")
-              .digest(sharedSecret.getBytes(StandardCharsets.UTF_8));
+      byte[] key = Sha256.of(sharedSecret);
       Mac mac = Mac.getInstance(HMAC);
       mac.init(new SecretKeySpec(key, HMAC));
       return claims

@@ -1,11 +1,11 @@
 package dev.weir.server.resources;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.datadir.DataDirectory;
 import java.io.IOException;
@@ -161,11 +161,7 @@ public final class ResourceStore {
    * from disk. Jackson parses small numbers as ints, and an int node never equals a long node.
    */
   private JsonNode normalize(JsonNode given) {
-    try {
-      return json.readTree(json.writeValueAsString(given));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e); // serializing a tree cannot fail
-    }
+    return InternalJson.readTree(json, InternalJson.write(json, given));
   }
 
   private Path file(ResourceKey key) {

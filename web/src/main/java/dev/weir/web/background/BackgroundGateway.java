@@ -1,8 +1,8 @@
 package dev.weir.web.background;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.BackgroundQuery;
 import dev.weir.contracts.query.Caller;
@@ -63,16 +63,8 @@ public final class BackgroundGateway extends ForwardingQueryGateway {
                     caller.id(),
                     BackgroundQuery.JOB_KIND,
                     text.substring(0, Math.min(SUBJECT_CHARS, text.length())),
-                    json(BackgroundQuery.of(request))));
+                    InternalJson.write(JSON, BackgroundQuery.of(request))));
     return query(job);
-  }
-
-  private static String json(BackgroundQuery query) {
-    try {
-      return JSON.writeValueAsString(query);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("failed to serialize the background query", e);
-    }
   }
 
   @Override

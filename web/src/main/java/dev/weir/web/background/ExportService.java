@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.BackgroundExport;
@@ -100,7 +101,8 @@ public final class ExportService {
                     caller.id(),
                     BackgroundExport.JOB_KIND,
                     subject,
-                    json(new BackgroundExport(BackgroundQuery.of(query), format, name)))));
+                    InternalJson.write(
+                        JSON, new BackgroundExport(BackgroundQuery.of(query), format, name)))));
   }
 
   /**
@@ -116,14 +118,6 @@ public final class ExportService {
     return visible.isEmpty()
         ? NAME_DEFAULT
         : visible.substring(0, Math.min(NAME_CHARS_MAX, visible.length()));
-  }
-
-  private static String json(BackgroundExport export) {
-    try {
-      return JSON.writeValueAsString(export);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("failed to serialize the export job", e);
-    }
   }
 
   /**

@@ -1,11 +1,10 @@
 package dev.weir.web.background;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryState;
@@ -25,11 +24,12 @@ final class JobStatus {
   private JobStatus() {}
 
   static QueryStatus of(Job job) {
-    QueryStatus ended = job.result() == null ? null : read(job.result(), QueryStatus.class);
+    QueryStatus ended =
+        job.result() == null ? null : InternalJson.read(JSON, job.result(), QueryStatus.class);
     if (ended != null) {
       return ended.ofJob(job.id(), job.createdEpochMillis());
     }
-    String sql = read(job.arguments(), JsonNode.class).path("sql").asText();
+    String sql = InternalJson.readTree(JSON, job.arguments()).path("sql").asText();
     return new QueryStatus(
             job.id(),
             sql.substring(0, Math.min(SQL_CHARS_MAX, sql.length())),
@@ -85,13 +85,5 @@ final class JobStatus {
         job.progress().percent(),
         false,
         List.of());
-  }
-
-  private static <T> T read(String json, Class<T> type) {
-    try {
-      return JSON.readValue(json, type);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the job's stored arguments or result are not valid JSON", e);
-    }
   }
 }

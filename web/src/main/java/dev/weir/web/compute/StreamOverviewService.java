@@ -1,7 +1,7 @@
 package dev.weir.web.compute;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.v1.ListActiveLogsRequest;
@@ -14,7 +14,6 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.web.api.compute.StreamOverview;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.rows.NamedRows;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -68,13 +67,15 @@ public final class StreamOverviewService {
   }
 
   private static StreamOverview ofStream(JsonNode row, UnaryOperator<String> clusterOf) {
-    JsonNode cluster = parse(row.path("settings").asText("{}")).path("cluster");
+    JsonNode cluster =
+        InternalJson.readTree(JsonMappers.LENIENT, row.path("settings").asText("{}"))
+            .path("cluster");
     return new StreamOverview(
         row.path("name").asText(),
         row.path("source").asText(),
         cluster.isTextual()
             ? List.of(cluster.asText())
-            : parse(row.path("tables").asText("[]"))
+            : InternalJson.readTree(JsonMappers.LENIENT, row.path("tables").asText("[]"))
                 .valueStream()
                 .map(table -> clusterOf.apply(table.asText()))
                 .distinct()
@@ -96,13 +97,5 @@ public final class StreamOverviewService {
         log.getLagMillis() / MILLIS_PER_SECOND,
         log.getAppended().getRows() - log.getApplied().getRows(),
         log.hasError() ? log.getError().getMessage() : null);
-  }
-
-  private static JsonNode parse(String json) {
-    try {
-      return JsonMappers.LENIENT.readTree(json);
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

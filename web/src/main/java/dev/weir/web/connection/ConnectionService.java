@@ -1,10 +1,10 @@
 package dev.weir.web.connection;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
@@ -48,17 +48,16 @@ public final class ConnectionService {
   }
 
   private static ConnectionResponse toResponse(JsonNode row) {
-    try {
-      ObjectNode settings = (ObjectNode) JsonMappers.STRICT.readTree(row.path(6).asText());
-      return new ConnectionResponse(
-          row.path(0).asText(),
-          JsonMappers.STRICT.treeToValue(
-              settings.remove(List.of("name", "secret")), ConnectionProperties.class),
-          row.path(4).textValue(),
-          row.path(5).asBoolean());
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the gateway returned invalid connection settings", e);
-    }
+    ObjectNode settings =
+        (ObjectNode) InternalJson.readTree(JsonMappers.STRICT, row.path(6).asText());
+    return new ConnectionResponse(
+        row.path(0).asText(),
+        InternalJson.read(
+            JsonMappers.STRICT,
+            settings.remove(List.of("name", "secret")),
+            ConnectionProperties.class),
+        row.path(4).textValue(),
+        row.path(5).asBoolean());
   }
 
   /**

@@ -1,8 +1,8 @@
 package dev.weir.web.console;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.web.api.console.ConsoleParameter;
 import java.util.List;
@@ -40,13 +40,9 @@ final class ConsoleParameters {
   }
 
   static List<ConsoleParameter> decode(@Nullable String json) {
-    try {
-      return json == null
-          ? List.of()
-          : List.of(JsonMappers.LENIENT.readValue(json, ConsoleParameter[].class));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("failed to parse stored console parameters", e);
-    }
+    return json == null
+        ? List.of()
+        : List.of(InternalJson.read(JsonMappers.LENIENT, json, ConsoleParameter[].class));
   }
 
   private static boolean isValid(@Nullable ConsoleParameter parameter) {

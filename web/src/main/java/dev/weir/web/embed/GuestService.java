@@ -3,6 +3,7 @@ package dev.weir.web.embed;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.hash.Sha256;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
@@ -15,15 +16,11 @@ import dev.weir.web.api.sharing.GuestList;
 import dev.weir.web.api.sharing.GuestRequest;
 import dev.weir.web.api.sharing.GuestResponse;
 import dev.weir.web.user.Administrators;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -113,7 +110,7 @@ public final class GuestService {
     boolean inserted =
         tokens.insert(
             new GuestToken(
-                hash(token),
+                Sha256.hex(token),
                 caller.tenant(),
                 slug,
                 roleId,
@@ -213,7 +210,7 @@ public final class GuestService {
   public Caller authenticate(String token, String method, String path) {
     GuestToken guest =
         tokens
-            .find(hash(token), clock.millis())
+            .find(Sha256.hex(token), clock.millis())
             .orElseThrow(
                 () ->
                     new WeirException(
@@ -264,7 +261,7 @@ public final class GuestService {
    * revoked.
    */
   public List<String> listSites(String token) {
-    return tokens.find(hash(token), clock.millis()).map(GuestToken::sites).orElse(List.of());
+    return tokens.find(Sha256.hex(token), clock.millis()).map(GuestToken::sites).orElse(List.of());
   }
 
   private ContentSummary requireOwned(Caller caller, String slug) {
@@ -329,15 +326,5 @@ public final class GuestService {
           "Specify 1 to " + LIFETIME_MAX.toSeconds() + " seconds (one year).");
     }
     return seconds;
-  }
-
-  private static String hash(String token) {
-    try {
-      return HexFormat.of()
-          .formatHex(
-              MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
-    }
   }
 }

@@ -1,9 +1,8 @@
 package dev.weir.web.mcp;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCResponse;
-import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,11 +18,7 @@ public record McpResponse(int status, @Nullable String json) {
   static final McpResponse ACCEPTED = new McpResponse(202, null);
 
   static McpResponse of(int status, Object message) {
-    try {
-      return new McpResponse(status, JsonMappers.STRICT.writeValueAsString(message));
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new McpResponse(status, InternalJson.write(JsonMappers.STRICT, message));
   }
 
   /**

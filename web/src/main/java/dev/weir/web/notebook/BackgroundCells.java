@@ -1,9 +1,9 @@
 package dev.weir.web.notebook;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.content.Slug;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.BackgroundQuery;
@@ -79,7 +79,7 @@ final class BackgroundCells {
                 caller.id(),
                 BackgroundQuery.JOB_KIND,
                 spec.title() + " / " + name + ": " + cell.sql().strip().replaceAll("\\s+", " "),
-                write(query)));
+                InternalJson.write(JSON, query)));
     return cell.started(gateway.find(job.id(), caller).orElseThrow().status());
   }
 
@@ -97,7 +97,8 @@ final class BackgroundCells {
 
   private static Optional<CellProgress> progress(
       Job job, ContentSummary notebook, OutputGuard.Check check) {
-    BackgroundQuery.Cell cell = read(job.arguments()).cell();
+    BackgroundQuery.Cell cell =
+        InternalJson.read(JSON, job.arguments(), BackgroundQuery.class).cell();
     if (cell == null || !ContentJobs.isFor(notebook, cell.notebook(), cell.notebookId(), job)) {
       return Optional.empty();
     }
@@ -111,21 +112,5 @@ final class BackgroundCells {
             job.progress().message(),
             job.createdEpochMillis(),
             JobOutputs.error(job, check)));
-  }
-
-  private static String write(BackgroundQuery query) {
-    try {
-      return JSON.writeValueAsString(query);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("failed to serialize the background query", e);
-    }
-  }
-
-  private static BackgroundQuery read(String arguments) {
-    try {
-      return JSON.readValue(arguments, BackgroundQuery.class);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored background query is not valid JSON", e);
-    }
   }
 }

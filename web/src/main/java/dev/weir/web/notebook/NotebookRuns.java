@@ -1,6 +1,5 @@
 package dev.weir.web.notebook;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
@@ -128,11 +128,7 @@ final class NotebookRuns {
   }
 
   private static List<CellRun> cells(String document) {
-    try {
-      return JSON.readValue(document, new TypeReference<List<CellRun>>() {});
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("failed to parse a stored notebook run", e);
-    }
+    return InternalJson.read(JSON, document, new TypeReference<List<CellRun>>() {});
   }
 
   /** Adds the last and next run to a notebook's status. */
@@ -154,7 +150,7 @@ final class NotebookRuns {
     JsonNode schedule = resource.at("/spec/schedule");
     if (schedule.isObject()) {
       try {
-        CronSchedule.of(JSON.treeToValue(schedule, Schedule.class))
+        CronSchedule.of(InternalJson.read(JSON, schedule, Schedule.class))
             .next(clock.instant())
             .ifPresent(next -> status.put("nextRunTime", text(next)));
       } catch (WeirException e) {
@@ -162,8 +158,6 @@ final class NotebookRuns {
         status.put(
             "lastError",
             "The notebook will not run because its schedule is invalid: " + e.getMessage());
-      } catch (JsonProcessingException e) {
-        throw new IllegalStateException("failed to parse a stored schedule", e);
       }
     }
   }

@@ -1,6 +1,5 @@
 package dev.weir.web.report;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +9,7 @@ import dev.weir.content.Slug;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
@@ -312,19 +312,11 @@ public final class ReportService {
     if (!schedule.isObject() || resource.at("/spec/suspend").asBoolean()) {
       return Optional.empty();
     }
-    try {
-      return CronSchedule.of(JSON.treeToValue(schedule, Schedule.class)).next(clock.instant());
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("failed to parse a stored schedule", e);
-    }
+    return CronSchedule.of(InternalJson.read(JSON, schedule, Schedule.class)).next(clock.instant());
   }
 
   static Report report(StoredContent stored) {
-    try {
-      return JSON.readValue(stored.resource(), Report.class);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("failed to parse a stored report", e);
-    }
+    return InternalJson.read(JSON, stored.resource(), Report.class);
   }
 
   private static String text(Instant time) {

@@ -1,5 +1,6 @@
 package dev.weir.web.search;
 
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.web.api.search.HitKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,14 +8,12 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field.Store;
 import org.apache.lucene.document.StoredField;
@@ -92,17 +91,9 @@ final class LuceneIndex implements SearchIndex {
    */
   private static void deleteAbandoned(Path path) {
     try {
-      delete(path);
+      FileTrees.delete(path);
     } catch (IOException | UncheckedIOException e) {
       LOG.debug("cannot delete the abandoned search index {}", path, e);
-    }
-  }
-
-  private static void delete(Path path) throws IOException {
-    try (Stream<Path> files = Files.walk(path)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
     }
   }
 
@@ -212,7 +203,7 @@ final class LuceneIndex implements SearchIndex {
       searchers.close();
       writer.rollback();
       directory.close();
-      delete(path);
+      FileTrees.delete(path);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,9 +1,9 @@
 package dev.weir.web.session;
 
+import dev.weir.contracts.hash.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
@@ -101,13 +101,9 @@ final class SessionSecret {
    * key.
    */
   private byte[] digest(String purpose) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      digest.update(("weir session " + purpose).getBytes(StandardCharsets.UTF_8));
-      return digest.digest(bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
-    }
+    MessageDigest digest = Sha256.newDigest();
+    digest.update(("weir session " + purpose).getBytes(StandardCharsets.UTF_8));
+    return digest.digest(bytes);
   }
 
   private static byte[] randomBytes(int length) {

@@ -2,6 +2,7 @@ package dev.weir.web.user;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.hash.Sha256;
 import dev.weir.contracts.meta.v1.CreateTokenRequest;
 import dev.weir.contracts.meta.v1.CreateTokenResponse;
 import dev.weir.contracts.meta.v1.Principal;
@@ -19,15 +20,11 @@ import dev.weir.web.api.access.InvitationSecret;
 import dev.weir.web.api.access.NewInvitationResponse;
 import dev.weir.web.api.access.NewTokenResponse;
 import dev.weir.web.catalog.MetaServiceInvoker;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +98,7 @@ public final class InvitationService {
     String secret = PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
     invitations.replace(
         new Invitation(
-            hash(secret),
+            Sha256.hex(secret),
             caller.tenant(),
             user.getId(),
             caller.id(),
@@ -205,7 +202,7 @@ public final class InvitationService {
 
   private Usable requireUsable(@Nullable InvitationSecret request) {
     String secret = request == null || request.secret() == null ? "" : request.secret();
-    Invitation invitation = invitations.find(hash(secret)).orElse(null);
+    Invitation invitation = invitations.find(Sha256.hex(secret)).orElse(null);
     if (invitation == null) {
       audit.recordAnonymous("accept", ErrorCode.UNAUTHENTICATED.name());
       throw refused(
@@ -290,15 +287,5 @@ public final class InvitationService {
 
   private static WeirException refused(String message, String hint) {
     return new WeirException(ErrorCode.UNAUTHENTICATED, message, hint);
-  }
-
-  private static String hash(String secret) {
-    try {
-      return HexFormat.of()
-          .formatHex(
-              MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
-    }
   }
 }

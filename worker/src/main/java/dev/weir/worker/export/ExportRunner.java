@@ -1,10 +1,10 @@
 package dev.weir.worker.export;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.BackgroundExport;
 import dev.weir.contracts.query.ExportFormat;
@@ -57,7 +57,7 @@ public final class ExportRunner implements JobHandler {
   public String run(JobRun run) throws InterruptedException {
     Job job = run.job();
     try {
-      BackgroundExport export = JSON.readValue(job.arguments(), BackgroundExport.class);
+      BackgroundExport export = InternalJson.read(JSON, job.arguments(), BackgroundExport.class);
       ResumableQuery.Outcome outcome =
           new ResumableQuery(gateway, JobQueries.request(export.query(), authors.load(run), job))
               .run(null, query -> await(query, run));
@@ -79,9 +79,6 @@ public final class ExportRunner implements JobHandler {
                   status.stats().rowsReturned(),
                   job.createdEpochMillis() + JobResultStore.RETENTION.toMillis()));
       return result.set(ExportedFile.ACCESS_FIELD, JSON.valueToTree(status.access())).toString();
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(
-          "the stored arguments of an export job are not valid JSON", e);
     } catch (IOException e) {
       throw StorageFailures.toWeirException("writing the export file", e);
     }

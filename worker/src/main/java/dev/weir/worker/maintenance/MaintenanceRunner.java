@@ -1,11 +1,11 @@
 package dev.weir.worker.maintenance;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
@@ -141,14 +141,10 @@ public final class MaintenanceRunner implements JobHandler {
   }
 
   private static TableIdentifier name(String arguments) {
-    try {
-      JsonNode table = JSON.readTree(arguments);
-      List<String> namespace = new ArrayList<>();
-      table.path("namespace").forEach(level -> namespace.add(level.asText()));
-      return TableIdentifier.of(
-          Namespace.of(namespace.toArray(new String[0])), table.path("name").asText());
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the stored job arguments are not valid JSON", e);
-    }
+    JsonNode table = InternalJson.readTree(JSON, arguments);
+    List<String> namespace = new ArrayList<>();
+    table.path("namespace").forEach(level -> namespace.add(level.asText()));
+    return TableIdentifier.of(
+        Namespace.of(namespace.toArray(new String[0])), table.path("name").asText());
   }
 }

@@ -1,9 +1,9 @@
 package dev.weir.worker.query;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.BackgroundQuery;
 import dev.weir.contracts.query.QueryGateway;
@@ -66,7 +66,8 @@ public final class QueryRunner implements JobHandler {
 
   @Override
   public @Nullable String run(JobRun run) throws InterruptedException {
-    BackgroundQuery submitted = read(run.job().arguments());
+    BackgroundQuery submitted =
+        InternalJson.read(JSON, run.job().arguments(), BackgroundQuery.class);
     if (submitted.cell() == null) {
       return run(run, submitted, (status, query) -> {});
     }
@@ -113,9 +114,7 @@ public final class QueryRunner implements JobHandler {
       store.write(job.id(), status.stats().rowsReturned(), query);
       store.sweep(Instant.now());
       onStored.accept(status, query);
-      return JSON.writeValueAsString(status);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("failed to serialize the query status", e);
+      return InternalJson.write(JSON, status);
     } catch (IOException e) {
       throw StorageFailures.toWeirException("storing the result", e);
     }
@@ -153,13 +152,5 @@ public final class QueryRunner implements JobHandler {
       throw ResumableQuery.unknownOutcome();
     }
     return null;
-  }
-
-  private static BackgroundQuery read(String arguments) {
-    try {
-      return JSON.readValue(arguments, BackgroundQuery.class);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored background query is not valid JSON", e);
-    }
   }
 }

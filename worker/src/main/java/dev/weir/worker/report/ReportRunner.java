@@ -1,11 +1,11 @@
 package dev.weir.worker.report;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
@@ -112,11 +112,11 @@ public final class ReportRunner implements JobHandler {
   @Override
   public @Nullable String run(JobRun run) throws InterruptedException {
     Job job = run.job();
-    JsonNode arguments = read(job.arguments());
+    JsonNode arguments = InternalJson.readTree(JSON, job.arguments());
     StoredContent stored =
         ContentJobs.find(contents, ContentKind.REPORT, job).orElseThrow(() -> deleted(job));
     ContentKey key = stored.key();
-    Report report = report(stored.resource());
+    Report report = InternalJson.read(JSON, stored.resource(), Report.class);
     ReportAttempt attempt =
         new ReportAttempt(
             run,
@@ -291,21 +291,5 @@ public final class ReportRunner implements JobHandler {
   private static WeirException deleted(Job job) {
     return new WeirException(
         ErrorCode.RESOURCE_NOT_FOUND, job.subject() + " was deleted.", "No action is required.");
-  }
-
-  private static JsonNode read(String json) {
-    try {
-      return JSON.readTree(json);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the stored job arguments are not valid JSON", e);
-    }
-  }
-
-  private static Report report(String json) {
-    try {
-      return JSON.readValue(json, Report.class);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("failed to parse a stored report", e);
-    }
   }
 }

@@ -1,9 +1,9 @@
 package dev.weir.worker.schedule;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.schedule.CronSchedule;
 import dev.weir.crds.schedule.Schedule;
@@ -44,39 +44,37 @@ record SchedulePlan(
    * fires.
    */
   static SchedulePlan of(StoredContent stored) {
-    try {
-      JsonNode resource = JSON.readTree(stored.resource());
-      JsonNode metadata = resource.path("metadata");
-      String label =
-          resource.path("kind").asText()
-              + " "
-              + metadata.path("namespace").asText()
-              + "/"
-              + metadata.path("name").asText();
-      JsonNode schedule = resource.at("/spec/schedule");
-      List<String> after = new ArrayList<>();
-      resource.at("/spec/after").forEach(table -> after.add(table.asText()));
-      if (resource.at("/spec/suspend").asBoolean()) {
-        return new SchedulePlan(
-            stored.key(),
-            stored.summary().id(),
-            stored.summary().authorship().userIds().getFirst(),
-            label,
-            "",
-            null,
-            List.of());
-      }
+    JsonNode resource = InternalJson.readTree(JSON, stored.resource());
+    JsonNode metadata = resource.path("metadata");
+    String label =
+        resource.path("kind").asText()
+            + " "
+            + metadata.path("namespace").asText()
+            + "/"
+            + metadata.path("name").asText();
+    JsonNode schedule = resource.at("/spec/schedule");
+    List<String> after = new ArrayList<>();
+    resource.at("/spec/after").forEach(table -> after.add(table.asText()));
+    if (resource.at("/spec/suspend").asBoolean()) {
       return new SchedulePlan(
           stored.key(),
           stored.summary().id(),
           stored.summary().authorship().userIds().getFirst(),
           label,
-          schedule.isMissingNode() && after.isEmpty() ? "" : schedule + " after " + after,
-          schedule.isObject() ? timetable(JSON.treeToValue(schedule, Schedule.class), label) : null,
-          after);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored resource is not valid JSON", e);
+          "",
+          null,
+          List.of());
     }
+    return new SchedulePlan(
+        stored.key(),
+        stored.summary().id(),
+        stored.summary().authorship().userIds().getFirst(),
+        label,
+        schedule.isMissingNode() && after.isEmpty() ? "" : schedule + " after " + after,
+        schedule.isObject()
+            ? timetable(InternalJson.read(JSON, schedule, Schedule.class), label)
+            : null,
+        after);
   }
 
   private static @Nullable CronSchedule timetable(Schedule schedule, String label) {

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.config.JdbcUrl;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import java.util.List;
 import java.util.Locale;
@@ -165,11 +166,7 @@ public record ConnectionSettings(
 
   /** Serializes the settings in the format that {@link #parseStored} reads. */
   public String toJson() {
-    try {
-      return JSON.writeValueAsString(this);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e);
-    }
+    return InternalJson.write(JSON, this);
   }
 
   private static WeirException invalid(String message, @Nullable Throwable cause) {

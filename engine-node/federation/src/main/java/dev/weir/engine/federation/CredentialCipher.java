@@ -3,11 +3,11 @@ package dev.weir.engine.federation;
 import dev.weir.contracts.config.CredentialKeyFile;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.hash.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
@@ -115,8 +115,7 @@ public final class CredentialCipher {
   private static Cipher cipher(int mode, String key, byte[] nonce, ConnectionSettings settings)
       throws GeneralSecurityException {
     // The key file holds 256 random bits as text, so a plain hash suffices to derive the AES key.
-    byte[] derived =
-        MessageDigest.getInstance("SHA-256").digest(key.getBytes(StandardCharsets.UTF_8));
+    byte[] derived = Sha256.of(key);
     Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
     cipher.init(mode, new SecretKeySpec(derived, "AES"), new GCMParameterSpec(TAG_BITS, nonce));
     cipher.updateAAD(settings.destination().getBytes(StandardCharsets.UTF_8));

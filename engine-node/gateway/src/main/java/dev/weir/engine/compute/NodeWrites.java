@@ -3,6 +3,7 @@ package dev.weir.engine.compute;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.engine.v1.WriteStart;
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandParser;
@@ -67,7 +68,7 @@ public final class NodeWrites implements AutoCloseable {
     Path scratch = config.stagingFolder().getParent();
     try {
       for (Path abandoned : StagingArea.abandoned(config.stagingFolder())) {
-        StagingArea.deleteDirectory(abandoned);
+        FileTrees.delete(abandoned);
       }
       UploadDirectory uploads =
           UploadDirectory.open(

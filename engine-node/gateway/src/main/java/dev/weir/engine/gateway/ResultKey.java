@@ -1,5 +1,6 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.contracts.hash.Sha256;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -9,7 +10,6 @@ import dev.weir.engine.task.ClusterLimits;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -82,12 +82,7 @@ record ResultKey(
 
   /** Returns a unique alphanumeric digest of the key. */
   String name() {
-    MessageDigest digest;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
-    }
+    MessageDigest digest = Sha256.newDigest();
     add(digest, normalForm);
     add(digest, parameters);
     add(digest, Integer.toString(filters.size()));

@@ -2,17 +2,12 @@ package dev.weir.client.npm;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.hash.Sha256;
 import dev.weir.crds.table.TableLoad;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 
 /**
  * A local file that is ready to be loaded.
@@ -47,18 +42,14 @@ public record FetchedFile(Path path, boolean temporary) implements AutoCloseable
   }
 
   private static String sha256(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      new DigestInputStream(in, digest).transferTo(OutputStream.nullOutputStream());
-      return HexFormat.of().formatHex(digest.digest());
+    try {
+      return Sha256.hex(file);
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
           "The file " + file + " cannot be read: " + e.getMessage(),
           null,
           e);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // Every JDK supports SHA-256.
     }
   }
 

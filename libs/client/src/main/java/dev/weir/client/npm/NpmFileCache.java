@@ -2,12 +2,12 @@ package dev.weir.client.npm;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.crds.table.LoadLocation.NpmFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -109,7 +109,7 @@ public final class NpmFileCache {
         run(work, List.of("tar", "-xzf", archive.getFileName().toString()));
         Files.move(work.resolve("package"), target, StandardCopyOption.ATOMIC_MOVE);
       } finally {
-        deleteTree(work);
+        FileTrees.delete(work);
       }
     } catch (IOException e) {
       throw new WeirException(
@@ -143,14 +143,6 @@ public final class NpmFileCache {
     }
     if (process.exitValue() != 0) {
       throw new IOException(command.getFirst() + " failed: " + Files.readString(log).strip());
-    }
-  }
-
-  private static void deleteTree(Path root) throws IOException {
-    try (Stream<Path> tree = Files.walk(root)) {
-      for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(path);
-      }
     }
   }
 }

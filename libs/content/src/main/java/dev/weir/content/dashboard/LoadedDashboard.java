@@ -1,10 +1,10 @@
 package dev.weir.content.dashboard;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.content.Slug;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.dashboard.Chart;
@@ -66,11 +66,7 @@ public record LoadedDashboard(
   }
 
   private static DashboardSpec read(String json) {
-    try {
-      return MAPPER.readValue(json, Dashboard.class).getSpec();
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("failed to parse a stored dashboard", e);
-    }
+    return InternalJson.read(MAPPER, json, Dashboard.class).getSpec();
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.weir.content.notebook;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +8,7 @@ import dev.weir.content.ContentWriter;
 import dev.weir.content.Slug;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
@@ -231,10 +231,7 @@ public final class NotebookChartSource implements ChartSource {
   }
 
   private static NotebookSpec spec(StoredContent stored) {
-    try {
-      return JSON.treeToValue(JSON.readTree(stored.resource()).path("spec"), NotebookSpec.class);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("failed to parse a stored notebook", e);
-    }
+    return InternalJson.read(
+        JSON, InternalJson.readTree(JSON, stored.resource()).path("spec"), NotebookSpec.class);
   }
 }

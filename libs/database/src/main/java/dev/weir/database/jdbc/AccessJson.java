@@ -1,7 +1,7 @@
 package dev.weir.database.jdbc;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.OutputAccess;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +17,6 @@ public final class AccessJson {
   }
 
   public static @Nullable OutputAccess read(@Nullable String json) {
-    try {
-      return json == null ? null : JSON.readValue(json, OutputAccess.class);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the stored output permissions are not valid JSON", e);
-    }
+    return json == null ? null : InternalJson.read(JSON, json, OutputAccess.class);
   }
 }

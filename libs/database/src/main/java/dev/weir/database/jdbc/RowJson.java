@@ -1,11 +1,11 @@
 package dev.weir.database.jdbc;
 
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.json.InternalJson;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -55,11 +55,7 @@ public final class RowJson {
   }
 
   public static ObjectNode parse(String row) {
-    try {
-      return (ObjectNode) JSON.readTree(row);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored row is not valid JSON", e);
-    }
+    return (ObjectNode) InternalJson.readTree(JSON, row);
   }
 
   public static void insert(Connection connection, String table, ObjectNode row)

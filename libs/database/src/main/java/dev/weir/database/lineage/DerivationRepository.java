@@ -1,8 +1,8 @@
 package dev.weir.database.lineage;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.SourceColumn;
@@ -215,7 +215,7 @@ public final class DerivationRepository {
             + " VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
         derivation.target(),
         derivation.source(),
-        columns == null ? null : write(columns),
+        columns == null ? null : InternalJson.write(JSON, columns),
         derivation.statement(),
         derivation.principal(),
         derivation.epochMillis(),
@@ -240,21 +240,9 @@ public final class DerivationRepository {
     return both;
   }
 
-  private static String write(Map<String, List<String>> columns) {
-    try {
-      return JSON.writeValueAsString(columns);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("cannot serialize column lineage as JSON", e);
-    }
-  }
-
   private static @Nullable Map<String, List<String>> parse(@Nullable String columns) {
-    try {
-      return columns == null
-          ? null
-          : JSON.readValue(columns, new TypeReference<TreeMap<String, List<String>>>() {});
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the stored column lineage is not valid JSON", e);
-    }
+    return columns == null
+        ? null
+        : InternalJson.read(JSON, columns, new TypeReference<TreeMap<String, List<String>>>() {});
   }
 }

@@ -2,21 +2,18 @@ package dev.weir.database.lineage;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.hash.Sha256;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.TableUse;
 import dev.weir.contracts.query.TableUseLog;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.jdbc.JdbcStatements;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -299,11 +296,6 @@ public final class TableUseRepository {
 
   /** Returns a row ID derived from all the names, as their SHA-256 hash. */
   static String id(String... names) {
-    try {
-      byte[] text = String.join("\n", names).getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
-    }
+    return Sha256.hex(String.join("\n", names));
   }
 }

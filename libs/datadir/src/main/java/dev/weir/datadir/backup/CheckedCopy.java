@@ -2,12 +2,11 @@ package dev.weir.datadir.backup;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.hash.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Copies a stream while computing its SHA-256 hash. Stateless. */
@@ -23,7 +22,7 @@ final class CheckedCopy {
   record Copied(long size, String sha256) {}
 
   static Copied copy(InputStream from, OutputStream to) throws IOException {
-    DigestInputStream read = new DigestInputStream(from, sha256());
+    DigestInputStream read = new DigestInputStream(from, Sha256.newDigest());
     long size = read.transferTo(to);
     return new Copied(size, HexFormat.of().formatHex(read.getMessageDigest().digest()));
   }
@@ -46,14 +45,6 @@ final class CheckedCopy {
 
   /** Returns the hex-encoded SHA-256 of the content. */
   static String sha256(byte[] content) {
-    return HexFormat.of().formatHex(sha256().digest(content));
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // every JDK provides SHA-256
-    }
+    return HexFormat.of().formatHex(Sha256.newDigest().digest(content));
   }
 }

@@ -4,6 +4,7 @@ import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.backup.DatabaseRestore;
 import dev.weir.datadir.DataDirectory;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -73,12 +73,14 @@ public final class RestoreRun {
     try (DataDirectoryLock ignored = DataDirectoryLock.acquire(folder)) {
       String interrupted = Files.exists(marker) ? Files.readString(marker) : "";
       DataDirectory.writeAtomically(marker, interrupted, "rw-------");
-      deleteExcept(Set.of(folder.root(), marker, folder.lockFile()));
+      // The directory was empty before the first attempt, so no other data is lost.
+      FileTrees.deleteExcept(folder.root(), Set.of(folder.root(), marker, folder.lockFile()));
       try (ObjectStore store = StandaloneObjectStore.open(folder, bucket)) {
         return restore(store, interrupted, progress);
       } catch (IOException | RuntimeException failure) {
         // The marker of a killed restore stays, because that restore's files are in the bucket.
-        deleteExcept(interrupted.isEmpty() ? Set.of() : Set.of(folder.root(), marker));
+        FileTrees.deleteExcept(
+            folder.root(), interrupted.isEmpty() ? Set.of() : Set.of(folder.root(), marker));
         throw failure;
       }
     }
@@ -138,17 +140,6 @@ public final class RestoreRun {
               database, new DatabaseRestore.Placement(namespace, null), files.path());
       rows.load();
       return rows.warnings();
-    }
-  }
-
-  /** The directory was empty before the first attempt, so no other data is lost. */
-  private void deleteExcept(Set<Path> retained) throws IOException {
-    try (Stream<Path> files = Files.walk(folder.root())) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        if (!retained.contains(file)) {
-          Files.delete(file);
-        }
-      }
     }
   }
 }

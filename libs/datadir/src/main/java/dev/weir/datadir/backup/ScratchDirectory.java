@@ -1,10 +1,9 @@
 package dev.weir.datadir.backup;
 
+import dev.weir.contracts.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** A private directory for temporary files, which is deleted when it is closed. */
 public record ScratchDirectory(Path path) implements AutoCloseable {
@@ -16,10 +15,6 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (Stream<Path> files = Files.walk(path)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    FileTrees.delete(path);
   }
 }

@@ -1,8 +1,8 @@
 package dev.weir.queue.redis;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobFailures;
@@ -19,12 +19,7 @@ final class StoredJob {
   private StoredJob() {}
 
   static Job read(String json) {
-    Map<String, String> job;
-    try {
-      job = JSON.readValue(json, FIELDS);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a job stored in Redis is not valid JSON", e);
-    }
+    Map<String, String> job = InternalJson.read(JSON, json, FIELDS);
     return new Job(
         job.get("id"),
         job.get("tenant"),

@@ -1,9 +1,9 @@
 package dev.weir.report.document;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.report.rows.ChartRows;
@@ -26,12 +26,7 @@ final class LocalTimes {
         || chart.columns().stream().noneMatch(column -> column.type().equals(ZONED))) {
       return chart;
     }
-    JsonNode rows;
-    try {
-      rows = JSON.readTree(chart.rows());
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("chart rows are not valid JSON", e);
-    }
+    JsonNode rows = InternalJson.readTree(JSON, chart.rows());
     List<ResultColumn> columns = new ArrayList<>(chart.columns());
     for (int i = 0; i < columns.size(); i++) {
       ResultColumn column = columns.get(i);

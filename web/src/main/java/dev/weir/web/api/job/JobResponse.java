@@ -1,8 +1,8 @@
 package dev.weir.web.api.job;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.BackgroundExport;
 import dev.weir.contracts.query.ExportedFile;
@@ -84,12 +84,8 @@ public record JobResponse(
   }
 
   private static @Nullable ExportedFile file(Job job) {
-    try {
-      return job.kind().equals(BackgroundExport.JOB_KIND) && job.result() != null
-          ? JSON.readValue(job.result(), ExportedFile.class)
-          : null;
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the stored result of an export job is not valid JSON", e);
-    }
+    return job.kind().equals(BackgroundExport.JOB_KIND) && job.result() != null
+        ? InternalJson.read(JSON, job.result(), ExportedFile.class)
+        : null;
   }
 }

@@ -1,7 +1,7 @@
 package dev.weir.web.search.opensearch;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.web.search.SearchEntry;
 import dev.weir.web.search.SearchObject;
@@ -103,11 +103,7 @@ final class BulkIndexWriter {
   }
 
   private static int sizeOf(Object document) {
-    try {
-      return JSON.writeValueAsBytes(document).length;
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("failed to serialize a search document", e);
-    }
+    return InternalJson.writeBytes(JSON, document).length;
   }
 
   /**

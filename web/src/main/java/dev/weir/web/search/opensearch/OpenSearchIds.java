@@ -1,9 +1,6 @@
 package dev.weir.web.search.opensearch;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import dev.weir.contracts.hash.Sha256;
 
 /**
  * Derives OpenSearch IDs and index names, which have character and length restrictions. Pure
@@ -27,12 +24,6 @@ final class OpenSearchIds {
 
   /** Returns a truncated SHA-256 hash of the text in hexadecimal. */
   static String of(String text) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest).substring(0, HEX_LENGTH);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
-    }
+    return Sha256.hex(text).substring(0, HEX_LENGTH);
   }
 }

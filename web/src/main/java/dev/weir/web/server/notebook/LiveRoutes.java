@@ -1,10 +1,10 @@
 package dev.weir.web.server.notebook;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import io.quarkus.websockets.next.HandshakeRequest;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.Router;
@@ -51,16 +51,12 @@ public class LiveRoutes {
       context.next();
       return;
     }
-    try {
-      String body = json.writeValueAsString(ErrorBody.of(failure, null));
-      context
-          .response()
-          .setStatusCode(failure.code().httpStatus())
-          .putHeader(HttpHeaders.CONTENT_TYPE, "application/json;charset=UTF-8")
-          .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-          .end(body);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("failed to serialize the error response", e);
-    }
+    String body = InternalJson.write(json, ErrorBody.of(failure, null));
+    context
+        .response()
+        .setStatusCode(failure.code().httpStatus())
+        .putHeader(HttpHeaders.CONTENT_TYPE, "application/json;charset=UTF-8")
+        .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+        .end(body);
   }
 }

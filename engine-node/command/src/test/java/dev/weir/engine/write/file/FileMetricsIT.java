@@ -3,6 +3,7 @@ package dev.weir.engine.write.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.WriteConfig;
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.execution.duckdb.PrintedValue;
@@ -171,7 +172,7 @@ class FileMetricsIT {
 
   @AfterContainer
   static void close() throws IOException {
-    StagingArea.deleteDirectory(folder);
+    FileTrees.delete(folder);
   }
 
   @Property(tries = 25)

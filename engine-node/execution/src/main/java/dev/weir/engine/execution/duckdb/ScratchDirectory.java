@@ -2,11 +2,11 @@ package dev.weir.engine.execution.duckdb;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /** Prepares scratch directories, whose contents are discarded at startup. */
 public final class ScratchDirectory {
@@ -35,15 +35,7 @@ public final class ScratchDirectory {
   }
 
   private static void wipe(Path directory) throws IOException {
-    if (Files.exists(directory)) {
-      try (Stream<Path> files = Files.walk(directory)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          if (!file.equals(directory)) {
-            Files.delete(file);
-          }
-        }
-      }
-    }
+    FileTrees.deleteExcept(directory, Set.of(directory));
     Files.createDirectories(directory);
   }
 }

@@ -1,15 +1,12 @@
 package dev.weir.engine.execution.duckdb;
 
+import dev.weir.contracts.hash.Sha256;
 import dev.weir.sql.SqlText;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,7 +65,7 @@ final class ViewSetCache {
    *     detached on release
    */
   Lease acquire(String template, String namespace, boolean singleUse) throws SQLException {
-    String name = PREFIX + hash(template + '\n' + namespace);
+    String name = PREFIX + Sha256.hex(template + '\n' + namespace, 12);
     Entry entry;
     DuckDBConnection ready;
     synchronized (this) {
@@ -206,16 +203,6 @@ final class ViewSetCache {
         }
         throw e;
       }
-    }
-  }
-
-  private static String hash(String template) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(template.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest, 0, 12);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
     }
   }
 }

@@ -1,11 +1,11 @@
 package dev.weir.engine.protocol.flight;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import org.apache.arrow.flight.CallStatus;
 import org.apache.arrow.flight.ErrorFlightMetadata;
@@ -45,11 +45,7 @@ final class FlightErrors {
   private static FlightRuntimeException translate(WeirException failure) {
     ErrorFlightMetadata metadata = new ErrorFlightMetadata();
     metadata.insert(CODE, failure.code().name());
-    try {
-      metadata.insert(BODY, JSON.writeValueAsBytes(ErrorBody.of(failure, null)));
-    } catch (JsonProcessingException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    metadata.insert(BODY, InternalJson.writeBytes(JSON, ErrorBody.of(failure, null)));
     return status(failure.code())
         .withDescription(text(failure))
         .withMetadata(metadata)

@@ -1,14 +1,13 @@
 package dev.weir.engine.protocol.flight;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.rows.RowBatch;
-import dev.weir.contracts.rows.RowReceipt;
 import dev.weir.engine.stream.ingest.RowIngestion;
 import java.io.IOException;
 import java.util.HashSet;
@@ -67,7 +66,9 @@ final class RowPuts {
               path.getLast(),
               RowBatch.ARROW,
               parameters(stream.getLatestMetadata()));
-      byte[] receipt = json(rows.send(batch, stream.getRoot(), stream.getDictionaryProvider()));
+      byte[] receipt =
+          InternalJson.writeBytes(
+              JSON, rows.send(batch, stream.getRoot(), stream.getDictionaryProvider()));
       try (ArrowBuf metadata = allocator.buffer(receipt.length)) {
         metadata.writeBytes(receipt);
         response.onNext(PutResult.metadata(metadata));
@@ -135,13 +136,5 @@ final class RowPuts {
         "the batch's application metadata is not a JSON object of at most 4 KiB",
         "Omit it, or send parameters such as {\"channel\": \"c\", \"offset\": 1}.",
         cause);
-  }
-
-  private static byte[] json(RowReceipt receipt) {
-    try {
-      return JSON.writeValueAsBytes(receipt);
-    } catch (JsonProcessingException impossible) {
-      throw new IllegalStateException(impossible);
-    }
   }
 }

@@ -1,11 +1,11 @@
 package dev.weir.engine.protocol.grpc;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import dev.weir.contracts.component.GatewayDraining;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.query.FileUpload;
@@ -382,10 +382,6 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
   }
 
   static ByteString json(Object value) {
-    try {
-      return ByteString.copyFrom(JSON.writeValueAsBytes(value));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e);
-    }
+    return ByteString.copyFrom(InternalJson.writeBytes(JSON, value));
   }
 }

@@ -1,9 +1,8 @@
 package dev.weir.engine.stream.postgres;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.storage.iceberg.StreamOptions;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import org.apache.iceberg.Schema;
@@ -24,11 +23,7 @@ record ReplicaLayout(TableDefinition source, List<Target> targets) {
   record Target(int fieldId, String name, String sourceType) {}
 
   static ReplicaLayout parse(String json) {
-    try {
-      return JsonMappers.LENIENT.readValue(json, ReplicaLayout.class);
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
+    return InternalJson.read(JsonMappers.LENIENT, json, ReplicaLayout.class);
   }
 
   String toJson() {

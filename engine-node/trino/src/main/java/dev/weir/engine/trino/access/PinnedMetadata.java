@@ -1,13 +1,12 @@
 package dev.weir.engine.trino.access;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.SnapshotPolicy;
 import dev.weir.storage.iceberg.LocationGuard;
-import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -155,10 +154,7 @@ final class PinnedMetadata {
   }
 
   private static ObjectNode toJson(TableMetadata metadata) {
-    try {
-      return (ObjectNode) JsonMappers.STRICT.readTree(TableMetadataParser.toJson(metadata));
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
+    return (ObjectNode)
+        InternalJson.readTree(JsonMappers.STRICT, TableMetadataParser.toJson(metadata));
   }
 }

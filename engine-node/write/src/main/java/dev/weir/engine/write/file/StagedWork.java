@@ -1,5 +1,6 @@
 package dev.weir.engine.write.file;
 
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.engine.write.table.SqlFailures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -101,14 +102,14 @@ public final class StagedWork implements AutoCloseable {
   public void close() {
     try {
       if (!Files.exists(folder.resolve(UNDECIDED))) {
-        StagingArea.deleteDirectory(folder);
+        FileTrees.delete(folder);
         return;
       }
       // Only the journal is needed later, and the other files may be as large as the write.
       try (Stream<Path> files = Files.list(folder)) {
         for (Path file : files.toList()) {
           if (!Set.of(JOURNAL, UNDECIDED).contains(file.getFileName().toString())) {
-            StagingArea.deleteDirectory(file);
+            FileTrees.delete(file);
           }
         }
       }

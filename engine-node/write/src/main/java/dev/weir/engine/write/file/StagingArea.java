@@ -1,5 +1,6 @@
 package dev.weir.engine.write.file;
 
+import dev.weir.contracts.files.FileTrees;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -7,7 +8,6 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -73,17 +73,6 @@ public final class StagingArea implements AutoCloseable {
     }
   }
 
-  public static void deleteDirectory(Path folder) throws IOException {
-    if (!Files.exists(folder)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
-    }
-  }
-
   @Override
   public void close() throws IOException {
     boolean undecided;
@@ -93,7 +82,7 @@ public final class StagingArea implements AutoCloseable {
     lock.release();
     channel.close();
     if (!undecided) {
-      deleteDirectory(folder);
+      FileTrees.delete(folder);
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.weir.engine.write.file;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationName;
@@ -207,7 +208,7 @@ public final class StoredFiles {
         paths,
         () -> {
           try {
-            StagingArea.deleteDirectory(folder);
+            FileTrees.delete(folder);
           } catch (IOException failure) {
             throw SqlFailures.of(failure);
           }

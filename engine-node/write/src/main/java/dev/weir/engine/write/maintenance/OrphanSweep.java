@@ -1,5 +1,6 @@
 package dev.weir.engine.write.maintenance;
 
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.engine.write.file.StagedWork;
 import dev.weir.engine.write.file.StagingArea;
@@ -69,7 +70,7 @@ public final class OrphanSweep {
           } else {
             try {
               removed += remove(StagedWork.readJournal(work));
-              StagingArea.deleteDirectory(work);
+              FileTrees.delete(work);
             } catch (RuntimeException unreadable) {
               // A table that cannot be read right now may reference these files, so leave them
               // until the next server start.
@@ -84,7 +85,7 @@ public final class OrphanSweep {
         }
       }
       if (all) {
-        StagingArea.deleteDirectory(writer);
+        FileTrees.delete(writer);
       }
     }
     return removed;

@@ -1,0 +1,34 @@
+package dev.weir.contracts.files;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Deletes directory trees. Symbolic links are deleted, not followed. */
+public final class FileTrees {
+  private FileTrees() {}
+
+  /** Deletes a directory with its contents, if it exists. */
+  public static void delete(Path root) throws IOException {
+    deleteExcept(root, Set.of());
+  }
+
+  /**
+   * Like {@link #delete}. {@code retained} must include the parents of its paths, up to the root.
+   */
+  public static void deleteExcept(Path root, Set<Path> retained) throws IOException {
+    if (!Files.exists(root)) {
+      return;
+    }
+    try (Stream<Path> tree = Files.walk(root)) {
+      for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
+        if (!retained.contains(path)) {
+          Files.deleteIfExists(path);
+        }
+      }
+    }
+  }
+}
