@@ -10,13 +10,11 @@ import dev.weir.engine.gateway.TrinoRunner;
 import dev.weir.engine.gateway.remote.NodeAccess;
 import dev.weir.engine.gateway.remote.RemoteClusters;
 import dev.weir.engine.protocol.scaling.ClusterWatch;
-import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.task.DemandSnapshot;
 import dev.weir.engine.task.EngineMetrics;
 import dev.weir.engine.trino.access.TrinoAccess;
 import java.util.List;
 import java.util.function.Predicate;
-import org.apache.arrow.memory.BufferAllocator;
 
 /**
  * A node that accepts statements, serves cached results, dispatches queries and writes to compute
@@ -74,16 +72,6 @@ public final class GatewayNode implements AutoCloseable {
   /** Returns the API through which other components of the process submit statements. */
   public EngineGateway gateway() {
     return node.gateway();
-  }
-
-  /** Returns the factory of SQL sessions for internal use. */
-  public SessionOpener sessions() {
-    return node.sessions();
-  }
-
-  /** Returns the allocator of all of the node's Arrow buffers. */
-  public BufferAllocator allocator() {
-    return node.allocator();
   }
 
   /**

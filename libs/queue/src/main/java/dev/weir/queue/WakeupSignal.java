@@ -1,6 +1,9 @@
 package dev.weir.queue;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Wakes threads that wait for work. A signal that arrives between checking for work and waiting is
@@ -13,7 +16,7 @@ public final class WakeupSignal {
    * Returns the number of signals so far. Read it before checking for work and pass it to {@link
    * #await}.
    */
-  public synchronized long signalCount() {
+  private synchronized long signalCount() {
     return signalCount;
   }
 
@@ -24,12 +27,30 @@ public final class WakeupSignal {
   }
 
   /** Waits until the signal count differs from {@code seenCount}, or the timeout expires. */
-  public synchronized void await(long seenCount, long nanos) throws InterruptedException {
+  private synchronized void await(long seenCount, long nanos) throws InterruptedException {
     long end = System.nanoTime() + nanos;
     long remaining = nanos;
     while (signalCount == seenCount && remaining > 0) {
       TimeUnit.NANOSECONDS.timedWait(this, remaining);
       remaining = end - System.nanoTime();
+    }
+  }
+
+  /**
+   * Repeats an attempt after each signal, and at least every {@code intervalNanos}, until it
+   * returns a value or {@code wait} has elapsed.
+   */
+  public <T> Optional<T> poll(Supplier<Optional<T>> attempt, Duration wait, long intervalNanos)
+      throws InterruptedException {
+    long end = System.nanoTime() + wait.toNanos();
+    while (true) {
+      long seenCount = signalCount();
+      Optional<T> value = attempt.get();
+      long remaining = end - System.nanoTime();
+      if (value.isPresent() || remaining <= 0) {
+        return value;
+      }
+      await(seenCount, Math.min(remaining, intervalNanos));
     }
   }
 }

@@ -38,11 +38,6 @@ public final class StreamKeys {
     return StateKeys.key(tenant, LOG_RECORD, uuid, HexFormat.of().toHexDigits(sequence));
   }
 
-  /** Returns the key prefix of a log's records. */
-  public static byte[] logRecords(String tenant, String uuid) {
-    return StateKeys.prefix(tenant, LOG_RECORD, uuid);
-  }
-
   /** Returns the key prefix of the records of all logs. */
   public static byte[] logRecords(String tenant) {
     return StateKeys.prefix(tenant, LOG_RECORD);

@@ -67,23 +67,6 @@ final class JobStatus {
   private static QueryStats stats(Job job) {
     long end = job.endedEpochMillis() == null ? System.currentTimeMillis() : job.endedEpochMillis();
     long micros = TimeUnit.MILLISECONDS.toMicros(Math.max(0, end - job.createdEpochMillis()));
-    return new QueryStats(
-        false,
-        0,
-        0,
-        0,
-        micros,
-        0,
-        0,
-        0,
-        0,
-        0,
-        0,
-        0,
-        0,
-        0,
-        job.progress().percent(),
-        false,
-        List.of());
+    return QueryStats.ofProgress(micros, job.progress().percent());
   }
 }

@@ -112,12 +112,6 @@ public final class TableService {
     public String table() {
       return namespace + "." + name;
     }
-
-    private String label() {
-      return column == null
-          ? ObjectLabel.of(ContentKind.TABLE, table())
-          : ObjectLabel.of(ContentKind.COLUMN, table() + "." + column);
-    }
   }
 
   /**

@@ -80,12 +80,6 @@ public final class ContentHealth {
     failures.invalidate(key);
   }
 
-  /** Returns whether any chart of the dashboard, or any cell of the notebook, is failing. */
-  public boolean isFailing(ContentKey key) {
-    Map<String, Failure> failing = failures.getIfPresent(key);
-    return failing != null && !failing.isEmpty();
-  }
-
   /**
    * Describes the first recorded failure of a dashboard or notebook. If the caller may not see the
    * error message, the description contains only the error code.

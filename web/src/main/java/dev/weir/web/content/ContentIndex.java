@@ -29,11 +29,6 @@ public final class ContentIndex {
     this.notebooks = notebooks;
   }
 
-  /** Lists all objects of one kind, sorted by title. */
-  public List<ContentSummary> list(String tenant, ContentKind kind) {
-    return stream(tenant, kind).sorted(BY_TITLE).toList();
-  }
-
   /** Lists the objects that the caller may view, sorted by title. */
   public List<ContentSummary> list(Caller caller) {
     return Stream.concat(

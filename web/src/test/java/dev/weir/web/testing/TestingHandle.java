@@ -148,6 +148,8 @@ final class TestingHandle implements QueryHandle {
         truncated,
         List.of(
             new PinnedTable("default.flights", "7", SNAPSHOT_MILLIS - 1),
-            new PinnedTable("default.airports", "8", SNAPSHOT_MILLIS)));
+            new PinnedTable("default.airports", "8", SNAPSHOT_MILLIS)),
+        List.of(),
+        null);
   }
 }

@@ -24,13 +24,4 @@ public record ResultStoreConfig(
     long diskBytesTotal,
     long diskReserveBytes,
     int resultsMax,
-    long lifetimeMillis) {
-  private static final long MIB = 1L << 20;
-  private static final long GIB = 1L << 30;
-
-  /** Returns limits that suit standalone mode. */
-  public static ResultStoreConfig defaults(Path folder) {
-    return new ResultStoreConfig(
-        folder, 4 * GIB, 10_000, 2 * MIB, 64 * MIB, 16 * GIB, 512 * MIB, 10_000, 3_600_000);
-  }
-}
+    long lifetimeMillis) {}

@@ -3,7 +3,6 @@ package dev.weir.engine.planner;
 import dev.weir.storage.iceberg.LiveRows;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
@@ -32,17 +31,6 @@ public record PlannedTable(
   /** Returns a plan that reads no files. */
   public static PlannedTable empty(Expression predicate) {
     return new PlannedTable(List.of(), predicate, 0, 0, 0, Map.of());
-  }
-
-  /** Returns a copy with only the matching files. */
-  public PlannedTable filterFiles(Predicate<DataFile> filter) {
-    return new PlannedTable(
-        files.stream().filter(filter).toList(),
-        predicate,
-        filesTotal,
-        rowsTotal,
-        bytesTotal,
-        deletes);
   }
 
   /** Returns the number of rows in {@link #files}, counted like {@link #rowsTotal}. */

@@ -2,9 +2,9 @@ package dev.weir.engine.compute;
 
 import dev.weir.contracts.engine.v1.RunEvent;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.result.BatchSlices;
 import dev.weir.engine.task.wire.BatchMessages;
 import java.io.IOException;
-import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.types.pojo.Schema;
 
@@ -29,29 +29,10 @@ final class EventSink implements BatchSink {
 
   @Override
   public void batch(VectorSchemaRoot batch) throws IOException {
-    int rows = batch.getRowCount();
-    int step = rowsPerMessage(batch, rows);
-    if (step >= rows) {
-      send(batch);
-      return;
-    }
-    for (int from = 0; from < rows; from += step) {
-      try (VectorSchemaRoot slice = batch.slice(from, Math.min(step, rows - from))) {
-        send(slice);
-      }
-    }
+    BatchSlices.send(batch, MESSAGE_BYTES, this::send);
   }
 
   private void send(VectorSchemaRoot batch) throws IOException {
     events.send(RunEvent.newBuilder().setBatch(BatchMessages.message(batch)).build());
-  }
-
-  private static int rowsPerMessage(VectorSchemaRoot batch, int rows) {
-    long bytes = 0;
-    for (FieldVector vector : batch.getFieldVectors()) {
-      bytes += vector.getBufferSize();
-    }
-    long messages = Math.max(1, (bytes + MESSAGE_BYTES - 1) / MESSAGE_BYTES);
-    return (int) Math.max(1, (rows + messages - 1) / messages);
   }
 }

@@ -4,11 +4,9 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.RemovalCause;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.QueryStats;
 import dev.weir.engine.result.SharedResultCache;
 import dev.weir.engine.result.StoredResult;
-import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +32,7 @@ final class ResultCache {
    * @param stats statistics of the execution that produced the result
    * @param name the key's {@link ResultKey#name}, which is expensive to compute for each hit
    */
-  record Entry(StoredResult result, QueryStats stats, String name) {
-    List<PinnedTable> tables() {
-      return stats.tables();
-    }
-  }
+  record Entry(StoredResult result, QueryStats stats, String name) {}
 
   private final LongSupplier bytesMax;
   private final long entryBytesMax;

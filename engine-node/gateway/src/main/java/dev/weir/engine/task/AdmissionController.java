@@ -5,11 +5,9 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
@@ -272,18 +270,6 @@ public final class AdmissionController {
     lock.lock();
     try {
       return used;
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  /**
-   * Returns the principals with queued queries, in admission order; for tests and the status page.
-   */
-  public List<String> queue() {
-    lock.lock();
-    try {
-      return new ArrayList<>(waiting.keySet());
     } finally {
       lock.unlock();
     }

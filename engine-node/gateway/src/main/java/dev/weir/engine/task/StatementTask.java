@@ -25,14 +25,6 @@ public record StatementTask(
     return new StatementTask(context, statement, resolution, explainThreads, definition);
   }
 
-  /**
-   * Returns whether the result is deterministic, which excludes EXPLAIN and functions such as
-   * {@code now()}.
-   */
-  boolean isRepeatable() {
-    return isRepeatable(statement, resolution);
-  }
-
   public static boolean isRepeatable(ParsedStatement statement, Resolution resolution) {
     return statement.mode() == Dialect.Mode.RUN
         && statement.repeatable()

@@ -94,10 +94,6 @@ public final class StreamServices implements AutoCloseable {
     return tasks;
   }
 
-  public SegmentStore segments() {
-    return segments;
-  }
-
   public ChangeApplier applier() {
     return applier;
   }

@@ -51,11 +51,6 @@ public final class NpmFileCache {
     return base.resolve("weir").resolve("npm");
   }
 
-  /** Returns whether {@code source} refers to a file in an npm package. */
-  public static boolean isNpm(String source) {
-    return source.startsWith("npm:");
-  }
-
   /**
    * Returns the local copy of {@code npm:PACKAGE@VERSION/PATH}, downloading it if necessary.
    *

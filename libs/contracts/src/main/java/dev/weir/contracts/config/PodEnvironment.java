@@ -78,9 +78,6 @@ public final class PodEnvironment {
   /** URL of the object store, including the scheme. Read by all roles. */
   public static final String STORAGE_ENDPOINT = "WEIR_STORAGE_ENDPOINT";
 
-  /** Region used to sign object store requests. */
-  public static final String STORAGE_REGION = "WEIR_STORAGE_REGION";
-
   /** Name of the object store bucket. */
   public static final String STORAGE_BUCKET = "WEIR_STORAGE_BUCKET";
 

@@ -58,43 +58,26 @@ public record QueryStats(
     stages = stages == null ? List.of() : stages;
   }
 
-  /** Creates statistics without stages or streamed files. */
-  public QueryStats(
-      boolean cacheHit,
-      long queuedMicros,
-      long planMicros,
-      long runMicros,
-      long totalMicros,
-      long cpuMicros,
-      long rowsReturned,
-      long bytesReturned,
-      long rowsRead,
-      long bytesRead,
-      long bytesFetched,
-      long rowsTotal,
-      int filesRead,
-      int filesTotal,
-      double percent,
-      boolean truncated,
-      List<PinnedTable> tables) {
-    this(
-        cacheHit,
-        queuedMicros,
-        planMicros,
-        runMicros,
+  /** Returns the statistics of work for which only the duration and the progress are known. */
+  public static QueryStats ofProgress(long totalMicros, double percent) {
+    return new QueryStats(
+        false,
+        0,
+        0,
+        0,
         totalMicros,
-        cpuMicros,
-        rowsReturned,
-        bytesReturned,
-        rowsRead,
-        bytesRead,
-        bytesFetched,
-        rowsTotal,
-        filesRead,
-        filesTotal,
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
         percent,
-        truncated,
-        tables,
+        false,
+        List.of(),
         List.of(),
         null);
   }

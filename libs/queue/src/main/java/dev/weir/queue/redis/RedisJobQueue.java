@@ -245,16 +245,7 @@ final class RedisJobQueue implements JobQueue, AutoCloseable {
   @Override
   public Optional<Claim> claim(Set<String> kinds, String worker, Duration wait)
       throws InterruptedException {
-    long end = System.nanoTime() + wait.toNanos();
-    while (true) {
-      long seenCount = wakeup.signalCount();
-      Optional<Claim> claim = tryClaim(kinds, worker);
-      long remaining = end - System.nanoTime();
-      if (claim.isPresent() || remaining <= 0) {
-        return claim;
-      }
-      wakeup.await(seenCount, Math.min(remaining, POLL_NANOS));
-    }
+    return wakeup.poll(() -> tryClaim(kinds, worker), wait, POLL_NANOS);
   }
 
   private Optional<Claim> tryClaim(Set<String> kinds, String worker) {

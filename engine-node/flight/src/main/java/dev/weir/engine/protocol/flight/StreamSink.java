@@ -3,11 +3,11 @@ package dev.weir.engine.protocol.flight;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.result.BatchSlices;
 import org.apache.arrow.flight.BackpressureStrategy.CallbackBackpressureStrategy;
 import org.apache.arrow.flight.BackpressureStrategy.WaitResult;
 import org.apache.arrow.flight.FlightProducer.ServerStreamListener;
 import org.apache.arrow.memory.BufferAllocator;
-import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorLoader;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.VectorUnloader;
@@ -69,17 +69,7 @@ final class StreamSink implements BatchSink, AutoCloseable {
 
   @Override
   public void batch(VectorSchemaRoot batch) {
-    int rows = batch.getRowCount();
-    int step = rowsPerMessage(batch, rows);
-    if (step >= rows) {
-      send(batch);
-      return;
-    }
-    for (int from = 0; from < rows; from += step) {
-      try (VectorSchemaRoot slice = batch.slice(from, Math.min(step, rows - from))) {
-        send(slice);
-      }
-    }
+    BatchSlices.send(batch, MESSAGE_BYTES, this::send);
   }
 
   /** Completes the stream. */
@@ -139,14 +129,5 @@ final class StreamSink implements BatchSink, AutoCloseable {
           "Read each result to the end, or close it.");
     }
     throw new WeirException(ErrorCode.CANCELLED, "The client disconnected.");
-  }
-
-  private static int rowsPerMessage(VectorSchemaRoot batch, int rows) {
-    long bytes = 0;
-    for (FieldVector vector : batch.getFieldVectors()) {
-      bytes += vector.getBufferSize();
-    }
-    long messages = Math.max(1, (bytes + MESSAGE_BYTES - 1) / MESSAGE_BYTES);
-    return (int) Math.max(1, (rows + messages - 1) / messages);
   }
 }

@@ -237,7 +237,7 @@ final class TestingEngineGateway implements EngineGateway, AutoCloseable {
 
   private static QueryStatus status(QueryState state) {
     QueryStats none =
-        new QueryStats(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, false, List.of());
+        QueryStats.ofProgress(0, -1);
     return new QueryStatus(
         "q",
         "",

@@ -284,15 +284,6 @@ final class ComputeNodePool implements AutoCloseable {
     return nodes.values().stream().filter(filter).map(state -> state.registration).toList();
   }
 
-  /**
-   * Returns the number of this gateway's running queries per node, for tests and the status page.
-   */
-  synchronized Map<String, Integer> running() {
-    Map<String, Integer> running = new LinkedHashMap<>();
-    nodes.forEach((id, state) -> running.put(id, state.running));
-    return running;
-  }
-
   @Override
   public synchronized void close() {
     closed = true;

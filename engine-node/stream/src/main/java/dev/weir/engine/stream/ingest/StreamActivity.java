@@ -128,7 +128,7 @@ final class StreamActivity implements AutoCloseable {
             denial == null ? QueryState.SUCCEEDED : QueryState.FAILED,
             "STREAM",
             List.of(),
-            new QueryStats(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 100, false, List.of()),
+            QueryStats.ofProgress(0, 100),
             denial == null ? null : ErrorBody.of(denial, null).error(),
             totals.startMillis());
     history.accept(new FinishedQuery(totals.caller(), cluster, status, "Table " + key.table()));

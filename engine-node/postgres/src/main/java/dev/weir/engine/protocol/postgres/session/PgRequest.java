@@ -16,13 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     thread, or immediately if the statement is already cancelled, and must not block
  */
 public record PgRequest(
-    String sql, List<@Nullable Object> parameters, PgSession session, Consumer<Runnable> onCancel) {
-
-  public PgRequest withSql(String replacement) {
-    return new PgRequest(replacement, parameters, session, onCancel);
-  }
-
-  public PgRequest withParameters(List<@Nullable Object> replacement) {
-    return new PgRequest(sql, replacement, session, onCancel);
-  }
-}
+    String sql,
+    List<@Nullable Object> parameters,
+    PgSession session,
+    Consumer<Runnable> onCancel) {}
