@@ -63,7 +63,8 @@ function archive() {
     filterType: 'filter_select',
     controlValues: { inverseSelection: true },
     targets: [{ column: { name: 'n' } }],
-    defaultDataMask: { filterState: { value: [3, 8] } },
+    // A default with NULL becomes part of the chart's SQL.
+    defaultDataMask: { filterState: { value: [3, 8, null] } },
     scope: { rootPath: ['ROOT_ID'], excluded },
   };
   const files = {

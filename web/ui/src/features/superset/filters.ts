@@ -70,13 +70,12 @@ function defaultConditions(filter: Fields, column: string): Fields[] {
     : [];
 }
 
-function valuesControl(filter: Fields, conditions: Fields[], temporal: boolean): Restriction['control'] {
+function valuesControl(conditions: Fields[], temporal: boolean): Restriction['control'] {
   const [first] = conditions;
-  if (first ? first.operator === 'NOT IN' : fieldsOf(filter.controlValues).inverseSelection)
-    return 'a Weir filter has no “is not” mode';
   if (!first) return { type: 'Values' };
   const values = listOf(first.comparator);
-  if (conditions.length > 1 || first.operator !== 'IN' || values.length > DEFAULT_VALUES_MAX)
+  const exclude = first.operator === 'NOT IN';
+  if (conditions.length > 1 || (first.operator !== 'IN' && !exclude) || values.length > DEFAULT_VALUES_MAX)
     return 'its default is not a list of at most 1,000 values';
   if (values.some(isNullValue)) return 'the default of a Weir filter cannot include NULL';
   const text = (value: unknown) => {
@@ -87,7 +86,7 @@ function valuesControl(filter: Fields, conditions: Fields[], temporal: boolean):
         .replace(/( 00:00:00)?\.000Z$|Z$/, '');
     return value === '<empty string>' ? '' : String(value);
   };
-  return { type: 'Values', default: { values: values.map(text) } };
+  return { type: 'Values', default: { values: values.map(text), ...(exclude && { exclude }) } };
 }
 
 function rangeControl(conditions: Fields[]): Restriction['control'] {
@@ -113,9 +112,7 @@ function columnRestriction(filter: Fields, charts: FilteredChart[]): Restriction
     `${column} ${textOf(operator).toLowerCase()} ${listOf(comparator).map(String).join(', ')}`;
   return {
     control:
-      filter.filterType === 'filter_range'
-        ? rangeControl(conditions)
-        : valuesControl(filter, conditions, temporal),
+      filter.filterType === 'filter_range' ? rangeControl(conditions) : valuesControl(conditions, temporal),
     summary: conditions.map(describe).join(' and '),
     columnsOf: ({ dataset }) => (dataset.findColumn(column) ? [column] : []),
     fix: (chart) => chart.fixedFilters.push(...conditions),
@@ -295,6 +292,10 @@ export function translateFilters(
       targets: [...targets].map(([table, column]) => ({ table, column })),
     });
     for (const chart of unbound) chart.changes.push(`it does not follow the filter “${title}”`);
+    const excludes = control.default?.exclude;
+    // Superset's NOT IN also removes the rows in which the column is NULL.
+    for (const chart of excludes ? bound : [])
+      chart.changes.push(`the filter “${title}” keeps rows with NULL, which Superset excludes`);
     if (control.type === 'DateRange')
       for (const chart of bound) replaceOwnRange(chart, title, restriction.summary !== '');
     // A Weir filter restricts its tables in every query, including the query of a virtual dataset.
@@ -304,7 +305,7 @@ export function translateFilters(
     }
     const options = fieldsOf(filter.controlValues);
     const dropped = untranslated({ ...filter, ...options }, FILTER_KEYS);
-    if (options.inverseSelection) dropped.push('inverseSelection = true');
+    if (options.inverseSelection && !excludes) dropped.push('inverseSelection = true');
     if (options.multiSelect === false) dropped.push('multiSelect = false');
     notes.push(...dropped.map((setting) => `Filter “${title}”: ${setting} is not translated`));
   }

@@ -90,20 +90,23 @@ metadata:
 uuid: b-1
 `;
 
-const archive = () => {
+const archive = (dashboard = DASHBOARD) => {
   const files = {
     'metadata.yaml': 'type: Dashboard',
-    'dashboards/Flights_1.yaml': DASHBOARD,
+    'dashboards/Flights_1.yaml': dashboard,
     'datasets/warehouse/flights.yaml': DATASET,
     ...Object.fromEntries(Object.entries(CHARTS).map(([name, text]) => [`charts/${name}.yaml`, text])),
   };
   const entries = Object.entries(files).map(([path, text]) => [`export_20260101/${path}`, strToU8(text)]);
   return readArchive(zipSync(Object.fromEntries(entries)));
 };
-const converted = () => {
-  const read = archive();
+const converted = (dashboard = DASHBOARD) => {
+  const read = archive(dashboard);
   return convert(read, read.dashboards[0] ?? {}, 'local');
 };
+
+const inverted = (values: string) =>
+  converted(DASHBOARD.replace('[ORD]}}', `${values}}}\n    controlValues: {inverseSelection: true}`));
 
 describe('a Superset export', () => {
   it('should become charts with plain SQL', () => {
@@ -157,6 +160,28 @@ describe('a Superset export', () => {
     expect(spec.charts.find(({ name }) => name === 'last-week')?.sql).toContain(
       'date >= current_date - INTERVAL 7 DAY\n  AND date < current_date',
     );
+  });
+
+  it('should import an inverse selection, and report that NULL differs', () => {
+    const { report, spec } = inverted('[ORD]');
+    expect(spec.filters?.[0]?.default).toEqual({ values: ['ORD'], exclude: true });
+    expect(spec.charts[0]?.sql).not.toContain('NOT IN');
+    expect(report.charts[0]?.reasons).toEqual([
+      'the filter “From” keeps rows with NULL, which Superset excludes',
+    ]);
+    expect(report.notes.join()).not.toContain('From');
+  });
+
+  it('should retain the control of an inverse selection without a default', () => {
+    const { report, spec } = inverted('[]');
+    expect(spec.filters?.[0]?.name).toBe('from');
+    expect(report.notes).toContain('Filter “From”: inverseSelection = true is not translated');
+  });
+
+  it('should write an inverse selection that lists NULL into the SQL', () => {
+    const { report, spec } = inverted('[ORD, null]');
+    expect(spec.charts[0]?.sql).toContain("(origin NOT IN ('ORD') AND origin IS NOT NULL)");
+    expect(report.charts[0]?.status).toBe('exact');
   });
 
   it('should reject other files with an explanation', () => {

@@ -236,8 +236,7 @@ final class TestingEngineGateway implements EngineGateway, AutoCloseable {
   }
 
   private static QueryStatus status(QueryState state) {
-    QueryStats none =
-        QueryStats.ofProgress(0, -1);
+    QueryStats none = QueryStats.ofProgress(0, -1);
     return new QueryStatus(
         "q",
         "",

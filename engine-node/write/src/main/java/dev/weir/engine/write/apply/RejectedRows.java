@@ -74,7 +74,6 @@ public final class RejectedRows {
     return count.matches("[0-9]{1,18}") ? Long.parseLong(count) : 0;
   }
 
-
   StateFileSet files() {
     return files;
   }
