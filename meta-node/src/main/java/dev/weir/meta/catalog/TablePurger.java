@@ -1,7 +1,7 @@
 package dev.weir.meta.catalog;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.StateKeys;
@@ -9,9 +9,9 @@ import dev.weir.meta.state.StateView;
 import dev.weir.storage.iceberg.GuardedFileIO;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.apache.iceberg.CatalogUtil;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
@@ -30,31 +30,25 @@ import org.slf4j.LoggerFactory;
 public final class TablePurger implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TablePurger.class);
   private static final String NO_TENANT = "";
-  private static final int PAGE = 100;
 
   /**
    * Interval between scans for pending purges. A scan finds the retained tables that have expired,
    * the purges that a stopped node left unfinished, and those that failed because the object store
    * was unavailable.
    */
-  private static final long RESCAN_MINUTES = 10;
+  private static final Duration RESCAN_INTERVAL = Duration.ofMinutes(10);
 
   private final MetaLog log;
   private final FileIO io;
   private final Clock clock;
   private final PurgeExtension extension;
-
-  /** Wakes the worker. The initial permit triggers a scan at startup. */
-  private final Semaphore wakeups = new Semaphore(1);
-
-  private final Thread worker;
+  private final PeriodicTask worker = PeriodicTask.every("meta-purge", RESCAN_INTERVAL, this::scan);
 
   private TablePurger(MetaLog log, FileIO io, Clock clock, PurgeExtension extension) {
     this.extension = extension;
     this.clock = clock;
     this.log = log;
     this.io = io;
-    this.worker = Thread.ofPlatform().daemon().name("meta-purge").unstarted(this::run);
   }
 
   /** Starts the worker, which first completes any purges left from earlier runs. */
@@ -72,7 +66,7 @@ public final class TablePurger implements AutoCloseable {
   /** Also deletes the parts of tables that {@code extension} knows. */
   public static TablePurger start(MetaLog log, FileIO io, Clock clock, PurgeExtension extension) {
     TablePurger purges = new TablePurger(log, io, clock, extension);
-    purges.worker.start();
+    purges.worker.startNow();
     return purges;
   }
 
@@ -83,7 +77,7 @@ public final class TablePurger implements AutoCloseable {
 
   /** Signals that a table was dropped and its files should be deleted. */
   void tableDropped() {
-    wakeups.release();
+    worker.wake();
   }
 
   /**
@@ -91,78 +85,34 @@ public final class TablePurger implements AutoCloseable {
    * that were unreadable may now be readable.
    */
   public void rescan() {
-    wakeups.release();
+    worker.wake();
   }
 
-  private void run() {
-    try {
-      while (true) {
-        boolean unused = wakeups.tryAcquire(RESCAN_MINUTES, TimeUnit.MINUTES);
-        wakeups.drainPermits();
-        releaseExpired();
-        purgeAll();
-        deleteState();
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
+  private void scan() {
+    List<Runnable> steps =
+        List.of(
+            () -> RetainedTables.releaseExpired(log, nowMillis()),
+            this::purgeAll,
+            extension::deleteState);
+    PeriodicTask.forEach(
+        steps,
+        step -> {
+          if (!worker.isStopped()) {
+            step.run();
+          }
+        });
   }
 
-  private void releaseExpired() {
-    try {
-      RetainedTables.releaseExpired(log, nowMillis());
-    } catch (WeirException failure) {
-      LOG.info(
-          "cannot end the retention of dropped tables, will retry: reason={}",
-          failure.getMessage());
-    }
-  }
-
-  private void deleteState() {
-    try {
-      extension.deleteState();
-    } catch (WeirException failure) {
-      LOG.info(
-          "cannot delete the state of purged tables, will retry: reason={}", failure.getMessage());
-    }
-  }
-
-  private void purgeAll() throws InterruptedException {
-    byte[] after = new byte[0];
-    while (true) {
-      byte[] from = after;
-      List<StateView.Entry> pending;
-      try {
-        pending = log.read(view -> List.copyOf(view.scan(StateKeys.purges(), from, PAGE)));
-      } catch (WeirException failure) {
-        LOG.info(
-            "cannot list the dropped tables, so deleting their files is postponed: reason={}",
-            failure.getMessage());
-        return;
-      }
-      if (pending.isEmpty()) {
-        return;
-      }
-      for (StateView.Entry table : pending) {
-        if (worker.isInterrupted()) {
-          throw new InterruptedException();
-        }
-        purge(table);
-      }
-      after = pending.getLast().key();
-    }
+  private void purgeAll() {
+    List<StateView.Entry> pending = new ArrayList<>();
+    RetainedTables.forEach(log, StateKeys.purges(), pending::add);
+    PeriodicTask.forEach(pending, this::purge);
   }
 
   private void purge(StateView.Entry table) {
-    String metadata = CatalogRecords.relationOf(table).getMetadataLocation();
-    try {
-      if (deleteFiles(metadata)) {
-        ConditionalWrite.of(NO_TENANT).delete(table.key()).commit(log);
-      }
-    } catch (RuntimeException failure) {
-      // The next scan retries this table.
-      LOG.warn(
-          "cannot delete the files of a dropped table, will retry: metadata={}", metadata, failure);
+    if (!worker.isStopped()
+        && deleteFiles(CatalogRecords.relationOf(table).getMetadataLocation())) {
+      ConditionalWrite.of(NO_TENANT).delete(table.key()).commit(log);
     }
   }
 
@@ -205,17 +155,6 @@ public final class TablePurger implements AutoCloseable {
   /** Stops the worker. Unfinished purges are completed at the next start. */
   @Override
   public void close() {
-    worker.interrupt();
-    boolean interrupted = false;
-    while (worker.isAlive()) {
-      try {
-        worker.join();
-      } catch (InterruptedException again) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    worker.closeAndWait();
   }
 }

@@ -1,8 +1,9 @@
 package dev.weir.meta.raft;
 
+import dev.weir.contracts.task.DoublingDelay;
+import dev.weir.contracts.task.PeriodicTask;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
@@ -36,7 +37,10 @@ final class FollowerRecovery implements AutoCloseable {
   private final DivisionInfo info;
   private final GroupClient group;
   private final PeerReports reports;
-  private volatile boolean stopped;
+  private final PeriodicTask checks =
+      PeriodicTask.every("meta-follower-recovery", POLL, this::check).onVirtualThread();
+  private final DoublingDelay backoff = new DoublingDelay(INITIAL_BACKOFF, BACKOFF_MAX);
+  private long lastHealthyNanos = System.nanoTime();
 
   private FollowerRecovery(RaftServer.Division division, GroupClient group, PeerReports reports) {
     this.self = division.getId().toString();
@@ -49,24 +53,19 @@ final class FollowerRecovery implements AutoCloseable {
   static FollowerRecovery start(
       RaftServer.Division division, GroupClient group, PeerReports reports) {
     FollowerRecovery recovery = new FollowerRecovery(division, group, reports);
-    Thread.ofVirtual().name("meta-follower-recovery").start(recovery::run);
+    recovery.checks.start();
     return recovery;
   }
 
-  private void run() {
-    Duration backoff = INITIAL_BACKOFF;
-    long lastHealthyNanos = System.nanoTime();
-    while (!stopped && info.isAlive()) {
-      LockSupport.parkNanos(POLL.toNanos());
-      if (info.getLeaderId() != null && info.getLastAppliedIndex() >= 0) {
-        backoff = INITIAL_BACKOFF;
-        lastHealthyNanos = System.nanoTime();
-      } else if (!stopped && System.nanoTime() - lastHealthyNanos > backoff.toNanos()) {
-        requestStepDown();
-        backoff = backoff.multipliedBy(2);
-        backoff = backoff.compareTo(BACKOFF_MAX) > 0 ? BACKOFF_MAX : backoff;
-        lastHealthyNanos = System.nanoTime();
-      }
+  private void check() {
+    if (info.getLeaderId() != null && info.getLastAppliedIndex() >= 0) {
+      backoff.reset();
+      lastHealthyNanos = System.nanoTime();
+    } else if (info.isAlive()
+        && System.nanoTime() - lastHealthyNanos > backoff.current().toNanos()) {
+      requestStepDown();
+      backoff.increase();
+      lastHealthyNanos = System.nanoTime();
     }
   }
 
@@ -93,6 +92,6 @@ final class FollowerRecovery implements AutoCloseable {
 
   @Override
   public void close() {
-    stopped = true;
+    checks.stop();
   }
 }

@@ -1,12 +1,12 @@
 package dev.weir.meta.raft;
 
+import dev.weir.contracts.task.PeriodicTask;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
@@ -28,7 +28,8 @@ final class PeerAddressWatch implements AutoCloseable {
   private final Supplier<Collection<RaftPeer>> peers;
   private final Consumer<RaftPeerId> moved;
   private final Map<RaftPeerId, InetAddress> known = new HashMap<>();
-  private volatile boolean stopped;
+  // A name lookup would block the carrier of a virtual thread.
+  private final PeriodicTask checks = PeriodicTask.every("meta-peer-addresses", POLL, this::check);
 
   PeerAddressWatch(Supplier<Collection<RaftPeer>> peers, Consumer<RaftPeerId> moved) {
     this.peers = peers;
@@ -36,15 +37,7 @@ final class PeerAddressWatch implements AutoCloseable {
   }
 
   void start() {
-    // A name lookup would block the carrier of a virtual thread.
-    Thread.ofPlatform().daemon().name("meta-peer-addresses").start(this::run);
-  }
-
-  private void run() {
-    while (!stopped) {
-      check();
-      LockSupport.parkNanos(POLL.toNanos());
-    }
+    checks.startNow();
   }
 
   /** Resolves each peer once. A name that does not resolve retains its last address. */
@@ -56,7 +49,7 @@ final class PeerAddressWatch implements AutoCloseable {
       try {
         InetAddress address = InetAddress.getByName(host);
         InetAddress previous = known.put(peer.getId(), address);
-        if (previous != null && !previous.equals(address) && !stopped) {
+        if (previous != null && !previous.equals(address) && !checks.isStopped()) {
           LOG.info("a meta member has a new address: member={} address={}", peer.getId(), address);
           moved.accept(peer.getId());
         }
@@ -68,6 +61,6 @@ final class PeerAddressWatch implements AutoCloseable {
 
   @Override
   public void close() {
-    stopped = true;
+    checks.stop();
   }
 }

@@ -1,5 +1,6 @@
 package dev.weir.meta.service;
 
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.StateKeys;
@@ -12,9 +13,8 @@ import dev.weir.storage.ObjectStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,33 +27,35 @@ import org.slf4j.LoggerFactory;
 public final class ScopeCleaner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ScopeCleaner.class);
   private static final String NO_TENANT = "";
-  private static final long SCAN_SECONDS = 30;
+  private static final Duration SCAN_INTERVAL = Duration.ofSeconds(30);
   private static final int RECORDS_PAGE = 100;
   private static final int OBJECTS_PAGE = 1_000;
 
   private final MetaLog log;
   private final ObjectStore store;
   private final Clock clock;
-  private final Semaphore wakeups = new Semaphore(0);
-  private final Thread worker;
+  private final PeriodicTask expiry =
+      PeriodicTask.every("meta-scope-expiry", SCAN_INTERVAL, this::expire);
+  private final PeriodicTask deletion =
+      PeriodicTask.every("meta-scope-folders", SCAN_INTERVAL, this::deleteFolders);
 
   private ScopeCleaner(MetaLog log, ObjectStore store, Clock clock) {
     this.log = log;
     this.store = store;
     this.clock = clock;
-    this.worker = Thread.ofPlatform().daemon().name("meta-scopes").unstarted(this::run);
   }
 
-  /** Starts the worker. */
+  /** Starts the background tasks. */
   public static ScopeCleaner start(MetaLog log, ObjectStore store, Clock clock) {
     ScopeCleaner cleaner = new ScopeCleaner(log, store, clock);
-    cleaner.worker.start();
+    cleaner.expiry.start();
+    cleaner.deletion.start();
     return cleaner;
   }
 
   /** Signals that folders were discarded. */
   void wake() {
-    wakeups.release();
+    deletion.wake();
   }
 
   /**
@@ -90,39 +92,29 @@ public final class ScopeCleaner implements AutoCloseable {
         });
   }
 
-  private void run() {
-    long scanned = clock.millis();
+  private void expire() {
     try {
-      while (true) {
-        boolean woken = wakeups.tryAcquire(SCAN_SECONDS, TimeUnit.SECONDS);
-        wakeups.drainPermits();
-        if (!woken || clock.millis() - scanned > TimeUnit.SECONDS.toMillis(SCAN_SECONDS)) {
-          scanned = clock.millis();
-          forEach(StateKeys.sqlTransactions(), this::expireTransaction);
-          forEach(StateKeys.sessions(), this::expireSession);
-        }
-        forEach(StateKeys.discardedFolders(), this::deleteFolder);
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
+      forEach(StateKeys.sqlTransactions(), this::expireTransaction);
+    } finally {
+      forEach(StateKeys.sessions(), this::expireSession);
     }
+  }
+
+  private void deleteFolders() {
+    forEach(StateKeys.discardedFolders(), this::deleteFolder);
   }
 
   /** Visits the records under a prefix. After a failure, the next scan visits the rest. */
   private void forEach(byte[] prefix, Consumer<StateView.Entry> visitor) {
     byte[] after = {};
-    try {
-      while (!worker.isInterrupted()) {
-        byte[] from = after;
-        List<StateView.Entry> page = log.read(view -> view.scan(prefix, from, RECORDS_PAGE));
-        page.forEach(visitor);
-        if (page.size() < RECORDS_PAGE) {
-          return;
-        }
-        after = page.getLast().key();
+    while (!Thread.currentThread().isInterrupted()) {
+      byte[] from = after;
+      List<StateView.Entry> page = log.read(view -> view.scan(prefix, from, RECORDS_PAGE));
+      page.forEach(visitor);
+      if (page.size() < RECORDS_PAGE) {
+        return;
       }
-    } catch (RuntimeException failure) {
-      LOG.info("cleanup of transactions and sessions is postponed: reason={}", failure.toString());
+      after = page.getLast().key();
     }
   }
 
@@ -140,6 +132,7 @@ public final class ScopeCleaner implements AutoCloseable {
       discarded.saveTo(write);
       try {
         write.commit(log);
+        wake();
       } catch (WriteConflictException expected) {
         // Another member, or a statement of the session, has applied the expiry.
       }
@@ -163,14 +156,10 @@ public final class ScopeCleaner implements AutoCloseable {
     ConditionalWrite.of(NO_TENANT).delete(entry.key()).commit(log);
   }
 
-  /** Stops the worker. Unfinished work is completed after the next start. */
+  /** Stops the background tasks. Unfinished work is completed after the next start. */
   @Override
   public void close() {
-    worker.interrupt();
-    try {
-      worker.join();
-    } catch (InterruptedException again) {
-      Thread.currentThread().interrupt();
-    }
+    expiry.closeAndWait();
+    deletion.closeAndWait();
   }
 }

@@ -1,5 +1,6 @@
 package dev.weir.operator.admission;
 
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.operator.apply.Labels;
 import dev.weir.operator.config.WebhookConfig;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -8,11 +9,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The admission webhook of an operator replica. Runs the server and checks every minute whether the
@@ -22,7 +18,6 @@ import org.slf4j.LoggerFactory;
 public final class AdmissionWebhook implements AutoCloseable {
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
   private static final Duration RETRY = Duration.ofSeconds(2);
-  private static final Logger LOG = LoggerFactory.getLogger(AdmissionWebhook.class);
 
   private final WebhookSecret secret;
   private final WebhookRegistration registration;
@@ -31,9 +26,8 @@ public final class AdmissionWebhook implements AutoCloseable {
   private final InstantSource clock;
   private final AdmissionReviewer reviewer;
   private final AdmissionServer server;
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("webhook-certificate").daemon().factory());
+  private final PeriodicTask refresher =
+      PeriodicTask.paced("webhook-certificate", RETRY, this::refreshCertificate);
 
   /**
    * Binds the port.
@@ -90,30 +84,22 @@ public final class AdmissionWebhook implements AutoCloseable {
 
   /** Starts serving as soon as a certificate is available. Does not block. */
   public void start() {
-    timer.execute(this::refreshCertificate);
+    refresher.startNow();
   }
 
-  private void refreshCertificate() {
-    Duration next = RETRY;
-    try {
-      WebhookKeys keys = secret.ensure(hosts, clock.instant());
-      // Publish the CA bundle before serving the certificate, so that the API server already trusts
-      // it.
-      registration.publish(keys);
-      server.use(keys.serving(), keys.path());
-      next = period;
-    } catch (RuntimeException e) {
-      LOG.warn("cannot set up the webhook certificate, retrying error={}", e.toString());
-    }
-    if (!timer.isShutdown()) {
-      var unused = timer.schedule(this::refreshCertificate, next.toMillis(), TimeUnit.MILLISECONDS);
-    }
+  private Duration refreshCertificate() {
+    WebhookKeys keys = secret.ensure(hosts, clock.instant());
+    // Publish the CA bundle before serving the certificate, so that the API server already trusts
+    // it.
+    registration.publish(keys);
+    server.use(keys.serving(), keys.path());
+    return period;
   }
 
   /** Stops the webhook. The API server then admits resources without validating them. */
   @Override
   public void close() {
-    timer.shutdownNow();
+    refresher.close();
     server.close();
     reviewer.close();
   }

@@ -2,6 +2,7 @@ package dev.weir.operator.content;
 
 import dev.weir.client.apply.DriftDetector;
 import dev.weir.contracts.owner.ManagedKind;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.warehouse.WarehouseAvailability;
@@ -14,9 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +38,7 @@ final class DriftEvents<R extends WeirResource<?, ?>> extends AbstractEventSourc
   private final Map<String, DriftDetector> detectors = new HashMap<>();
 
   private final Set<String> polling = ConcurrentHashMap.newKeySet();
-  private @Nullable ScheduledExecutorService timer;
+  private @Nullable PeriodicTask timer;
 
   DriftEvents(
       ManagedKind kind,
@@ -59,10 +57,10 @@ final class DriftEvents<R extends WeirResource<?, ?>> extends AbstractEventSourc
     super.start();
     if (timer == null) {
       timer =
-          Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("drift").factory());
-      long interval = DriftDetector.INTERVAL.toMillis();
-      var unused =
-          timer.scheduleWithFixedDelay(this::pollAll, interval, interval, TimeUnit.MILLISECONDS);
+          PeriodicTask.every("drift", DriftDetector.INTERVAL, this::pollAll)
+              .about(kind.resourceKind())
+              .onVirtualThread()
+              .start();
     }
   }
 
@@ -70,31 +68,26 @@ final class DriftEvents<R extends WeirResource<?, ?>> extends AbstractEventSourc
   public synchronized void stop() {
     super.stop();
     if (timer != null) {
-      timer.shutdownNow();
+      timer.close();
       timer = null;
     }
   }
 
   private void pollAll() {
-    try {
-      Map<String, Warehouse> serving = new HashMap<>();
-      resources
-          .get()
-          .flatMap(resource -> warehouses.getSecondaryResources(resource).stream())
-          .filter(found -> !found.getSpec().hibernates() && WarehouseAvailability.isServing(found))
-          .forEach(found -> serving.put(found.getMetadata().getUid(), found));
-      detectors.keySet().retainAll(serving.keySet());
-      serving.forEach(
-          (uid, warehouse) -> {
-            DriftDetector detector = detectors.computeIfAbsent(uid, key -> new DriftDetector(kind));
-            if (polling.add(uid)) {
-              Thread.startVirtualThread(() -> poll(warehouse, detector));
-            }
-          });
-    } catch (RuntimeException e) {
-      // An uncaught exception would cancel the scheduled task.
-      LOG.warn("cannot check the resources of kind {} for drift", kind.resourceKind(), e);
-    }
+    Map<String, Warehouse> serving = new HashMap<>();
+    resources
+        .get()
+        .flatMap(resource -> warehouses.getSecondaryResources(resource).stream())
+        .filter(found -> !found.getSpec().hibernates() && WarehouseAvailability.isServing(found))
+        .forEach(found -> serving.put(found.getMetadata().getUid(), found));
+    detectors.keySet().retainAll(serving.keySet());
+    serving.forEach(
+        (uid, warehouse) -> {
+          DriftDetector detector = detectors.computeIfAbsent(uid, key -> new DriftDetector(kind));
+          if (polling.add(uid)) {
+            Thread.startVirtualThread(() -> poll(warehouse, detector));
+          }
+        });
   }
 
   private void poll(Warehouse warehouse, DriftDetector detector) {

@@ -1,15 +1,14 @@
 package dev.weir.operator.runtime;
 
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.kind.Kind;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -22,15 +21,13 @@ import org.slf4j.LoggerFactory;
  */
 final class PermittedNamespaces implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PermittedNamespaces.class);
-  private static final long CHECK_INTERVAL_SECONDS = 30;
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
 
   private final KubernetesClient client;
   private final Set<String> watched;
   private final Set<String> ofOwners;
   private final Set<String> ofContent;
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("namespace-rights").factory());
+  private final PeriodicTask checks;
 
   /**
    * @param watched the configured namespaces; empty for all, which a ClusterRole covers
@@ -41,13 +38,10 @@ final class PermittedNamespaces implements AutoCloseable {
     this.watched = watched;
     this.ofOwners = orAll(this::withSecrets);
     this.ofContent = orAll(() -> permitted(ApiGroup.NAME, Kind.DASHBOARD.plural()));
+    this.checks =
+        PeriodicTask.every("namespace-permissions", CHECK_INTERVAL, () -> checkForChange(onChange));
     if (!watched.isEmpty()) {
-      var unused =
-          timer.scheduleWithFixedDelay(
-              () -> checkForChange(onChange),
-              CHECK_INTERVAL_SECONDS,
-              CHECK_INTERVAL_SECONDS,
-              TimeUnit.SECONDS);
+      checks.start();
     }
   }
 
@@ -90,17 +84,13 @@ final class PermittedNamespaces implements AutoCloseable {
   }
 
   private void checkForChange(Runnable onChange) {
-    try {
-      Set<String> now = withSecrets();
-      if (!now.isEmpty() && !now.equals(ofOwners)) {
-        LOG.warn(
-            "the namespaces in which the operator has permissions are now {} instead of" + " {}",
-            now,
-            ofOwners);
-        onChange.run();
-      }
-    } catch (KubernetesClientException e) {
-      LOG.debug("cannot check the operator's permissions", e);
+    Set<String> now = withSecrets();
+    if (!now.isEmpty() && !now.equals(ofOwners)) {
+      LOG.warn(
+          "the namespaces in which the operator has permissions are now {} instead of" + " {}",
+          now,
+          ofOwners);
+      onChange.run();
     }
   }
 
@@ -141,6 +131,6 @@ final class PermittedNamespaces implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    checks.close();
   }
 }

@@ -1,12 +1,12 @@
 package dev.weir.operator.scaling;
 
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.operator.component.ComponentAddresses;
 import dev.weir.operator.component.ComponentCredentials;
 import dev.weir.operator.component.WarehouseNames;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -21,7 +21,7 @@ public final class DemandFeed implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DemandFeed.class);
 
   /** The interval at which added, removed and disconnected gateways are detected. */
-  private static final long REFRESH_MILLIS = 1_000;
+  private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
 
   /** The feed stops tracking a Warehouse if its demand has not been read for this long. */
   private static final long EXPIRY_NANOS = TimeUnit.MINUTES.toNanos(30);
@@ -30,9 +30,7 @@ public final class DemandFeed implements AutoCloseable {
   private final Function<WarehouseNames, ComponentCredentials> credentialsProvider;
   private final BiConsumer<WarehouseNames, String> onIncrease;
   private final Map<WarehouseNames, WarehouseFeed> feeds = new ConcurrentHashMap<>();
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("demand-feed").factory());
+  private final PeriodicTask refresher;
 
   /**
    * @param credentialsProvider provides the operator's credentials for a Warehouse; called for each
@@ -47,9 +45,7 @@ public final class DemandFeed implements AutoCloseable {
     this.addresses = addresses;
     this.credentialsProvider = credentialsProvider;
     this.onIncrease = onIncrease;
-    var unused =
-        timer.scheduleWithFixedDelay(
-            this::refresh, REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
+    this.refresher = PeriodicTask.every("demand-feed", REFRESH_INTERVAL, this::refresh).start();
   }
 
   /** Returns the demand on a cluster. The first call starts tracking its Warehouse. */
@@ -85,7 +81,7 @@ public final class DemandFeed implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    refresher.close();
     feeds.values().forEach(WarehouseFeed::close);
     feeds.clear();
   }

@@ -8,6 +8,7 @@ import dev.weir.contracts.meta.v1.GetStatusRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.MetaStatus;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.contracts.tracing.GrpcTracing;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -15,10 +16,9 @@ import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ public final class MetaConnection implements AutoCloseable {
    * The reconnect interval while no member is reachable. With gRPC's own exponential backoff,
    * waiting calls would stay blocked long after meta has recovered.
    */
-  private static final long RECONNECT_MILLIS = 1_000;
+  private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(1);
 
   /**
    * Maximum number of attempts for a read call. It is so high that the call's deadline ends the
@@ -60,16 +60,13 @@ public final class MetaConnection implements AutoCloseable {
 
   private final ManagedChannel channel;
   private final MetaServiceBlockingStub stub;
-  private final ScheduledExecutorService reconnects =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("meta-reconnect").factory());
+  private final PeriodicTask reconnects;
 
   private MetaConnection(ManagedChannel channel, MetaServiceBlockingStub stub) {
     this.channel = channel;
     this.stub = stub;
-    var unused =
-        reconnects.scheduleWithFixedDelay(
-            this::reconnect, RECONNECT_MILLIS, RECONNECT_MILLIS, TimeUnit.MILLISECONDS);
+    this.reconnects =
+        PeriodicTask.every("meta-reconnect", RECONNECT_INTERVAL, this::reconnect).start();
   }
 
   private void reconnect() {
@@ -164,7 +161,7 @@ public final class MetaConnection implements AutoCloseable {
 
   @Override
   public void close() {
-    reconnects.shutdownNow();
+    reconnects.close();
     channel.shutdown();
     try {
       if (!channel.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {

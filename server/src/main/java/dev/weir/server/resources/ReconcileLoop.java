@@ -4,10 +4,13 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.weir.client.apply.DriftDetector;
 import dev.weir.contracts.owner.ManagedKind;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.kind.Kind;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.Executors;
@@ -35,7 +38,7 @@ public final class ReconcileLoop implements AutoCloseable {
   private static final long RESYNC_DELAY_MILLIS = 5_000;
 
   /** How often the statuses of ready resources, such as row counts, are refreshed. */
-  private static final long REFRESH_MILLIS = 30_000;
+  private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(30);
 
   private final ResourceStore store;
   private final ResourceReconciler reconciler;
@@ -55,6 +58,10 @@ public final class ReconcileLoop implements AutoCloseable {
   private final ScheduledExecutorService worker =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("reconcile").factory());
+  private final List<PeriodicTask> checks =
+      List.of(
+          PeriodicTask.every("resource-status", REFRESH_INTERVAL, this::refresh),
+          PeriodicTask.every("drift", DriftDetector.INTERVAL, this::enqueueDrifted));
 
   public ReconcileLoop(ResourceStore store, ResourceReconciler reconciler) {
     this.store = store;
@@ -75,23 +82,12 @@ public final class ReconcileLoop implements AutoCloseable {
     synchronized (waiting) {
       started = true;
     }
-    var unused =
-        worker.scheduleWithFixedDelay(
-            this::refresh, REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
-    long interval = DriftDetector.INTERVAL.toMillis();
-    var unusedDrift =
-        worker.scheduleWithFixedDelay(
-            this::enqueueDrifted, interval, interval, TimeUnit.MILLISECONDS);
+    checks.forEach(check -> check.on(worker).start());
   }
 
   private void enqueueDrifted() {
-    for (ManagedKind kind : ManagedKind.values()) {
-      try {
-        reconciler.listDrifted(kind).forEach(this::enqueue);
-      } catch (RuntimeException e) {
-        LOG.debug("cannot check the resources of kind {} for drift", kind.resourceKind(), e);
-      }
-    }
+    PeriodicTask.forEach(
+        List.of(ManagedKind.values()), kind -> reconciler.listDrifted(kind).forEach(this::enqueue));
   }
 
   /** Deletes a resource once its running reconciliation has ended, and describes the outcome. */
@@ -111,16 +107,14 @@ public final class ReconcileLoop implements AutoCloseable {
 
   /** Refreshes the status of every ready resource. */
   void refresh() {
-    for (StoredResource resource : store.list()) {
-      try {
-        if (resource.phase() == StoredResource.Phase.Ready) {
-          reconciler
-              .refresh(resource)
-              .ifPresent(status -> store.putStatus(resource.key(), resource.generation(), status));
-        }
-      } catch (RuntimeException e) {
-        LOG.warn("cannot refresh the status of {}", resource.key(), e);
-      }
+    PeriodicTask.forEach(store.list(), this::refreshStatus);
+  }
+
+  private void refreshStatus(StoredResource resource) {
+    if (resource.phase() == StoredResource.Phase.Ready) {
+      reconciler
+          .refresh(resource)
+          .ifPresent(status -> store.putStatus(resource.key(), resource.generation(), status));
     }
   }
 
@@ -211,6 +205,7 @@ public final class ReconcileLoop implements AutoCloseable {
 
   @Override
   public void close() {
+    checks.forEach(PeriodicTask::close);
     worker.shutdownNow();
   }
 }

@@ -1,19 +1,16 @@
 package dev.weir.server.resources;
 
+import dev.weir.contracts.task.PeriodicTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports resource files that are created, changed or deleted under the paths passed to {@code
@@ -21,16 +18,13 @@ import org.slf4j.LoggerFactory;
  * system, handles editors that replace files, and is cheap for a small number of files.
  */
 public final class ResourceFileWatcher implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(ResourceFileWatcher.class);
-  private static final long PERIOD_MILLIS = 1_000;
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final int FILES_MAX = 10_000;
 
   private final List<Path> paths;
   private final Consumer<List<Change>> listener;
   private final Map<Path, Fingerprint> seen = new HashMap<>();
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("folder-watch").factory());
+  private final PeriodicTask polls = PeriodicTask.every("folder-watch", POLL_INTERVAL, this::poll);
 
   /** The attributes by which a change to a file is detected. */
   private record Fingerprint(long modifiedMillis, long size) {}
@@ -55,8 +49,7 @@ public final class ResourceFileWatcher implements AutoCloseable {
 
   /** Reports all existing files on the calling thread, then continues to poll in the background. */
   public void start() {
-    poll();
-    timer.scheduleWithFixedDelay(this::poll, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    polls.startAfter(polls.runOnce());
   }
 
   /**
@@ -69,24 +62,20 @@ public final class ResourceFileWatcher implements AutoCloseable {
         .anyMatch(path -> path.equals(file) || path.equals(file.getParent()));
   }
 
-  private void poll() {
-    try {
-      Map<Path, Fingerprint> now = scan();
-      List<Change> changes = new ArrayList<>();
-      for (Path file : new ArrayList<>(seen.keySet())) {
-        if (!now.containsKey(file)) {
-          seen.remove(file);
-          changes.add(new Change(file, true));
-        }
+  private void poll() throws IOException {
+    Map<Path, Fingerprint> now = scan();
+    List<Change> changes = new ArrayList<>();
+    for (Path file : new ArrayList<>(seen.keySet())) {
+      if (!now.containsKey(file)) {
+        seen.remove(file);
+        changes.add(new Change(file, true));
       }
-      now.entrySet().stream()
-          .sorted(Map.Entry.comparingByKey())
-          .filter(entry -> !entry.getValue().equals(seen.put(entry.getKey(), entry.getValue())))
-          .forEach(entry -> changes.add(new Change(entry.getKey(), false)));
-      listener.accept(changes);
-    } catch (IOException | RuntimeException e) {
-      LOG.warn("cannot scan {} for changed resource files", paths, e);
     }
+    now.entrySet().stream()
+        .sorted(Map.Entry.comparingByKey())
+        .filter(entry -> !entry.getValue().equals(seen.put(entry.getKey(), entry.getValue())))
+        .forEach(entry -> changes.add(new Change(entry.getKey(), false)));
+    listener.accept(changes);
   }
 
   private Map<Path, Fingerprint> scan() throws IOException {
@@ -118,6 +107,6 @@ public final class ResourceFileWatcher implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    polls.close();
   }
 }

@@ -2,12 +2,11 @@ package dev.weir.web.search;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.web.api.catalog.CatalogResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -18,14 +17,12 @@ import org.slf4j.event.Level;
  */
 public final class SharedIndex implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SharedIndex.class);
-  private static final long CHECK_INTERVAL_SECONDS = 5;
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
   private static final String TENANT = "default";
 
   private final SearchServer server;
   private final SynchronizingIndex index;
-  private final ScheduledExecutorService healthChecker =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("search-watch").factory());
+  private final PeriodicTask healthChecker;
   private volatile State state = new State(false, "The search server has not been checked yet.");
 
   /**
@@ -46,8 +43,8 @@ public final class SharedIndex implements AutoCloseable {
   SharedIndex(SearchServer server, SearchSources sources) {
     this.server = server;
     this.index = new SynchronizingIndex(server, sources);
-    healthChecker.scheduleWithFixedDelay(
-        this::checkHealth, 0, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
+    this.healthChecker =
+        PeriodicTask.every("search-watch", CHECK_INTERVAL, this::checkHealth).startNow();
   }
 
   private void checkHealth() {
@@ -104,7 +101,7 @@ public final class SharedIndex implements AutoCloseable {
 
   @Override
   public void close() {
-    healthChecker.shutdownNow();
+    healthChecker.close();
     index.close();
   }
 }

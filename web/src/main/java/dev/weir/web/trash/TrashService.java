@@ -9,6 +9,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.console.StoredQuery;
@@ -30,9 +31,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,7 +48,7 @@ public final class TrashService implements AutoCloseable {
   private static final int ITEMS_MAX = 1_000;
 
   private static final int NAME_ATTEMPTS_MAX = 5;
-  private static final long PURGE_INTERVAL_MINUTES = 10;
+  private static final Duration PURGE_INTERVAL = Duration.ofMinutes(10);
   private static final Logger LOG = LoggerFactory.getLogger(TrashService.class);
 
   private final TrashRepository trash;
@@ -61,9 +59,8 @@ public final class TrashService implements AutoCloseable {
   private final BiConsumer<Caller, ContentKey> checkUnused;
   private final AuditLog audit;
   private final InstantSource clock;
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("trash-purge").factory());
+  private final PeriodicTask purger =
+      PeriodicTask.every("trash-purge", PURGE_INTERVAL, this::purge);
 
   /**
    * Creates the service and starts deleting expired items.
@@ -86,8 +83,7 @@ public final class TrashService implements AutoCloseable {
     this.checkUnused = checkUnused;
     this.audit = audit;
     this.clock = clock;
-    var unused =
-        timer.scheduleWithFixedDelay(this::purge, 1, PURGE_INTERVAL_MINUTES, TimeUnit.MINUTES);
+    purger.startAfter(Duration.ofMinutes(1));
   }
 
   /** Lists the caller's items, or all items for an administrator. */
@@ -169,17 +165,12 @@ public final class TrashService implements AutoCloseable {
 
   /** Permanently deletes the expired items of all tenants. */
   void purge() {
-    try {
-      trash.deleteUntil(clock.millis() - RETENTION.toMillis());
-    } catch (RuntimeException e) {
-      // An uncaught exception would cancel the scheduled task.
-      LOG.atWarn().setCause(e).log("failed to delete expired trash items");
-    }
+    trash.deleteUntil(clock.millis() - RETENTION.toMillis());
   }
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    purger.close();
   }
 
   private TrashEntry toEntry(Caller caller, @Nullable TrashRequest request) {

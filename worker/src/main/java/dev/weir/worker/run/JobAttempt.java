@@ -1,20 +1,16 @@
 package dev.weir.worker.run;
 
-import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.queue.Claim;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobProgress;
 import dev.weir.queue.JobQueue;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One attempt at a job, running on a thread of this worker. Another thread periodically renews the
  * claim, the lease that keeps other workers from taking the job. Thread-safe.
  */
 final class JobAttempt implements JobRun {
-  private static final Logger LOG = LoggerFactory.getLogger(JobAttempt.class);
 
   private final JobQueue queue;
   private final Claim claim;
@@ -24,7 +20,6 @@ final class JobAttempt implements JobRun {
   private OutputAccess errorAccess = OutputAccess.PUBLIC;
   private boolean stopped;
   private boolean ended;
-  private volatile boolean renewalFailing;
 
   /** Must be called on the thread that runs the job. */
   JobAttempt(JobQueue queue, Claim claim) {
@@ -46,8 +41,7 @@ final class JobAttempt implements JobRun {
   @Override
   public void checkpoint(String text) throws InterruptedException {
     progress = new JobProgress(progress.percent(), progress.message(), text);
-    if (queue.renew(claim, progress) != Claim.RenewalResult.HELD) {
-      renew();
+    if (!renew()) {
       throw new InterruptedException("the job was cancelled or its claim was lost");
     }
   }
@@ -66,27 +60,19 @@ final class JobAttempt implements JobRun {
     return standing() == Claim.RenewalResult.STOPPING;
   }
 
-  /** Renews the claim, and interrupts the job if it was cancelled or the claim was lost. */
-  void renew() {
-    try {
-      Claim.RenewalResult now = queue.renew(claim, progress);
-      renewalFailing = false;
-      if (now != Claim.RenewalResult.HELD) {
-        synchronized (this) {
-          standing = now;
-        }
-        interrupt();
+  /**
+   * Renews the claim, and interrupts the job if it was cancelled or the claim was lost. Returns
+   * whether the job may continue.
+   */
+  boolean renew() {
+    Claim.RenewalResult now = queue.renew(claim, progress);
+    if (now != Claim.RenewalResult.HELD) {
+      synchronized (this) {
+        standing = now;
       }
-    } catch (WeirException e) {
-      // The next renewal may still succeed before the claim expires. Log only the first failure.
-      if (!renewalFailing) {
-        LOG.atWarn()
-            .addKeyValue("job", job().id())
-            .addKeyValue("reason", e.getMessage())
-            .log("failed to renew job claim");
-      }
-      renewalFailing = true;
+      interrupt();
     }
+    return now == Claim.RenewalResult.HELD;
   }
 
   /** Interrupts the job for worker shutdown, so that another worker can take it over. */

@@ -3,6 +3,7 @@ package dev.weir.worker.run;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.queue.Claim;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobEnd;
@@ -15,8 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -30,8 +29,8 @@ import org.slf4j.LoggerFactory;
 public final class Worker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
   private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(10);
-  private static final long RENEW_INTERVAL_MILLIS = 1_000;
-  private static final long PAUSE_MILLIS = 1_000;
+  private static final Duration RENEW_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
 
   /**
    * Number of attempts to store a job's outcome, spanning about ten minutes. If all fail, the job
@@ -59,9 +58,6 @@ public final class Worker implements AutoCloseable {
   private final Set<JobAttempt> running = ConcurrentHashMap.newKeySet();
   private final Set<Thread> waiting = ConcurrentHashMap.newKeySet();
   private final CountDownLatch closing = new CountDownLatch(1);
-  private final ScheduledExecutorService renewer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("job-claims").factory());
   private final List<Thread> threads = new ArrayList<>();
   private volatile boolean queueAvailable = true;
 
@@ -137,7 +133,7 @@ public final class Worker implements AutoCloseable {
 
   private void pause() {
     try {
-      boolean ignored = closing.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+      boolean ignored = closing.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -148,9 +144,8 @@ public final class Worker implements AutoCloseable {
     long start = System.nanoTime();
     JobAttempt attempt = new JobAttempt(queue, claim);
     running.add(attempt);
-    var renewing =
-        renewer.scheduleWithFixedDelay(
-            attempt::renew, RENEW_INTERVAL_MILLIS, RENEW_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    PeriodicTask renewing =
+        PeriodicTask.every("job-claim", RENEW_INTERVAL, attempt::renew).about(job.id()).start();
     JobEnd end;
     try {
       if (closing.getCount() == 0) {
@@ -174,7 +169,7 @@ public final class Worker implements AutoCloseable {
       }
     } finally {
       // Keep renewing the claim until the outcome is stored.
-      renewing.cancel(false);
+      renewing.stop();
     }
   }
 
@@ -266,7 +261,6 @@ public final class Worker implements AutoCloseable {
     for (Thread thread : threads) {
       join(thread, end);
     }
-    renewer.shutdownNow();
   }
 
   private static void join(Thread thread, long end) {

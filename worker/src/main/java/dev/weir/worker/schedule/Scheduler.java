@@ -1,15 +1,14 @@
 package dev.weir.worker.schedule;
 
-import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.Locks;
 import dev.weir.worker.maintenance.MaintenancePlanner;
+import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class Scheduler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
   private static final String LOCK = "scheduler";
-  private static final long TICK_MILLIS = 1_000;
+  private static final Duration TICK = Duration.ofSeconds(1);
 
   /** Number of ticks between checks of table triggers. */
   private static final int TABLE_CHECK_TICKS = 5;
@@ -32,8 +31,11 @@ public final class Scheduler implements AutoCloseable {
   private final ScheduleTicker ticker;
   private final MaintenancePlanner maintenance;
   private final InstantSource clock;
-  private final CountDownLatch closing = new CountDownLatch(1);
-  private final Thread thread;
+  private final PeriodicTask task;
+
+  // Confined to the task's thread.
+  private Locks.@Nullable Held leadership;
+  private int ticks;
 
   /** Starts the scheduler thread. */
   public Scheduler(
@@ -46,59 +48,47 @@ public final class Scheduler implements AutoCloseable {
     this.locks = coordination.locks();
     this.ticker = new ScheduleTicker(database, new SnapshotWatch(meta), coordination.jobs());
     this.clock = clock;
-    this.thread = Thread.ofPlatform().daemon().name("scheduler").start(this::run);
+    this.task = PeriodicTask.every("scheduler", TICK, this::tick).startNow();
   }
 
-  private void run() {
-    boolean logged = false;
-    do {
-      try {
-        Optional<Locks.Held> lock = locks.tryLock(LOCK);
-        logged = false;
-        if (lock.isPresent()) {
-          lead(lock.get());
-        }
-      } catch (WeirException e) {
-        if (!logged) {
-          LOG.atWarn()
-              .addKeyValue("reason", e.getMessage())
-              .log("scheduling paused because a dependency is unavailable");
-        }
-        logged = true;
-      } catch (RuntimeException e) {
-        LOG.error("unexpected error in scheduler; continuing", e);
-      }
-    } while (!isClosedWithin(TICK_MILLIS));
-  }
-
-  private void lead(Locks.Held lock) {
-    try (lock) {
-      ticker.begin();
-      int ticks = 0;
-      do {
+  private void tick() {
+    try {
+      if (lead()) {
         ticker.tick(clock.instant(), ticks % TABLE_CHECK_TICKS == 0);
         if (++ticks % MAINTENANCE_TICKS == 0) {
           maintenance.plan(clock.instant());
         }
-      } while (!isClosedWithin(TICK_MILLIS) && lock.renew());
+      }
+    } catch (RuntimeException e) {
+      resign();
+      throw e;
     }
   }
 
-  private boolean isClosedWithin(long millis) {
-    try {
-      return closing.await(millis, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      return true;
+  /** Acquires or renews the leader lock, and returns whether this scheduler holds it. */
+  private boolean lead() {
+    if (leadership == null) {
+      leadership = locks.tryLock(LOCK).orElse(null);
+      if (leadership != null) {
+        ticks = 0;
+        ticker.begin();
+      }
+    } else if (!leadership.renew()) {
+      resign();
+    }
+    return leadership != null;
+  }
+
+  private void resign() {
+    try (Locks.Held unused = leadership) {
+      leadership = null;
+    } catch (RuntimeException e) {
+      LOG.debug("cannot release the scheduler's lock", e);
     }
   }
 
   @Override
   public void close() {
-    closing.countDown();
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    task.stopThen(this::resign).join();
   }
 }

@@ -1,18 +1,17 @@
 package dev.weir.engine.result;
 
+import dev.weir.contracts.task.PeriodicTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -33,16 +32,16 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
   private final Set<SpooledResult> results = ConcurrentHashMap.newKeySet();
   private final AtomicLong fileNumbers = new AtomicLong();
   private final SweepTrigger sweepTrigger;
-  private final ScheduledExecutorService sweeper;
+  private final PeriodicTask sweeper;
 
   private ResultStore(ResultStoreConfig config, BufferAllocator parent, InstantSource clock) {
     this.config = config;
     this.clock = clock;
     this.sweepTrigger = new SweepTrigger(config);
     this.allocator = parent.newChildAllocator("results", 0, Long.MAX_VALUE);
+    long everyMillis = Math.max(1, config.lifetimeMillis() / SWEEPS_PER_LIFETIME);
     this.sweeper =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("result-sweeper").factory());
+        PeriodicTask.every("result-sweeper", Duration.ofMillis(everyMillis), this::sweep);
   }
 
   /**
@@ -56,10 +55,7 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
     Files.createDirectories(config.directory());
     wipe(config.directory());
     ResultStore store = new ResultStore(config, parent, clock);
-    long everyMillis = Math.max(1, config.lifetimeMillis() / SWEEPS_PER_LIFETIME);
-    var unused =
-        store.sweeper.scheduleWithFixedDelay(
-            store::sweep, everyMillis, everyMillis, TimeUnit.MILLISECONDS);
+    store.sweeper.start();
     return store;
   }
 
@@ -88,7 +84,7 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
   /** Expires all results and empties the directory. */
   @Override
   public void close() {
-    sweeper.shutdownNow();
+    sweeper.close();
     results.forEach(SpooledResult::expire);
     allocator.close();
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryStats;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.result.ResultSpool.ResultWriter;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
@@ -23,9 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.apache.arrow.memory.BufferAllocator;
@@ -82,9 +81,8 @@ public final class SharedResultCache implements AutoCloseable {
   private final String prefix;
   private final Set<String> known = ConcurrentHashMap.newKeySet();
   private final CountDownLatch listed = new CountDownLatch(1);
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("shared-results").factory());
+  private final PeriodicTask indexer =
+      PeriodicTask.every("shared-results", LIST_INTERVAL, this::refreshIndex);
   private final ThreadPoolExecutor writer =
       new ThreadPoolExecutor(
           1,
@@ -121,9 +119,7 @@ public final class SharedResultCache implements AutoCloseable {
       long bytesMax,
       String buildId) {
     SharedResultCache results = new SharedResultCache(store, spool, allocator, bytesMax, buildId);
-    var unused =
-        results.timer.scheduleWithFixedDelay(
-            results::refreshIndex, 0, LIST_INTERVAL.toSeconds(), TimeUnit.SECONDS);
+    results.indexer.startNow();
     return results;
   }
 
@@ -200,7 +196,7 @@ public final class SharedResultCache implements AutoCloseable {
    * Refreshes the set of known cached results by listing the object store, and deletes the results
    * that exceed the age, size or count limits.
    */
-  private void refreshIndex() {
+  private void refreshIndex() throws IOException {
     try {
       Set<String> before = new HashSet<>(known);
       List<ObjectInfo> all = list();
@@ -223,8 +219,6 @@ public final class SharedResultCache implements AutoCloseable {
       // still being written, which costs at most one cache miss each.
       known.removeAll(before);
       store.delete(surplus);
-    } catch (IOException | RuntimeException e) {
-      LOG.info("cannot list or clean up the cached query results in the object store", e);
     } finally {
       listed.countDown();
     }
@@ -246,7 +240,7 @@ public final class SharedResultCache implements AutoCloseable {
   /** Stops the background threads and discards pending writes. */
   @Override
   public void close() {
-    timer.shutdownNow();
+    indexer.close();
     writer.shutdownNow();
   }
 }

@@ -10,6 +10,7 @@ import dev.weir.contracts.engine.v1.RunEvent;
 import dev.weir.contracts.engine.v1.Task;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.PinnedRelations;
 import dev.weir.engine.analyzer.resolve.Resolution;
@@ -26,9 +27,8 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.util.concurrent.ScheduledFuture;
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ComputeEndpoint.class);
-  private static final long PROGRESS_INTERVAL_MILLIS = 200;
+  private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(200);
 
   /**
    * Maximum number of concurrent cache reads served to other nodes. Low because those nodes can
@@ -135,7 +135,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     private final QueryCanceller canceller = new QueryCanceller(tasks.timer());
     private final EventStream<RunEvent> events;
     private RunTotals totals = new RunTotals(0, 0, 0, 0);
-    private @Nullable ScheduledFuture<?> progressReporter;
+    private @Nullable PeriodicTask progressReporter;
 
     TaskExecution(Task task, ServerCallStreamObserver<RunEvent> observer) {
       this.task = task;
@@ -176,7 +176,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
         return RunEvent.newBuilder().setDone(done()).build();
       } finally {
         if (progressReporter != null) {
-          progressReporter.cancel(false);
+          progressReporter.close();
         }
       }
     }
@@ -200,16 +200,13 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
                       .addAllWarnings(plan.warnings()))
               .build());
       progressReporter =
-          tasks
-              .timer()
-              .scheduleWithFixedDelay(
-                  () -> reportProgress(percent.getAsDouble()),
-                  PROGRESS_INTERVAL_MILLIS,
-                  PROGRESS_INTERVAL_MILLIS,
-                  TimeUnit.MILLISECONDS);
+          PeriodicTask.every("task-progress", PROGRESS_INTERVAL, () -> reportProgress(percent))
+              .on(tasks.timer())
+              .start();
     }
 
-    private void reportProgress(double percent) {
+    private void reportProgress(DoubleSupplier progress) {
+      double percent = progress.getAsDouble();
       if (percent >= 0) {
         events.offer(RunEvent.newBuilder().setPercent(percent).build());
       }

@@ -6,10 +6,9 @@ import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.RenewNodeRequest;
 import dev.weir.contracts.query.CacheUsage;
+import dev.weir.contracts.task.PeriodicTask;
 import io.grpc.StatusRuntimeException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -27,10 +26,10 @@ final class NodeLease implements AutoCloseable {
   private static final int RENEW_TIMEOUT_DIVISOR = 3;
 
   /**
-   * Retry interval until the first lease renewal succeeds. Short because the node receives no
-   * queries until then, and queries may already be queued for it.
+   * The delay after a failed renewal. Short because a node without a lease receives no queries, and
+   * queries may already be queued for it.
    */
-  private static final long REGISTER_RETRY_MILLIS = 500;
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
   private final MetaServiceBlockingStub meta;
   private final ComputeConfig config;
@@ -38,13 +37,9 @@ final class NodeLease implements AutoCloseable {
   private final int port;
   private final IntSupplier running;
   private final Supplier<CacheUsage> caches;
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("node-lease").factory());
+  private final PeriodicTask renewals =
+      PeriodicTask.paced("node-lease", RETRY_INTERVAL, this::renew);
   private volatile boolean accepting = true;
-
-  /** Whether a renewal has ever succeeded. Accessed only by the timer thread. */
-  private boolean registered;
 
   /** Whether the lease has been released. Guarded by {@code this}. */
   private boolean released;
@@ -78,18 +73,13 @@ final class NodeLease implements AutoCloseable {
       IntSupplier running,
       Supplier<CacheUsage> caches) {
     NodeLease lease = new NodeLease(meta, config, cluster, port, running, caches);
-    lease.timer.execute(lease::renewAndReschedule);
+    lease.renewals.startNow();
     return lease;
   }
 
-  private void renewAndReschedule() {
-    registered |= renew(config.leaseMillis());
-    long pause = registered ? config.renewMillis() : REGISTER_RETRY_MILLIS;
-    try {
-      var unused = timer.schedule(this::renewAndReschedule, pause, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException closed) {
-      // The lease was closed concurrently.
-    }
+  private Duration renew() {
+    send(config.leaseMillis());
+    return Duration.ofMillis(config.renewMillis());
   }
 
   /**
@@ -98,16 +88,16 @@ final class NodeLease implements AutoCloseable {
    */
   void drain() {
     accepting = false;
-    boolean unused = renew(config.leaseMillis());
+    trySend(config.leaseMillis());
   }
 
   /**
-   * Renews the lease and returns false if the call failed. Synchronized so that an older renewal
-   * cannot overtake a newer one and overwrite the node's state in the meta service.
+   * Sends the node's state. Synchronized so that an older renewal cannot overtake a newer one and
+   * overwrite the node's state in the meta service.
    */
-  private synchronized boolean renew(int ttlMillis) {
+  private synchronized void send(int ttlMillis) {
     if (released) {
-      return true;
+      return;
     }
     released = ttlMillis == 0;
     ComputeNode node =
@@ -121,27 +111,23 @@ final class NodeLease implements AutoCloseable {
             .setAccepting(accepting)
             .setPreloads(config.cache() != FileCacheStrategy.LOAD_ON_DEMAND)
             .build();
+    var unused =
+        meta.withDeadlineAfter(config.leaseMillis() / RENEW_TIMEOUT_DIVISOR, TimeUnit.MILLISECONDS)
+            .renewNode(RenewNodeRequest.newBuilder().setNode(node).setTtlMillis(ttlMillis).build());
+  }
+
+  private void trySend(int ttlMillis) {
     try {
-      var unused =
-          meta.withDeadlineAfter(
-                  config.leaseMillis() / RENEW_TIMEOUT_DIVISOR, TimeUnit.MILLISECONDS)
-              .renewNode(
-                  RenewNodeRequest.newBuilder().setNode(node).setTtlMillis(ttlMillis).build());
-      return true;
+      send(ttlMillis);
     } catch (StatusRuntimeException e) {
-      LOG.warn(
-          "failed to renew the compute node's lease with the meta service: node="
-              + config.nodeId()
-              + " status="
-              + e.getStatus());
-      return false;
+      LOG.warn("cannot update the node's lease: node={} status={}", config.nodeId(), e.getStatus());
     }
   }
 
   /** Releases the lease. */
   @Override
   public void close() {
-    boolean unused = renew(0);
-    timer.shutdownNow();
+    trySend(0);
+    renewals.close();
   }
 }

@@ -2,14 +2,13 @@ package dev.weir.engine.gateway;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.query.CacheUsage;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.StatementRunner;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,7 @@ public final class StandaloneClusters implements Clusters {
    * The interval at which cluster limits are reloaded. It bounds how long queued queries take to
    * benefit from a raised limit.
    */
-  private static final long REFRESH_MILLIS = 200;
+  private static final Duration REFRESH_INTERVAL = Duration.ofMillis(200);
 
   private final ClusterDefinitions definitions;
   private final StatementRunner runner;
@@ -35,9 +34,7 @@ public final class StandaloneClusters implements Clusters {
   private final Cluster shared;
 
   private final Map<String, Cluster> defined = new ConcurrentHashMap<>();
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("cluster-limits").factory());
+  private final PeriodicTask refresher;
 
   /**
    * Creates the clusters.
@@ -62,9 +59,7 @@ public final class StandaloneClusters implements Clusters {
             new AdmissionController(defaults.runningMax(), defaults.queuedMax()),
             runner,
             () -> 1);
-    var unused =
-        timer.scheduleWithFixedDelay(
-            this::refresh, REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
+    this.refresher = PeriodicTask.every("cluster-limits", REFRESH_INTERVAL, this::refresh).start();
   }
 
   @Override
@@ -127,7 +122,7 @@ public final class StandaloneClusters implements Clusters {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    refresher.close();
     runner.close();
     trino.close();
   }

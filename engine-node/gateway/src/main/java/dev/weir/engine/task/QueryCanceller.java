@@ -1,9 +1,9 @@
 package dev.weir.engine.task;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.PeriodicTask;
+import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * until the query has ended. Thread-safe.
  */
 public final class QueryCanceller {
-  private static final long INTERRUPT_INTERVAL_MILLIS = 20;
+  private static final Duration INTERRUPT_INTERVAL = Duration.ofMillis(20);
 
   private final ScheduledExecutorService timer;
   private @Nullable WeirException reason;
   private @Nullable Thread waiter;
   private @Nullable Runnable session;
-  private @Nullable ScheduledFuture<?> repeater;
+  private @Nullable PeriodicTask repeater;
   private boolean ended;
 
   /**
@@ -38,11 +38,9 @@ public final class QueryCanceller {
     reason = cause;
     interrupt();
     repeater =
-        timer.scheduleWithFixedDelay(
-            this::interrupt,
-            INTERRUPT_INTERVAL_MILLIS,
-            INTERRUPT_INTERVAL_MILLIS,
-            TimeUnit.MILLISECONDS);
+        PeriodicTask.every("query-interrupt", INTERRUPT_INTERVAL, this::interrupt)
+            .on(timer)
+            .start();
   }
 
   private synchronized void interrupt() {
@@ -106,7 +104,7 @@ public final class QueryCanceller {
   public synchronized void end() {
     ended = true;
     if (repeater != null) {
-      repeater.cancel(false);
+      repeater.close();
     }
   }
 }

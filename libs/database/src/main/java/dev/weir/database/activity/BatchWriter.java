@@ -2,12 +2,11 @@ package dev.weir.database.activity;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.PeriodicTask;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +21,7 @@ final class BatchWriter<T> implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BatchWriter.class);
 
   /** The flush interval, which bounds how much a killed process can lose. */
-  private static final long INTERVAL_MILLIS = 250;
+  private static final Duration INTERVAL = Duration.ofMillis(250);
 
   private static final int BATCH_ENTRIES_MAX = 500;
   private static final int CONFLICT_ATTEMPTS_MAX = 5;
@@ -30,7 +29,7 @@ final class BatchWriter<T> implements AutoCloseable {
   private final String name;
   private final Sink<T> sink;
   private final long bytesMax;
-  private final ScheduledExecutorService timer;
+  private final PeriodicTask flusher;
   private final Object writing = new Object();
 
   // Guarded by this.
@@ -40,9 +39,6 @@ final class BatchWriter<T> implements AutoCloseable {
 
   // Guarded by the {@code writing} lock.
   private long droppedReported;
-
-  /** Whether the last flush failed. Accessed only by the timer thread. */
-  private boolean failing;
 
   /** The destination of the entries. */
   interface Sink<T> {
@@ -66,12 +62,7 @@ final class BatchWriter<T> implements AutoCloseable {
     this.name = name;
     this.bytesMax = bytesMax;
     this.sink = sink;
-    this.timer =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name(name + "-writer").factory());
-    var unused =
-        timer.scheduleWithFixedDelay(
-            this::tick, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    this.flusher = PeriodicTask.every(name + "-writer", INTERVAL, this::flush).start();
   }
 
   /** Adds an entry without waiting for the database. */
@@ -124,7 +115,7 @@ final class BatchWriter<T> implements AutoCloseable {
   @Override
   public void close() {
     // Do not interrupt the thread: that would break a write in progress.
-    timer.shutdown();
+    flusher.stop();
     try {
       flush();
     } catch (WeirException e) {
@@ -134,21 +125,6 @@ final class BatchWriter<T> implements AutoCloseable {
           name,
           pending(),
           e.getMessage());
-    }
-  }
-
-  private void tick() {
-    try {
-      flush();
-      failing = false;
-    } catch (RuntimeException e) {
-      if (!failing) {
-        LOG.warn(
-            "cannot write buffered entries to the metadata DB, will retry: log={} cause={}",
-            name,
-            e.getMessage());
-      }
-      failing = true;
     }
   }
 

@@ -1,14 +1,14 @@
 package dev.weir.database.jdbc;
 
+import dev.weir.contracts.task.PeriodicTask;
 import io.agroal.api.AgroalDataSourceListener;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,20 +23,23 @@ import org.slf4j.LoggerFactory;
  */
 public final class ServerMonitor implements AgroalDataSourceListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServerMonitor.class);
-  private static final long INTERVAL_MILLIS = 1_000;
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final int PROBE_TIMEOUT_MILLIS = 5_000;
 
   private final ServerConnections connections;
   private final Set<Connection> pooled = ConcurrentHashMap.newKeySet();
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PeriodicTask probes = PeriodicTask.every("database-monitor", INTERVAL, this::probe);
   private volatile @Nullable SQLException outage;
+
+  /** Confined to the thread of the probes. */
+  private @Nullable Connection own;
 
   public ServerMonitor(ServerConnections connections) {
     this.connections = connections;
   }
 
   public void start() {
-    Thread.ofPlatform().daemon().name("database-monitor").start(this::run);
+    probes.startNow();
   }
 
   /** Throws the failure of the last probe, if it failed. Does not block. */
@@ -57,38 +60,36 @@ public final class ServerMonitor implements AgroalDataSourceListener, AutoClosea
     pooled.remove(connection);
   }
 
-  private void run() {
-    boolean wasConnected;
-    do {
-      wasConnected = false;
-      try (Connection connection = connections.open()) {
-        connection.setNetworkTimeout(Runnable::run, PROBE_TIMEOUT_MILLIS);
-        do {
-          connections.probe(connection);
-          wasConnected = true;
-          markAvailable();
-        } while (!isClosedWithin(INTERVAL_MILLIS));
-      } catch (SQLException e) {
-        markUnavailable(e);
+  private void probe() throws SQLException {
+    boolean wasConnected = own != null;
+    try {
+      if (own == null) {
+        own = connections.open();
+        own.setNetworkTimeout(Runnable::run, PROBE_TIMEOUT_MILLIS);
       }
-      // Reconnect without delay the first time, because the server may be healthy and a proxy may
-      // have closed only this connection.
-    } while (!isClosedWithin(wasConnected ? 0 : INTERVAL_MILLIS));
+      connections.probe(own);
+      outage = null;
+    } catch (SQLException e) {
+      disconnect();
+      markUnavailable(e);
+      if (wasConnected) {
+        // Reconnect without delay the first time, because the server may be healthy and a proxy may
+        // have closed only this connection.
+        probes.wake();
+      }
+      throw e;
+    }
   }
 
-  private void markAvailable() {
-    if (outage != null) {
-      outage = null;
-      LOG.info("the metadata DB is available again");
+  private void disconnect() {
+    try (Connection unused = own) {
+      own = null;
+    } catch (SQLException e) {
+      LOG.debug("cannot close the connection that monitors the metadata DB", e);
     }
   }
 
   private void markUnavailable(SQLException failure) {
-    if (outage == null && closed.getCount() > 0) {
-      LOG.atWarn()
-          .addKeyValue("reason", failure.getMessage())
-          .log("the metadata DB is unavailable");
-    }
     outage = failure;
     // Abort in parallel, because MariaDB's driver first tries to reach the server to end a running
     // statement.
@@ -106,17 +107,8 @@ public final class ServerMonitor implements AgroalDataSourceListener, AutoClosea
     }
   }
 
-  private boolean isClosedWithin(long millis) {
-    try {
-      return closed.await(millis, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return true;
-    }
-  }
-
   @Override
   public void close() {
-    closed.countDown();
+    var unused = probes.stopThen(this::disconnect);
   }
 }

@@ -2,6 +2,7 @@ package dev.weir.datadir.backup;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PreconditionFailedException;
@@ -16,9 +17,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * An exclusive lock on a backup location. Without it, one process could delete a file that another
@@ -38,16 +36,14 @@ public final class BackupLocationLock implements AutoCloseable {
 
   private final ObjectStore store;
   private final byte[] holder;
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
+  private final PeriodicTask renewals;
   private ObjectInfo held;
 
   private BackupLocationLock(ObjectStore store, byte[] holder, ObjectInfo held) {
     this.store = store;
     this.holder = holder;
     this.held = held;
-    long millis = RENEW_INTERVAL.toMillis();
-    timer.scheduleWithFixedDelay(this::renew, millis, millis, TimeUnit.MILLISECONDS);
+    this.renewals = PeriodicTask.every("backup-lock", RENEW_INTERVAL, this::renew).start();
   }
 
   /**
@@ -109,12 +105,8 @@ public final class BackupLocationLock implements AutoCloseable {
     }
   }
 
-  private synchronized void renew() {
-    try {
-      held = store.put(KEY, holder, PutCondition.ifMatch(held.etag()));
-    } catch (IOException unavailable) {
-      // Retry at the next renewal. If the store stays unavailable, the backup itself fails.
-    }
+  private synchronized void renew() throws IOException {
+    held = store.put(KEY, holder, PutCondition.ifMatch(held.etag()));
   }
 
   /**
@@ -138,7 +130,7 @@ public final class BackupLocationLock implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    timer.shutdownNow();
+    renewals.close();
     synchronized (this) {
       if (isHeld()) {
         store.delete(List.of(KEY));

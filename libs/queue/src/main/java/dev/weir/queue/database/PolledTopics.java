@@ -1,6 +1,6 @@
 package dev.weir.queue.database;
 
-import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.jdbc.DatabaseKind;
 import dev.weir.database.jdbc.JdbcStatements;
@@ -8,13 +8,11 @@ import dev.weir.queue.InProcessTopics;
 import dev.weir.queue.Topics;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Delivers messages through a table that every process polls. Used for MySQL, which has no
@@ -22,8 +20,7 @@ import org.slf4j.LoggerFactory;
  * mode accepts LISTEN but delivers no notifications. Thread-safe.
  */
 final class PolledTopics implements Topics, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(PolledTopics.class);
-  private static final long POLL_MILLIS = 100;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final long RETENTION_MILLIS = TimeUnit.MINUTES.toMillis(2);
   private static final int BATCH_MAX = 500;
 
@@ -40,10 +37,12 @@ final class PolledTopics implements Topics, AutoCloseable {
 
   private final MetadataDatabase database;
   private final InProcessTopics listeners;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PeriodicTask polls;
 
   /** The id of the last delivered message. Confined to the polling thread once it has started. */
   private long position;
+
+  private boolean lastPollFailed;
 
   private record Message(long id, String topic, String text) {}
 
@@ -51,7 +50,7 @@ final class PolledTopics implements Topics, AutoCloseable {
     this.database = database;
     this.listeners = listeners;
     this.position = database.transact(PolledTopics::lastId);
-    Thread.ofPlatform().daemon().name("topics").start(this::poll);
+    this.polls = PeriodicTask.paced("topics", POLL_INTERVAL, this::poll).start();
   }
 
   @Override
@@ -101,28 +100,16 @@ final class PolledTopics implements Topics, AutoCloseable {
     return listeners.subscribe(topic, listener);
   }
 
-  private void poll() {
-    boolean failed = false;
-    int delivered = 0;
-    while (!isClosedWithin(delivered == BATCH_MAX ? 0 : POLL_MILLIS)) {
-      try {
-        if (failed) {
-          // Move the read position back if necessary: after a database crash or failover, the
-          // newest messages may be lost and their IDs reused.
-          position = Math.min(position, database.transact(PolledTopics::lastId));
-        }
-        delivered = deliver();
-        failed = false;
-      } catch (WeirException e) {
-        if (!failed && closed.getCount() > 0) {
-          LOG.atWarn()
-              .addKeyValue("reason", e.getMessage())
-              .log("cannot poll the metadata DB, so messages between servers are delayed");
-        }
-        failed = true;
-        delivered = 0;
-      }
+  private Duration poll() {
+    if (lastPollFailed) {
+      // Move the read position back if necessary: after a database crash or failover, the
+      // newest messages may be lost and their IDs reused.
+      position = Math.min(position, database.transact(PolledTopics::lastId));
     }
+    lastPollFailed = true;
+    int delivered = deliver();
+    lastPollFailed = false;
+    return delivered == BATCH_MAX ? Duration.ZERO : POLL_INTERVAL;
   }
 
   private int deliver() {
@@ -148,17 +135,8 @@ final class PolledTopics implements Topics, AutoCloseable {
         .orElseThrow();
   }
 
-  private boolean isClosedWithin(long millis) {
-    try {
-      return closed.await(millis, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return true;
-    }
-  }
-
   @Override
   public void close() {
-    closed.countDown();
+    polls.stop();
   }
 }

@@ -1,16 +1,17 @@
 package dev.weir.queue.database;
 
-import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.queue.InProcessTopics;
 import dev.weir.queue.Topics;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 import org.slf4j.Logger;
@@ -24,19 +25,21 @@ final class PostgresTopics implements Topics, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PostgresTopics.class);
   private static final String CHANNEL = "weir";
   private static final int WAIT_MILLIS = 200;
-  private static final long RECONNECT_MILLIS = 1_000;
+  private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
   private static final long START_SECONDS = 30;
 
   private final MetadataDatabase database;
   private final InProcessTopics listeners;
   private final CountDownLatch listening = new CountDownLatch(1);
-  private final CountDownLatch closed = new CountDownLatch(1);
-  private final Thread thread;
+  private final PeriodicTask receiver;
+
+  /** The listening connection. Confined to the receiver's thread. */
+  private @Nullable Connection session;
 
   PostgresTopics(MetadataDatabase database, InProcessTopics listeners) {
     this.database = database;
     this.listeners = listeners;
-    this.thread = Thread.ofPlatform().daemon().name("topics").start(this::listen);
+    this.receiver = PeriodicTask.paced("topics", RECONNECT_DELAY, this::receive).startNow();
   }
 
   @Override
@@ -66,31 +69,18 @@ final class PostgresTopics implements Topics, AutoCloseable {
     return subscription;
   }
 
-  private void listen() {
-    boolean failing = false;
-    while (closed.getCount() > 0) {
-      try (Connection connection = database.connect();
-          Statement statement = connection.createStatement()) {
-        statement.execute("LISTEN " + CHANNEL);
+  private Duration receive() throws SQLException {
+    try {
+      if (session == null) {
+        session = database.connect();
+        JdbcStatements.update(session, "LISTEN " + CHANNEL);
         listening.countDown();
-        failing = false;
-        PGConnection postgres = connection.unwrap(PGConnection.class);
-        while (closed.getCount() > 0) {
-          deliver(postgres.getNotifications(WAIT_MILLIS));
-        }
-        // Stop listening, because the connection returns to the pool and will be reused.
-        statement.execute("UNLISTEN " + CHANNEL);
-      } catch (SQLException | WeirException e) {
-        if (!failing) {
-          LOG.atWarn()
-              .addKeyValue("reason", e.getMessage())
-              .log(
-                  "the LISTEN connection failed, so messages are lost until the metadata DB"
-                      + " is available again");
-        }
-        failing = true;
-        pause();
       }
+      deliver(session.unwrap(PGConnection.class).getNotifications(WAIT_MILLIS));
+      return Duration.ZERO;
+    } catch (SQLException e) {
+      disconnect();
+      throw e;
     }
   }
 
@@ -103,21 +93,23 @@ final class PostgresTopics implements Topics, AutoCloseable {
     }
   }
 
-  private void pause() {
-    try {
-      boolean ignored = closed.await(RECONNECT_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  private void disconnect() {
+    try (Connection open = session) {
+      session = null;
+      if (open != null) {
+        // Stop listening, because the connection returns to the pool and will be reused.
+        JdbcStatements.update(open, "UNLISTEN " + CHANNEL);
+      }
+    } catch (SQLException e) {
+      LOG.debug("cannot close the LISTEN connection", e);
     }
   }
 
   @Override
   public void close() {
-    closed.countDown();
-    try {
-      thread.join(2L * WAIT_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    receiver
+        .stopThen(this::disconnect)
+        .completeOnTimeout(null, 2L * WAIT_MILLIS, TimeUnit.MILLISECONDS)
+        .join();
   }
 }

@@ -2,16 +2,15 @@ package dev.weir.queue.redis;
 
 import dev.weir.contracts.config.RedisConfig;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.Locks;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.Topics;
 import dev.weir.queue.database.LeftoverJobs;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +29,7 @@ public final class RedisCoordination implements Coordination {
    */
   private static final int LOCK_LEASES = 3;
 
-  private static final long CHECK_INTERVAL_SECONDS = 5;
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
   private final RedisConnection redis;
   private final RedisHealth health;
@@ -38,9 +37,7 @@ public final class RedisCoordination implements Coordination {
   private final RedisTopics topics;
   private final RedisJobQueue jobs;
   private final Locks locks;
-  private final ScheduledExecutorService watch =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("redis-watch").factory());
+  private final PeriodicTask watch;
   private volatile BackendStatus backendStatus =
       new BackendStatus(BackendStatus.REDIS, false, "Redis has not been checked yet.");
 
@@ -54,11 +51,12 @@ public final class RedisCoordination implements Coordination {
     this.health = new RedisHealth(redis, config);
     this.leftoverJobs = leftoverJobs;
     this.topics = new RedisTopics(redis);
-    watch.execute(this::checkHealth);
+    // The queue's constructor waits a limited time for the subscription.
+    Thread.ofPlatform().daemon().name("redis-subscribe").start(this::subscribe);
     this.jobs = new RedisJobQueue(redis, limits, topics);
     this.locks = new RedisLocks(redis, LOCK_LEASES * limits.leaseMillis());
-    watch.scheduleWithFixedDelay(
-        this::migrateLeftoverJobs, 0, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
+    this.watch =
+        PeriodicTask.every("redis-watch", CHECK_INTERVAL, this::migrateLeftoverJobs).startNow();
   }
 
   /** Updates the status, and returns whether Redis accepts jobs. */
@@ -100,16 +98,8 @@ public final class RedisCoordination implements Coordination {
   }
 
   private void migrateLeftoverJobs() {
-    try {
-      if (checkHealth()) {
-        leftoverJobs.moveTo(jobs::importJob);
-      }
-    } catch (RuntimeException e) {
-      // Catch everything so that the next run can retry: a scheduled task that throws is never run
-      // again.
-      LOG.atWarn()
-          .addKeyValue("reason", e.getMessage())
-          .log("cannot migrate jobs from the metadata DB to Redis");
+    if (checkHealth()) {
+      leftoverJobs.moveTo(jobs::importJob);
     }
   }
 
@@ -135,7 +125,7 @@ public final class RedisCoordination implements Coordination {
 
   @Override
   public void close() {
-    watch.shutdownNow();
+    watch.close();
     jobs.close();
     redis.close();
   }

@@ -1,16 +1,17 @@
 package dev.weir.web.server.notebook;
 
 import dev.weir.contracts.config.LiveConfig;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.web.live.LiveClient;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.websockets.next.OpenConnections;
 import io.quarkus.websockets.next.WebSocketConnection;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,22 +38,27 @@ public class LiveKeepAlive {
 
   private final OpenConnections sockets;
   private final long pingEveryMillis;
+  private final PeriodicTask checks;
 
-  // Only the timer's event loop uses these two.
+  // Only the task's thread uses these two.
   private long lastCheckMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   private long resumedMillis = lastCheckMillis;
 
   LiveKeepAlive(OpenConnections sockets, LiveConfig config) {
     this.sockets = sockets;
     this.pingEveryMillis = config.pingEveryMillis();
+    this.checks =
+        PeriodicTask.every(
+            "websocket-ping", Duration.ofMillis(pingEveryMillis), this::checkConnections);
   }
 
-  void start(@Observes StartupEvent event, Vertx vertx) {
-    vertx.setPeriodic(pingEveryMillis, timer -> checkConnections());
+  void start(@Observes StartupEvent event) {
+    checks.start();
   }
 
   /** Sends close frames before the HTTP server shuts down and drops the connections. */
   void stop(@Observes @Priority(FIRST) ShutdownDelayInitiatedEvent event) {
+    checks.close();
     sockets.forEach(socket -> WebSocketSender.close(socket, GOING_AWAY, "Weir is stopping"));
   }
 

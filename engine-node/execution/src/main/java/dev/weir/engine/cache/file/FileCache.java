@@ -6,12 +6,14 @@ import dev.weir.contracts.engine.v1.FileRange;
 import dev.weir.contracts.engine.v1.Neighbour;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.execution.duckdb.DataFileLocator;
 import dev.weir.engine.execution.duckdb.FileStreamer;
 import dev.weir.engine.execution.duckdb.SharedDisk;
 import dev.weir.engine.planner.FileRead;
 import dev.weir.storage.ObjectStore;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -20,8 +22,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class FileCache implements DataFileLocator, FileStreamer, AutoCloseable {
-  private static final long MAINTENANCE_INTERVAL_SECONDS = 10;
+  private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(10);
 
   private final CacheDirectory folder;
   private final SharedDisk disk;
@@ -45,9 +45,8 @@ final class FileCache implements DataFileLocator, FileStreamer, AutoCloseable {
   private final HedgedRequests requests;
   private final FileLayoutCache maps;
   private final CacheSpace space;
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("file-cache-index").factory());
+  private final PeriodicTask maintenance =
+      PeriodicTask.every("file-cache-index", MAINTENANCE_INTERVAL, this::maintain);
 
   private FileCache(
       ObjectStore store,
@@ -115,12 +114,7 @@ final class FileCache implements DataFileLocator, FileStreamer, AutoCloseable {
             metrics);
     cache.folder.restore(cache.space::restore);
     cache.fitDisk();
-    var unused =
-        cache.timer.scheduleWithFixedDelay(
-            cache::maintain,
-            MAINTENANCE_INTERVAL_SECONDS,
-            MAINTENANCE_INTERVAL_SECONDS,
-            TimeUnit.SECONDS);
+    cache.maintenance.start();
     return cache;
   }
 
@@ -314,7 +308,7 @@ final class FileCache implements DataFileLocator, FileStreamer, AutoCloseable {
   /** Stops all fetches. Cached data stays on disk for the next start. */
   @Override
   public void close() {
-    timer.close();
+    maintenance.stopThen(() -> {}).join();
     Set<FileFetch> open = space.openFetches();
     open.forEach(fetch -> fetch.stop(FetchDeadline.shuttingDown()));
     threads.shutdownNow();

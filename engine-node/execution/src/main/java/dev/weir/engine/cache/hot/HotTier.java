@@ -2,6 +2,7 @@ package dev.weir.engine.cache.hot;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.execution.duckdb.HotDatabaseBuilder;
 import dev.weir.engine.execution.duckdb.HotTables;
@@ -12,6 +13,7 @@ import dev.weir.engine.planner.HotScan;
 import dev.weir.engine.planner.PlannedTable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +49,7 @@ public final class HotTier implements HotTables, AutoCloseable {
   /** Maximum number of tables waiting to be written to the hot tier. */
   private static final int WAITING_MAX = 64;
 
-  private static final long SWEEP_INTERVAL_SECONDS = 60;
+  private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(60);
 
   /**
    * How long the cached columns of a snapshot that is no longer current are retained after their
@@ -64,6 +66,8 @@ public final class HotTier implements HotTables, AutoCloseable {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("hot-tier").factory());
+  private final PeriodicTask sweeper =
+      PeriodicTask.every("hot-tier-sweep", SWEEP_INTERVAL, this::sweep).on(thread);
   private final HotTierIndex index = new HotTierIndex();
 
   /** By table UUID, so that the cost of cache misses accumulates across commits. */
@@ -116,9 +120,7 @@ public final class HotTier implements HotTables, AutoCloseable {
     SharedDisk disk = SharedDisk.of(folder, sizes.diskFreeShare());
     HotTier tier = new HotTier(writer, disk, sizes.hotBytesMax(), metrics);
     metrics.watch(tier::bytes, tier::tables);
-    var unused =
-        tier.thread.scheduleWithFixedDelay(
-            tier::sweep, SWEEP_INTERVAL_SECONDS, SWEEP_INTERVAL_SECONDS, TimeUnit.SECONDS);
+    tier.sweeper.start();
     return tier;
   }
 
@@ -366,6 +368,7 @@ public final class HotTier implements HotTables, AutoCloseable {
     synchronized (this) {
       closed = true;
     }
+    sweeper.close();
     thread.shutdownNow();
     writer.cancel();
     try {

@@ -9,12 +9,11 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import io.grpc.StatusRuntimeException;
+import dev.weir.contracts.task.PeriodicTask;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TableWarmer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TableWarmer.class);
-  private static final long POLL_MILLIS = 3_000;
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
   private static final long META_MILLIS = 5_000;
 
   /** The tenant whose tables are prefetched. Weir currently has only this tenant. */
@@ -50,9 +49,7 @@ public final class TableWarmer implements AutoCloseable {
    */
   private Map<String, Integer> replications = new HashMap<>();
 
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("table-warmer").factory());
+  private final PeriodicTask timer = PeriodicTask.every("table-warmer", POLL_INTERVAL, this::poll);
 
   private TableWarmer(
       MetaServiceBlockingStub meta,
@@ -78,43 +75,36 @@ public final class TableWarmer implements AutoCloseable {
       FileCacheStrategy strategy,
       Supplier<BiPredicate<String, Integer>> affinity) {
     TableWarmer warmer = new TableWarmer(meta, prefetcher, strategy, affinity);
-    var unused =
-        warmer.timer.scheduleWithFixedDelay(warmer::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    warmer.timer.startNow();
     return warmer;
   }
 
   private void poll() {
-    try {
-      BiPredicate<String, Integer> owned = affinity.get();
-      Map<String, String> now = new HashMap<>();
-      Map<String, Integer> factors = new HashMap<>();
-      for (Relation table : tables()) {
-        String location = table.getMetadataLocation();
-        try {
-          Integer known = replications.get(location);
-          int replication = known == null ? prefetcher.loadReplication(table) : known;
-          factors.put(location, replication);
-          if (owned.test(table.getUuid(), replication)) {
-            now.put(table.getUuid(), location);
-            prefetch(table);
-          }
-        } catch (WeirException e) {
-          // Queries will hit the same failure and report it with more context.
-          LOG.warn("cannot prefetch a table: uuid=" + table.getUuid(), e);
-          if (e.code() == ErrorCode.UNAVAILABLE) {
-            now.remove(table.getUuid());
-          } else {
-            factors.putIfAbsent(location, 0);
-          }
+    BiPredicate<String, Integer> owned = affinity.get();
+    Map<String, String> now = new HashMap<>();
+    Map<String, Integer> factors = new HashMap<>();
+    for (Relation table : tables()) {
+      String location = table.getMetadataLocation();
+      try {
+        Integer known = replications.get(location);
+        int replication = known == null ? prefetcher.loadReplication(table) : known;
+        factors.put(location, replication);
+        if (owned.test(table.getUuid(), replication)) {
+          now.put(table.getUuid(), location);
+          prefetch(table);
+        }
+      } catch (WeirException e) {
+        // Queries will hit the same failure and report it with more context.
+        LOG.warn("cannot prefetch a table: uuid=" + table.getUuid(), e);
+        if (e.code() == ErrorCode.UNAVAILABLE) {
+          now.remove(table.getUuid());
+        } else {
+          factors.putIfAbsent(location, 0);
         }
       }
-      prefetched = now;
-      replications = factors;
-    } catch (StatusRuntimeException e) {
-      LOG.warn("cannot list the tables to prefetch: status=" + e.getStatus());
-    } catch (RuntimeException e) {
-      LOG.warn("polling for tables to prefetch failed", e);
     }
+    prefetched = now;
+    replications = factors;
   }
 
   private void prefetch(Relation table) {
@@ -158,6 +148,6 @@ public final class TableWarmer implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    timer.close();
   }
 }

@@ -2,6 +2,7 @@ package dev.weir.engine.gateway.remote;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.gateway.Cluster;
 import dev.weir.engine.gateway.ClusterDefinitions;
@@ -16,26 +17,22 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The clusters of remote compute nodes, each with its own admission queue. A query for a cluster
  * without nodes stays queued until a node joins. Thread-safe.
  */
 public final class RemoteClusters implements Clusters {
-  private static final Logger LOG = LoggerFactory.getLogger(RemoteClusters.class);
 
   /** The interval at which the compute nodes of a cluster with queries are polled. */
-  private static final long REFRESH_MILLIS = 200;
+  private static final Duration REFRESH_INTERVAL = Duration.ofMillis(200);
 
   /** The interval while queries wait for a first node. It adds to the time of a wake-up. */
-  private static final long RESUMING_MILLIS = 40;
+  private static final Duration RESUMING_INTERVAL = Duration.ofMillis(40);
 
   /** How long channels to the nodes of a deleted cluster stay open after its last query. */
   private static final Duration DELETED_IDLE_MAX = Duration.ofMinutes(1);
@@ -53,6 +50,11 @@ public final class RemoteClusters implements Clusters {
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("compute-nodes").factory());
+  private final List<PeriodicTask> polls =
+      List.of(
+          PeriodicTask.every("compute-nodes", REFRESH_INTERVAL, () -> refreshAll(remote -> true)),
+          PeriodicTask.every(
+              "resuming-clusters", RESUMING_INTERVAL, () -> refreshAll(this::awaitsFirstNode)));
 
   /**
    * Creates the clusters.
@@ -85,12 +87,7 @@ public final class RemoteClusters implements Clusters {
     // Register the default cluster before its first query, so that the autoscaler sees zero demand
     // for it.
     clusters.put(config.cluster(), open(config.cluster()));
-    var unused =
-        timer.scheduleWithFixedDelay(
-            () -> refresh(remote -> true), REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
-    var unusedResuming =
-        timer.scheduleWithFixedDelay(
-            () -> refresh(this::awaitsFirstNode), 0, RESUMING_MILLIS, TimeUnit.MILLISECONDS);
+    polls.forEach(poll -> poll.on(timer).start());
   }
 
   private Remote open(String name) {
@@ -133,31 +130,28 @@ public final class RemoteClusters implements Clusters {
         && !definitions.limits(remote.cluster().name()).isTrino();
   }
 
-  private void refresh(Predicate<Remote> filter) {
-    for (Remote remote : clusters.values().stream().filter(filter).toList()) {
-      AdmissionController admission = remote.cluster().admission();
-      if (admission.queued() + admission.running() > 0) {
-        try {
-          definitions.refresh();
-          ClusterLimits limits = definitions.limits(remote.cluster().name());
-          if (limits.isTrino()) {
-            trino.workers().refresh(limits.definition());
-          } else if (admission.queued() > 0 && remote.nodes().accepting() == 0) {
-            remote.nodes().refresh();
-          } else {
-            remote.nodes().refreshIfStale();
-          }
-          admission.capacityChanged();
-        } catch (RuntimeException e) {
-          // The next scheduled refresh retries.
-          LOG.error("failed to refresh the list of compute nodes; will retry", e);
-        }
-      } else if (definitions.isDeleted(remote.cluster().name())
-          && admission.idle().compareTo(DELETED_IDLE_MAX) > 0) {
-        clusters.remove(remote.cluster().name());
-        remote.cluster().runner().close();
-        trino.workers().remove(remote.cluster().name());
+  private void refreshAll(Predicate<Remote> filter) {
+    PeriodicTask.forEach(clusters.values().stream().filter(filter).toList(), this::refresh);
+  }
+
+  private void refresh(Remote remote) {
+    AdmissionController admission = remote.cluster().admission();
+    if (admission.queued() + admission.running() > 0) {
+      definitions.refresh();
+      ClusterLimits limits = definitions.limits(remote.cluster().name());
+      if (limits.isTrino()) {
+        trino.workers().refresh(limits.definition());
+      } else if (admission.queued() > 0 && remote.nodes().accepting() == 0) {
+        remote.nodes().refresh();
+      } else {
+        remote.nodes().refreshIfStale();
       }
+      admission.capacityChanged();
+    } else if (definitions.isDeleted(remote.cluster().name())
+        && admission.idle().compareTo(DELETED_IDLE_MAX) > 0) {
+      clusters.remove(remote.cluster().name());
+      remote.cluster().runner().close();
+      trino.workers().remove(remote.cluster().name());
     }
   }
 
@@ -187,6 +181,7 @@ public final class RemoteClusters implements Clusters {
 
   @Override
   public void close() {
+    polls.forEach(PeriodicTask::close);
     timer.shutdownNow();
     trino.close();
     clusters.values().forEach(remote -> remote.cluster().runner().close());

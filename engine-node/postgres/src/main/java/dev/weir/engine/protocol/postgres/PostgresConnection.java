@@ -2,6 +2,7 @@ package dev.weir.engine.protocol.postgres;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.protocol.postgres.session.MessageHandler;
 import dev.weir.engine.protocol.postgres.session.PgSession;
 import dev.weir.engine.protocol.postgres.session.SessionState;
@@ -19,10 +20,9 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +43,8 @@ final class PostgresConnection extends ChannelInboundHandlerAdapter {
   private final Handshake handshake;
 
   // Used by the event loop.
-  private @Nullable Future<?> signInTimer;
-  private @Nullable Future<?> messageTimer;
+  private @Nullable PeriodicTask signInTimer;
+  private @Nullable PeriodicTask messageTimer;
   private volatile @Nullable StartupRequest startup;
 
   // Used by the worker.
@@ -131,7 +131,7 @@ final class PostgresConnection extends ChannelInboundHandlerAdapter {
   }
 
   /** Closes the connection if the condition holds at the end of a period. */
-  private Future<?> timeOut(long millis, BooleanSupplier late, String action) {
+  private PeriodicTask timeOut(long millis, BooleanSupplier late, String action) {
     Runnable check =
         () -> {
           if (late.getAsBoolean()) {
@@ -143,12 +143,14 @@ final class PostgresConnection extends ChannelInboundHandlerAdapter {
                     "Reconnect."));
           }
         };
-    return channel.eventLoop().scheduleWithFixedDelay(check, millis, millis, TimeUnit.MILLISECONDS);
+    return PeriodicTask.every("postgres-timeout", Duration.ofMillis(millis), check::run)
+        .on(channel.eventLoop())
+        .start();
   }
 
-  private static void stop(@Nullable Future<?> timer) {
+  private static void stop(@Nullable PeriodicTask timer) {
     if (timer != null) {
-      timer.cancel(false);
+      timer.close();
     }
   }
 

@@ -8,6 +8,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.analyzer.refresh.RefreshTask;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.stream.dynamic.DynamicTableStore.Versioned;
@@ -24,18 +25,17 @@ import java.util.stream.LongStream;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Watches one dynamic table: records its lag, starts a refresh when one is due, and deletes the
  * definition when the table is gone. A table that is up to date costs only reads of meta.
  */
 final class RefreshLoop {
-  private static final Logger LOG = LoggerFactory.getLogger(RefreshLoop.class);
 
   /** Sources are checked four times per target lag, but at least this often. */
   private static final Duration CHECK_INTERVAL_MAX = Duration.ofSeconds(10);
+
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
   /** The deadline of a scheduled refresh, including its upstream tables and its time in queues. */
   private static final Duration REFRESH_TIMEOUT = Duration.ofHours(6);
@@ -71,21 +71,9 @@ final class RefreshLoop {
   /** Runs until the definition is deleted or the thread is interrupted. */
   void run(String id) {
     try {
-      while (true) {
-        Duration pause = CHECK_INTERVAL_MAX;
-        try {
-          Versioned<DynamicTableDefinition> stored = store.find(id).orElse(null);
-          if (stored == null) {
-            return;
-          }
-          pause = checkInterval(stored.value());
-          pause = step(stored);
-        } catch (RuntimeException failure) {
-          requireNotInterrupted();
-          LOG.warn("cannot check a dynamic table: id={} error={}", id, failure.toString());
-        }
-        Thread.sleep(pause);
-      }
+      PeriodicTask.paced("dynamic-table", RETRY_INTERVAL, () -> step(id))
+          .about(id)
+          .runOnCurrentThread();
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     } finally {
@@ -99,8 +87,11 @@ final class RefreshLoop {
   }
 
   /** Checks the table once, and returns the time until the next check. */
-  private Duration step(Versioned<DynamicTableDefinition> stored) throws InterruptedException {
-    String id = stored.value().id();
+  private Duration step(String id) throws InterruptedException {
+    Versioned<DynamicTableDefinition> stored = store.find(id).orElse(null);
+    if (stored == null) {
+      return PeriodicTask.DONE;
+    }
     TableIdentifier name = RefreshTask.tableOf(stored.value());
     TableMetadata table = catalog.find(name).orElse(null);
     if (table == null || !isTableOf(stored.value(), name, table)) {

@@ -1,12 +1,11 @@
 package dev.weir.engine.stream.dynamic;
 
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
-import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.stream.lease.LeasedWork;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -41,34 +40,25 @@ final class RefreshScheduler implements LeasedWork {
         Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().daemon().name("weir-dynamic-table").factory());
     try {
-      while (true) {
-        Set<String> ids = listIds().orElse(Set.copyOf(running.keySet()));
-        running.forEach(
-            (id, task) -> {
-              if (!ids.contains(id)) {
-                task.cancel(true);
-              }
-            });
-        running.values().removeIf(Future::isDone);
-        ids.forEach(id -> running.computeIfAbsent(id, key -> threads.submit(() -> loop.run(id))));
-        Thread.sleep(POLL_INTERVAL);
-      }
+      PeriodicTask.every("dynamic-table-list", POLL_INTERVAL, () -> reconcile(running, threads))
+          .runOnCurrentThread();
     } finally {
       threads.shutdownNow();
       threads.close();
     }
   }
 
-  /** Returns empty while meta is unavailable, which must not cancel the running refreshes. */
-  private Optional<Set<String>> listIds() throws InterruptedException {
-    try {
-      return Optional.of(
-          store.list().stream().map(DynamicTableDefinition::id).collect(Collectors.toSet()));
-    } catch (WeirException unavailable) {
-      if (Thread.interrupted()) {
-        throw new InterruptedException();
-      }
-      return Optional.empty();
-    }
+  /** Fails while meta is unavailable, which leaves the running refreshes alone. */
+  private void reconcile(Map<String, Future<?>> running, ExecutorService threads) {
+    Set<String> ids =
+        store.list().stream().map(DynamicTableDefinition::id).collect(Collectors.toSet());
+    running.forEach(
+        (id, task) -> {
+          if (!ids.contains(id)) {
+            task.cancel(true);
+          }
+        });
+    running.values().removeIf(Future::isDone);
+    ids.forEach(id -> running.computeIfAbsent(id, key -> threads.submit(() -> loop.run(id))));
   }
 }

@@ -1,6 +1,7 @@
 package dev.weir.engine.stream.lease;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.DoublingDelay;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,19 +44,19 @@ final class LeasedTask {
   }
 
   private void runUntilStopped(LeasedWork work, String name) {
-    Duration pause = PAUSE_MIN;
+    DoublingDelay pause = new DoublingDelay(PAUSE_MIN, PAUSE_MAX);
     while (!stopped) {
       long started = System.nanoTime();
       boolean failed = !runOnce(work, name);
       if (!failed || System.nanoTime() - started > PAUSE_MAX.toNanos()) {
-        pause = PAUSE_MIN;
+        pause.reset();
       }
       try {
-        Thread.sleep(stopped ? Duration.ZERO : pause);
+        Thread.sleep(stopped ? Duration.ZERO : pause.current());
       } catch (InterruptedException e) {
         continue;
       }
-      pause = Duration.ofMillis(Math.min(PAUSE_MAX.toMillis(), 2 * pause.toMillis()));
+      pause.increase();
     }
   }
 

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.RenewLeasesRequest;
+import dev.weir.contracts.task.PeriodicTask;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,9 +44,8 @@ public final class LeasedTasks implements AutoCloseable {
   private final String holder;
   private final Timing timing;
   private final List<WorkPoller> pollers = new CopyOnWriteArrayList<>();
-  private final Semaphore changes = new Semaphore(0);
-  private final Thread coordinator = Thread.ofVirtual().name("leases").unstarted(this::run);
-  private volatile boolean closed;
+  private final PeriodicTask coordinator;
+  private boolean started;
 
   // Confined to the coordinator.
   private final Map<String, LeasedTask> running = new HashMap<>();
@@ -62,6 +60,8 @@ public final class LeasedTasks implements AutoCloseable {
     this.meta = new MetaStreamCalls(meta, CALL_TIMEOUT);
     this.holder = holder;
     this.timing = timing;
+    this.coordinator =
+        PeriodicTask.every("leases", timing.poll(), this::reconcile).onVirtualThread();
   }
 
   /**
@@ -70,16 +70,17 @@ public final class LeasedTasks implements AutoCloseable {
    * @param kind the prefix of its lease names; all releases must use the same
    */
   public synchronized void register(String kind, LeasedWork work) {
-    WorkPoller poller = new WorkPoller(kind, work, timing.poll(), changes::release);
+    WorkPoller poller = new WorkPoller(kind, work, timing.poll(), coordinator::wake);
     pollers.add(poller);
-    if (coordinator.isAlive()) {
+    if (started && !coordinator.isStopped()) {
       poller.start();
     }
   }
 
   public synchronized void start() {
     pollers.forEach(WorkPoller::start);
-    coordinator.start();
+    coordinator.startNow();
+    started = true;
   }
 
   /** Lists the tasks now instead of at the next poll. */
@@ -87,19 +88,16 @@ public final class LeasedTasks implements AutoCloseable {
     pollers.forEach(WorkPoller::wake);
   }
 
-  private void run() {
+  private void releaseAll() {
     try {
-      while (!closed) {
-        reconcile();
-        boolean unused = changes.tryAcquire(timing.poll().toNanos(), TimeUnit.NANOSECONDS);
-        changes.drainPermits();
-      }
       running.values().forEach(LeasedTask::stop);
       long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
       for (LeasedTask task : running.values()) {
         task.awaitEnd(Duration.ofNanos(deadline - System.nanoTime()));
       }
       renew(Set.of());
+    } catch (WeirException e) {
+      LOG.debug("cannot release the leases, which will expire: reason={}", e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -111,12 +109,19 @@ public final class LeasedTasks implements AutoCloseable {
     for (WorkPoller poller : pollers) {
       for (String name : poller.names()) {
         String lease = poller.leaseOf(name);
-        listed.put(lease, () -> new LeasedTask(lease, poller.work(), name, changes::release));
+        listed.put(lease, () -> new LeasedTask(lease, poller.work(), name, coordinator::wake));
       }
     }
     Set<String> wanted = new HashSet<>(listed.keySet());
     running.keySet().stream().filter(held::contains).forEach(wanted::add);
-    renew(wanted);
+    try {
+      renew(wanted);
+    } finally {
+      runHeld(listed);
+    }
+  }
+
+  private void runHeld(Map<String, Supplier<LeasedTask>> listed) {
     running.forEach(
         (lease, task) -> {
           if (task.isStopping() || !listed.containsKey(lease) || !held.contains(lease)) {
@@ -125,7 +130,7 @@ public final class LeasedTasks implements AutoCloseable {
         });
     listed.forEach(
         (lease, starter) -> {
-          if (held.contains(lease) && !closed) {
+          if (held.contains(lease) && !coordinator.isStopped()) {
             running.computeIfAbsent(lease, unused -> starter.get());
           }
         });
@@ -149,19 +154,14 @@ public final class LeasedTasks implements AutoCloseable {
         LOG.warn("cannot renew leases, stopping tasks: tasks={} reason={}", held, e.getMessage());
         held = Set.of();
       }
+      throw e;
     }
   }
 
   /** Stops the tasks and releases their leases, so that another gateway takes over at once. */
   @Override
   public void close() {
-    closed = true;
     pollers.forEach(WorkPoller::stop);
-    changes.release();
-    try {
-      coordinator.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    coordinator.stopThen(this::releaseAll).join();
   }
 }

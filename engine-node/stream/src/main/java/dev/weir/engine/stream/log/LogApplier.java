@@ -11,6 +11,7 @@ import dev.weir.contracts.meta.v1.ReadLogRequest;
 import dev.weir.contracts.meta.v1.ReadLogResponse;
 import dev.weir.contracts.meta.v1.SegmentRejections;
 import dev.weir.contracts.meta.v1.TrimLogRequest;
+import dev.weir.contracts.task.DoublingDelay;
 import dev.weir.engine.write.apply.AppliedChanges;
 import dev.weir.engine.write.apply.ChangeSet;
 import dev.weir.engine.write.apply.StaleOffsetsException;
@@ -64,7 +65,7 @@ final class LogApplier {
   private int attempted;
 
   private int recordsMax = StreamLimits.RECORDS_PER_CALL_MAX;
-  private Duration retryPause = RETRY_PAUSE_MIN;
+  private final DoublingDelay retryPause = new DoublingDelay(RETRY_PAUSE_MIN, RETRY_PAUSE_MAX);
 
   LogApplier(MetaStreamCalls meta, LogAppliers.Dependencies services, LogStatus log) {
     this.meta = meta;
@@ -82,7 +83,7 @@ final class LogApplier {
       try {
         awaitDue();
         applySlice();
-        retryPause = RETRY_PAUSE_MIN;
+        retryPause.reset();
       } catch (StaleOffsetsException | NoSuchTableException overtaken) {
         pause();
       } catch (RuntimeException failure) {
@@ -282,8 +283,8 @@ final class LogApplier {
   }
 
   private void pause() throws InterruptedException {
-    Thread.sleep(retryPause);
-    retryPause = Duration.ofMillis(Math.min(RETRY_PAUSE_MAX.toMillis(), 2 * retryPause.toMillis()));
+    Thread.sleep(retryPause.current());
+    retryPause.increase();
   }
 
   private static Duration since(long nanos) {

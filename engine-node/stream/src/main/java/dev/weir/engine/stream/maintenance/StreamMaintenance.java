@@ -1,6 +1,8 @@
 package dev.weir.engine.stream.maintenance;
 
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.task.Action;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.command.DataStatementExecutor;
 import dev.weir.engine.write.apply.AppliedChanges;
 import dev.weir.engine.write.apply.ChangeApplier;
@@ -22,8 +24,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Maintains the tables that streams and dynamic tables commit to. It plans in the gateway, runs
@@ -31,7 +31,6 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 public final class StreamMaintenance implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(StreamMaintenance.class);
 
   private final MaintenanceConfig config;
   private final CatalogProvider catalogs;
@@ -79,10 +78,8 @@ public final class StreamMaintenance implements AutoCloseable {
    *     snapshots
    */
   public void start(Function<Duration, List<Instant>> snapshotTimes) {
-    repeat(
-        "publish the holds on snapshots",
-        () -> holds.publish(snapshotTimes.apply(config.holdAge())));
-    repeat("delete the files of removed snapshots", () -> deletions.deleteDue(Instant.now()));
+    repeat("snapshot-holds", () -> holds.publish(snapshotTimes.apply(config.holdAge())));
+    repeat("snapshot-files", () -> deletions.deleteDue(Instant.now()));
   }
 
   /**
@@ -107,7 +104,7 @@ public final class StreamMaintenance implements AutoCloseable {
                         failures);
             maintained.committed(cluster);
             if (known == null) {
-              threads.execute(() -> maintain(name, maintained));
+              maintain(name, maintained);
             }
             return maintained;
           });
@@ -138,40 +135,43 @@ public final class StreamMaintenance implements AutoCloseable {
   }
 
   private void maintain(TableIdentifier name, MaintainedTable table) {
-    try {
-      do {
-        Thread.sleep(config.planInterval());
-      } while (table.step(Instant.now())
-          || tables.computeIfPresent(name, (key, same) -> same.hasNewCommit() ? same : null)
-              != null);
-    } catch (InterruptedException stopping) {
-      Thread.currentThread().interrupt();
-    }
+    Duration interval = config.planInterval();
+    run(
+        PeriodicTask.paced(
+                "table-maintenance",
+                interval,
+                () -> step(name, table) ? interval : PeriodicTask.DONE)
+            .about(name),
+        interval);
   }
 
-  @FunctionalInterface
-  private interface Sweep {
-    void run() throws IOException;
+  /** Returns whether the table still needs maintenance. */
+  private boolean step(TableIdentifier name, MaintainedTable table) {
+    return table.step(Instant.now())
+        || tables.computeIfPresent(name, (key, same) -> same.hasNewCommit() ? same : null) != null;
   }
 
-  private void repeat(String action, Sweep sweep) {
-    threads.execute(
+  private void repeat(String name, Action<IOException> sweep) {
+    Action<IOException> counted =
         () -> {
-          while (true) {
-            try {
-              Thread.sleep(config.sweepInterval());
-              sweep.run();
-            } catch (InterruptedException stopping) {
-              return;
-            } catch (IOException | RuntimeException failure) {
-              if (threads.isShutdown()) {
-                return;
-              }
-              failures.inc();
-              LOG.warn("table maintenance failed, will retry: action={}", action, failure);
-            }
+          try {
+            sweep.run();
+          } catch (IOException | RuntimeException failure) {
+            failures.inc();
+            throw failure;
           }
-        });
+        };
+    run(PeriodicTask.every(name, config.sweepInterval(), counted), config.sweepInterval());
+  }
+
+  private void run(PeriodicTask task, Duration delay) {
+    var unused =
+        threads.submit(
+            () -> {
+              Thread.sleep(delay);
+              task.runOnCurrentThread();
+              return null;
+            });
   }
 
   @Override

@@ -1,11 +1,13 @@
 package dev.weir.engine.stream.postgres;
 
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.federation.PostgresReplicationSession;
 import dev.weir.sql.SqlText;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -24,7 +26,7 @@ final class ReplicationStream implements AutoCloseable {
   private final PostgresReplicationSession session;
   private final PGReplicationStream stream;
   private final Lock lock = new ReentrantLock();
-  private final Thread heartbeat;
+  private final PeriodicTask heartbeat;
   private volatile @Nullable SQLException heartbeatFailure;
 
   /**
@@ -54,24 +56,22 @@ final class ReplicationStream implements AutoCloseable {
     } catch (SQLException e) {
       throw session.failure(e);
     }
-    heartbeat = Thread.ofVirtual().name("heartbeat-" + slot).start(this::sendStatusUpdates);
+    heartbeat =
+        PeriodicTask.every("replication-heartbeat", STATUS_INTERVAL, this::sendStatusUpdate)
+            .about(slot)
+            .onVirtualThread()
+            .startNow();
   }
 
-  private void sendStatusUpdates() {
+  private void sendStatusUpdate() throws InterruptedException {
+    lock.lockInterruptibly();
     try {
-      while (true) {
-        lock.lockInterruptibly();
-        try {
-          stream.forceUpdateStatus();
-        } finally {
-          lock.unlock();
-        }
-        Thread.sleep(STATUS_INTERVAL);
-      }
+      stream.forceUpdateStatus();
     } catch (SQLException e) {
-      heartbeatFailure = e;
-    } catch (InterruptedException expected) {
-      // The stream was closed.
+      heartbeatFailure = Objects.requireNonNullElse(heartbeatFailure, e);
+      throw session.failure(e);
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -105,6 +105,6 @@ final class ReplicationStream implements AutoCloseable {
   /** Leaves the driver's stream open, because closing it would read a whole transaction first. */
   @Override
   public void close() {
-    heartbeat.interrupt();
+    heartbeat.close();
   }
 }

@@ -2,6 +2,7 @@ package dev.weir.engine.stream.runner;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.DoublingDelay;
 import dev.weir.engine.federation.ConnectionSettings;
 import dev.weir.engine.federation.DatabaseType;
 import dev.weir.engine.federation.ExternalSession;
@@ -71,7 +72,7 @@ final class EpochRun {
 
   /** Retries permanent failures too, so that the Stream continues once the cause is removed. */
   private void readWithRetries() {
-    Duration backoff = BACKOFF_MIN;
+    DoublingDelay backoff = new DoublingDelay(BACKOFF_MIN, BACKOFF_MAX);
     try {
       while (!stopped) {
         try {
@@ -82,10 +83,14 @@ final class EpochRun {
           if (stopped) {
             return;
           }
-          backoff = tracker.state().failure() == null ? BACKOFF_MIN : doubled(backoff);
+          if (tracker.state().failure() == null) {
+            backoff.reset();
+          } else {
+            backoff.increase();
+          }
           fail(coded(name, e));
         }
-        Thread.sleep(backoff);
+        Thread.sleep(backoff.current());
       }
     } catch (InterruptedException interrupted) {
       LOG.debug("stopped the source: stream={}", name);
@@ -95,11 +100,6 @@ final class EpochRun {
   /** Returns whether the thread has ended without {@link #stop}. */
   boolean hasEnded() {
     return thread == null || !thread.isAlive();
-  }
-
-  private static Duration doubled(Duration backoff) {
-    Duration twice = backoff.multipliedBy(2);
-    return twice.compareTo(BACKOFF_MAX) < 0 ? twice : BACKOFF_MAX;
   }
 
   private void fail(WeirException failure) {

@@ -1,13 +1,12 @@
 package dev.weir.engine.stream.runner;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.stream.runner.StreamDefinition.Epoch;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +28,7 @@ final class StreamSupervisor {
   private final StreamRecords records;
   private final StreamRunner.Dependencies dependencies;
   private final StreamMetrics metrics;
-  private final Semaphore wakeup = new Semaphore(0);
+  private final PeriodicTask task;
   private @Nullable StreamTracker tracker;
   private @Nullable EpochRun source;
   private @Nullable StreamState stored;
@@ -45,15 +44,13 @@ final class StreamSupervisor {
     this.records = records;
     this.dependencies = dependencies;
     this.metrics = metrics;
+    this.task = PeriodicTask.paced("stream-supervisor", DEFINITION_POLL, this::step).about(name);
   }
 
   /** Runs until the Stream no longer exists. */
   void run() throws InterruptedException {
     try {
-      while (step()) {
-        var unused = wakeup.tryAcquire(DEFINITION_POLL.toMillis(), TimeUnit.MILLISECONDS);
-        wakeup.drainPermits();
-      }
+      task.runOnCurrentThread();
     } finally {
       metrics.remove(name);
       stopSource();
@@ -61,20 +58,16 @@ final class StreamSupervisor {
     }
   }
 
-  private boolean step() throws InterruptedException {
-    try {
-      Optional<StreamDefinition> definition = records.find(name);
-      if (definition.isEmpty()) {
-        // A state that was written while the definition was being deleted would remain forever.
-        records.deleteState(name);
-        return false;
-      }
-      follow(definition.get());
-    } catch (WeirException unavailable) {
-      // The source continues while meta elects a leader.
-      LOG.debug("cannot supervise the stream: stream={} code={}", name, unavailable.code());
+  /** A failure, such as during an election in meta, leaves the source running. */
+  private Duration step() throws InterruptedException {
+    Optional<StreamDefinition> definition = records.find(name);
+    if (definition.isEmpty()) {
+      // A state that was written while the definition was being deleted would remain forever.
+      records.deleteState(name);
+      return PeriodicTask.DONE;
     }
-    return true;
+    follow(definition.get());
+    return DEFINITION_POLL;
   }
 
   private void follow(StreamDefinition definition) throws InterruptedException {
@@ -88,7 +81,7 @@ final class StreamSupervisor {
                   ? initial
                   : StreamState.of(definition, tracker.state()),
               InstantSource.system(),
-              wakeup::release);
+              task::wake);
       nextReleaseNanos = System.nanoTime();
     }
     if (!definition.retired().isEmpty() && System.nanoTime() - nextReleaseNanos >= 0) {
