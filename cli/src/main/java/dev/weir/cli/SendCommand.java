@@ -1,15 +1,19 @@
 package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.failsafe.RetryPolicy;
 import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.rows.RowBatch;
+import dev.weir.contracts.task.Retries;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -127,33 +131,40 @@ final class SendCommand implements Callable<Integer> {
                 ? ""
                 : "&channel=" + RestClient.encode(channel) + "&offset=" + offset)
             + (waitUntilVisible && batch.last() ? "&wait=visible&timeoutMillis=300000" : "");
-    long deadline = System.nanoTime() + RETRY_TIME_MAX.toNanos();
-    for (boolean repeated = false, warned = false; ; warned = true) {
-      try {
-        JsonNode receipt = client.post(path, RowBatch.NDJSON, batch.content());
-        if (receipt.path("duplicate").asBoolean() && !repeated) {
-          throw new WeirException(
-              ErrorCode.OFFSET_OUT_OF_ORDER,
-              "Another sender is using the channel " + channel + ".",
-              "Give each sender its own channel.");
-        }
-        return receipt;
-      } catch (WeirException failure) {
-        if (!isRetryable(failure.code()) || System.nanoTime() - deadline > 0) {
-          throw new WeirException(
-              failure.code(),
-              batch.linesBefore() == 0
-                  ? String.valueOf(failure.getMessage())
-                  : "After line " + batch.linesBefore() + ": " + failure.getMessage(),
-              failure.hint(),
-              failure);
-        }
-        repeated |= failure.code() != ErrorCode.BACKLOG_FULL;
-        if (!warned) {
-          warn("Retrying: " + failure.getMessage());
-        }
-        Thread.sleep(RETRY_DELAY);
+    List<ErrorCode> failures = new ArrayList<>();
+    RetryPolicy<Object> outages =
+        Retries.when(WeirException.class, failure -> isRetryable(failure.code()))
+            .withDelay(RETRY_DELAY)
+            .withMaxDuration(RETRY_TIME_MAX)
+            .onFailedAttempt(
+                attempt -> {
+                  WeirException failure = (WeirException) attempt.getLastException();
+                  if (failures.isEmpty()) {
+                    warn("Retrying: " + failure.getMessage());
+                  }
+                  failures.add(failure.code());
+                })
+            .build();
+    try {
+      JsonNode receipt =
+          Retries.getInterruptibly(
+              outages, () -> client.post(path, RowBatch.NDJSON, batch.content()));
+      boolean repeated = failures.stream().anyMatch(code -> code != ErrorCode.BACKLOG_FULL);
+      if (receipt.path("duplicate").asBoolean() && !repeated) {
+        throw new WeirException(
+            ErrorCode.OFFSET_OUT_OF_ORDER,
+            "Another sender is using the channel " + channel + ".",
+            "Give each sender its own channel.");
       }
+      return receipt;
+    } catch (WeirException failure) {
+      throw new WeirException(
+          failure.code(),
+          batch.linesBefore() == 0
+              ? String.valueOf(failure.getMessage())
+              : "After line " + batch.linesBefore() + ": " + failure.getMessage(),
+          failure.hint(),
+          failure);
     }
   }
 

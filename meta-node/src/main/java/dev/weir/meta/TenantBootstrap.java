@@ -1,7 +1,9 @@
 package dev.weir.meta;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.Retries;
 import dev.weir.meta.service.TenantStore;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -38,16 +40,20 @@ final class TenantBootstrap implements AutoCloseable {
    * Retries until the tenant exists. Each attempt waits for a leader for up to the write timeout.
    */
   private void createUntilDone(TenantStore tenants, MetaConfig.Bootstrap tenant) {
-    while (!stopped.get()) {
-      try {
-        tenants.create(tenant);
-        return;
-      } catch (WeirException e) {
-        LOG.info(
-            "cannot create the first tenant yet, will retry: tenant={} reason={}",
-            tenant.tenant(),
-            e.getMessage());
-      }
+    RetryPolicy<Object> untilStopped = Retries.whileFalseOrEmpty().build();
+    Retries.get(untilStopped, () -> stopped.get() || tryCreate(tenants, tenant));
+  }
+
+  private static boolean tryCreate(TenantStore tenants, MetaConfig.Bootstrap tenant) {
+    try {
+      tenants.create(tenant);
+      return true;
+    } catch (WeirException e) {
+      LOG.info(
+          "cannot create the first tenant yet, will retry: tenant={} reason={}",
+          tenant.tenant(),
+          e.getMessage());
+      return false;
     }
   }
 

@@ -1,10 +1,12 @@
 package dev.weir.content;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.task.Retries;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.sharing.ContentGrant;
@@ -34,11 +36,9 @@ import java.util.OptionalLong;
  * maintains the status. Thread-safe.
  */
 public final class ContentWriter {
-  /**
-   * Maximum number of attempts for a write that specifies no expected version. Such a write is
-   * retried when it conflicts with a concurrent write.
-   */
-  private static final int ATTEMPTS_MAX = 20;
+  /** Retries a write that specifies no expected version and conflicts with a concurrent write. */
+  private static final RetryPolicy<Object> CONFLICTS =
+      Retries.whileFalseOrEmpty().withMaxAttempts(20).build();
 
   private final ContentRepository repository;
   private final ContentReferences references;
@@ -112,36 +112,37 @@ public final class ContentWriter {
    */
   public StoredContent share(
       Caller caller, ContentKey key, Visibility visibility, List<ContentGrant> grants) {
+    StoredContent written =
+        Retries.get(CONFLICTS, () -> tryShare(caller, key, visibility, grants))
+            .orElseThrow(() -> conflict(key));
+    audit.record(caller, "share", ObjectLabel.of(key.kind(), key.slug()), AuditLog.OK);
+    return written;
+  }
+
+  private Optional<StoredContent> tryShare(
+      Caller caller, ContentKey key, Visibility visibility, List<ContentGrant> grants) {
     Sharing sharing = ContentValidation.sharing(visibility, grants);
     ContentChange change = ContentChange.by(caller, OptionalLong.empty(), AdditionalWrite.NONE);
-    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      StoredContent old = repository.find(key).orElseThrow(() -> notFound(key));
-      ContentSummary summary = old.summary();
-      ContentPermissions.checkOwner(caller, summary);
-      ObjectNode document = ResourceDocument.read(old.resource());
-      ObjectNode spec = document.withObject("/spec");
-      spec.putPOJO("visibility", visibility).putPOJO("grants", grants);
-      if (grants.isEmpty()) {
-        spec.remove("grants");
-      }
-      ContentValidation unchanged =
-          new ContentValidation(
-              summary.title(),
-              summary.folder(),
-              summary.parts(),
-              summary.relations(),
-              List.of(),
-              document.withObject("/status").remove(List.of("conditions", "observedGeneration")),
-              sharing);
-      ObjectNode submitted = ResourceDocument.read(document.toString());
-      Optional<StoredContent> written =
-          tryWrite(caller, key, submitted, unchanged, Optional.of(old), change);
-      if (written.isPresent()) {
-        audit.record(caller, "share", ObjectLabel.of(key.kind(), key.slug()), AuditLog.OK);
-        return written.get();
-      }
+    StoredContent old = repository.find(key).orElseThrow(() -> notFound(key));
+    ContentSummary summary = old.summary();
+    ContentPermissions.checkOwner(caller, summary);
+    ObjectNode document = ResourceDocument.read(old.resource());
+    ObjectNode spec = document.withObject("/spec");
+    spec.putPOJO("visibility", visibility).putPOJO("grants", grants);
+    if (grants.isEmpty()) {
+      spec.remove("grants");
     }
-    throw conflict(key);
+    ContentValidation unchanged =
+        new ContentValidation(
+            summary.title(),
+            summary.folder(),
+            summary.parts(),
+            summary.relations(),
+            List.of(),
+            document.withObject("/status").remove(List.of("conditions", "observedGeneration")),
+            sharing);
+    ObjectNode submitted = ResourceDocument.read(document.toString());
+    return tryWrite(caller, key, submitted, unchanged, Optional.of(old), change);
   }
 
   private static void requireValid(ContentValidation validation) {
@@ -190,15 +191,14 @@ public final class ContentWriter {
       ContentValidation validation,
       ContentChange change) {
     ObjectNode submitted = ResourceWriter.toTree(resource);
-    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      Optional<StoredContent> old = repository.find(key);
-      checkChange(caller, key, submitted, validation, old, change.expectedVersion());
-      Optional<StoredContent> written = tryWrite(caller, key, submitted, validation, old, change);
-      if (written.isPresent()) {
-        return written.get();
-      }
-    }
-    throw conflict(key);
+    return Retries.get(
+            CONFLICTS,
+            () -> {
+              Optional<StoredContent> old = repository.find(key);
+              checkChange(caller, key, submitted, validation, old, change.expectedVersion());
+              return tryWrite(caller, key, submitted, validation, old, change);
+            })
+        .orElseThrow(() -> conflict(key));
   }
 
   private Optional<StoredContent> tryWrite(

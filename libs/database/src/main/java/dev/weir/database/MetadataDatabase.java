@@ -1,8 +1,10 @@
 package dev.weir.database;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.Retries;
 import dev.weir.database.jdbc.DatabaseFailures;
 import dev.weir.database.jdbc.DatabaseKind;
 import dev.weir.database.jdbc.JdbcStatements;
@@ -34,7 +36,10 @@ import org.jspecify.annotations.Nullable;
 public final class MetadataDatabase implements AutoCloseable {
   private static final Duration CONNECTION_WAIT_MAX = Duration.ofSeconds(30);
   private static final int VALIDATION_TIMEOUT_SECONDS = 5;
-  private static final int DEADLOCK_ATTEMPTS_MAX = 10;
+  private static final RetryPolicy<Object> DEADLOCKS =
+      Retries.when(SQLException.class, DatabaseFailures::isInnoDbDeadlock)
+          .withMaxAttempts(10)
+          .build();
 
   private final AgroalDataSource dataSource;
   private final DatabaseKind kind;
@@ -148,14 +153,10 @@ public final class MetadataDatabase implements AutoCloseable {
    * them back, which runs again.
    */
   public <T> T transact(Work<T> work) {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return transactOnce(work);
-      } catch (SQLException e) {
-        if (attempt == DEADLOCK_ATTEMPTS_MAX || !DatabaseFailures.isInnoDbDeadlock(e)) {
-          throw DatabaseFailures.translate(e);
-        }
-      }
+    try {
+      return Retries.get(DEADLOCKS, () -> transactOnce(work));
+    } catch (SQLException e) {
+      throw DatabaseFailures.translate(e);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.weir.meta.catalog;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.DropRelationsRequest;
@@ -12,6 +13,7 @@ import dev.weir.contracts.meta.v1.PurgeDroppedTableResponse;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.meta.v1.UndropTableResponse;
+import dev.weir.contracts.task.Retries;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
@@ -41,8 +43,7 @@ public final class DroppedTableStore {
   /** Maximum number of tables in a listing. */
   private static final int LISTED_MAX = 10_000;
 
-  /** Maximum number of attempts of a change that conflicts with concurrent changes. */
-  private static final int ATTEMPTS_MAX = 20;
+  private static final RetryPolicy<Object> CONFLICTS = Retries.on(CommitFailedException.class, 20);
 
   /** Orders by drop time, and by log position within one millisecond. */
   private static final Comparator<Versioned<DroppedTable>> OLDEST_FIRST =
@@ -229,24 +230,19 @@ public final class DroppedTableStore {
   }
 
   private static <T> T retry(Supplier<T> change) {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return change.get();
-      } catch (CommitFailedException conflict) {
-        if (attempt == ATTEMPTS_MAX) {
-          throw new WeirException(
-              ErrorCode.COMMIT_CONFLICT,
-              "the statement repeatedly conflicted with concurrent changes",
-              "Nothing was changed; try again.",
-              conflict);
-        }
-      } catch (RuntimeException failure) {
-        // The catalog's classes wrap the failures of the log in Iceberg exceptions.
-        throw !(failure instanceof WeirException)
-                && failure.getCause() instanceof WeirException coded
-            ? coded
-            : failure;
-      }
+    try {
+      return Retries.get(CONFLICTS, change::get);
+    } catch (CommitFailedException conflict) {
+      throw new WeirException(
+          ErrorCode.COMMIT_CONFLICT,
+          "the statement repeatedly conflicted with concurrent changes",
+          "Nothing was changed; try again.",
+          conflict);
+    } catch (RuntimeException failure) {
+      // The catalog's classes wrap the failures of the log in Iceberg exceptions.
+      throw !(failure instanceof WeirException) && failure.getCause() instanceof WeirException coded
+          ? coded
+          : failure;
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.weir.meta.catalog;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.Retries;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.Versioned;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores the namespaces of one tenant. Each change is one log entry. Thread-safe. */
 public final class NamespaceStore {
-  private static final int UPDATE_ATTEMPTS = 5;
+  private static final RetryPolicy<Object> CONFLICTS = Retries.on(CommitFailedException.class, 5);
 
   private final CatalogContext context;
 
@@ -102,33 +104,26 @@ public final class NamespaceStore {
    */
   public Set<String> update(
       Namespace namespace, Map<String, String> updates, Set<String> removals) {
-    for (int attempt = 1; ; attempt++) {
-      Versioned<NamespaceRecord> found = require(namespace);
-      NamespaceRecord.Builder next = found.value().toBuilder();
-      removals.forEach(next::removeProperties);
-      next.putAllProperties(updates);
-      byte[] key = CatalogKeys.namespace(context.tenant(), namespace);
-      try {
-        commit(
-            context
-                .write()
-                .changesCatalog()
-                .requireUnchanged(
-                    key,
-                    found.changedAt(),
-                    () ->
-                        new CommitFailedException(
-                            "Namespace %s was changed concurrently", namespace))
-                .put(key, next.build()));
-        return removals.stream()
-            .filter(found.value()::containsProperties)
-            .collect(Collectors.toSet());
-      } catch (CommitFailedException e) {
-        if (attempt == UPDATE_ATTEMPTS) {
-          throw e;
-        }
-      }
-    }
+    return Retries.get(CONFLICTS, () -> updateOnce(namespace, updates, removals));
+  }
+
+  private Set<String> updateOnce(
+      Namespace namespace, Map<String, String> updates, Set<String> removals) {
+    Versioned<NamespaceRecord> found = require(namespace);
+    NamespaceRecord.Builder next = found.value().toBuilder();
+    removals.forEach(next::removeProperties);
+    next.putAllProperties(updates);
+    byte[] key = CatalogKeys.namespace(context.tenant(), namespace);
+    commit(
+        context
+            .write()
+            .changesCatalog()
+            .requireUnchanged(
+                key,
+                found.changedAt(),
+                () -> new CommitFailedException("Namespace %s was changed concurrently", namespace))
+            .put(key, next.build()));
+    return removals.stream().filter(found.value()::containsProperties).collect(Collectors.toSet());
   }
 
   private Versioned<NamespaceRecord> require(Namespace namespace) {

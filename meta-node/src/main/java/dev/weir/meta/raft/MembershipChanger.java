@@ -1,8 +1,10 @@
 package dev.weir.meta.raft;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.Retries;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -75,20 +77,11 @@ final class MembershipChanger {
    * a membership step can leave the group without a leader for longer than the read timeout.
    */
   private void awaitBarrier(long deadline) {
-    while (true) {
-      try {
-        barrier.await();
-        return;
-      } catch (WeirException e) {
-        boolean retry =
-            e.code() == ErrorCode.UNAVAILABLE
-                && division.getInfo().isAlive()
-                && System.nanoTime() < deadline;
-        if (!retry) {
-          throw e;
-        }
-      }
-    }
+    RetryPolicy<Object> whileLeaderless =
+        Retries.when(WeirException.class, e -> e.code() == ErrorCode.UNAVAILABLE)
+            .abortOn(e -> !division.getInfo().isAlive() || System.nanoTime() >= deadline)
+            .build();
+    Retries.run(whileLeaderless, barrier::await);
   }
 
   /**

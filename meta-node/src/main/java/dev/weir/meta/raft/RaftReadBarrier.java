@@ -1,14 +1,16 @@
 package dev.weir.meta.raft;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.Retries;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * used, because it is unsafe if a follower restarts after renewing the lease.
  */
 final class RaftReadBarrier {
-  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final Duration PAUSE = Duration.ofMillis(20);
 
   /**
    * Timeout of the first attempt. It is short, so that a request to a failed leader is retried
@@ -57,16 +59,19 @@ final class RaftReadBarrier {
 
   void await() {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-    long attempt = FIRST_ATTEMPT_NANOS;
-    while (!tryAwait(Math.min(deadline, System.nanoTime() + attempt))) {
-      attempt *= 2;
-      if (System.nanoTime() > deadline || !division.getInfo().isAlive()) {
-        throw new WeirException(
-            ErrorCode.UNAVAILABLE,
-            "the meta group has no responding leader",
-            "Try again shortly, and check that a majority of the meta nodes is running.");
-      }
-      LockSupport.parkNanos(PAUSE_NANOS);
+    RetryPolicy<Object> whileLeaderless =
+        Retries.whileFalseOrEmpty()
+            .abortIf(result -> System.nanoTime() > deadline || !division.getInfo().isAlive())
+            .withDelay(PAUSE)
+            .build();
+    AtomicLong timeout = new AtomicLong(FIRST_ATTEMPT_NANOS);
+    if (!Retries.get(
+        whileLeaderless,
+        () -> tryAwait(Math.min(deadline, System.nanoTime() + timeout.getAndUpdate(n -> 2 * n))))) {
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE,
+          "the meta group has no responding leader",
+          "Try again shortly, and check that a majority of the meta nodes is running.");
     }
   }
 

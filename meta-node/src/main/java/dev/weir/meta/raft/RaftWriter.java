@@ -1,17 +1,21 @@
 package dev.weir.meta.raft;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.Retries;
 import dev.weir.meta.state.v1.Outcome;
 import dev.weir.meta.state.v1.Transaction;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -34,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * whether it committed.
  */
 final class RaftWriter {
-  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final RetryPolicy<Object> UNTIL_OUTCOME =
+      Retries.whileFalseOrEmpty().withDelay(Duration.ofMillis(20)).build();
 
   private final RaftServer server;
   private final RaftServer.Division division;
@@ -73,31 +78,20 @@ final class RaftWriter {
     }
     Message message = Message.valueOf(ByteString.copyFrom(bytes));
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-    boolean maybeLogged = false;
-    while (System.nanoTime() < deadline && division.getInfo().isAlive()) {
-      Attempt attempt = attempt(message, deadline);
-      if (attempt.outcome() != null) {
-        return attempt.outcome();
-      }
-      if (attempt.diskFull()) {
-        throw maybeLogged ? failure(true) : DiskReserve.exhausted();
-      }
-      maybeLogged |= attempt.maybeLogged();
-      pause();
-    }
-    throw failure(maybeLogged);
+    AtomicBoolean maybeLogged = new AtomicBoolean();
+    return Retries.get(UNTIL_OUTCOME, () -> tryWrite(message, deadline, maybeLogged)).orElseThrow();
   }
 
-  /**
-   * Sleeps between attempts. The interrupt flag is cleared during the sleep, because an interrupted
-   * thread would not sleep and the retry loop would spin.
-   */
-  private static void pause() {
-    boolean interrupted = Thread.interrupted();
-    LockSupport.parkNanos(PAUSE_NANOS);
-    if (interrupted) {
-      Thread.currentThread().interrupt();
+  private Optional<Outcome> tryWrite(Message message, long deadline, AtomicBoolean maybeLogged) {
+    if (System.nanoTime() >= deadline || !division.getInfo().isAlive()) {
+      throw failure(maybeLogged.get());
     }
+    Attempt attempt = attempt(message, deadline);
+    if (attempt.diskFull()) {
+      throw maybeLogged.get() ? failure(true) : DiskReserve.exhausted();
+    }
+    maybeLogged.compareAndSet(false, attempt.maybeLogged());
+    return Optional.ofNullable(attempt.outcome());
   }
 
   private static WeirException failure(boolean maybeLogged) {

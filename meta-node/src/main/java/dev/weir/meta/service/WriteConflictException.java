@@ -1,7 +1,9 @@
 package dev.weir.meta.service;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.Retries;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.state.Versioned;
 import java.util.function.Supplier;
@@ -12,10 +14,11 @@ final class WriteConflictException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Maximum number of attempts. It can be high, because each failed attempt means that another
-   * write succeeded, so the system as a whole makes progress.
+   * The number of attempts can be high, because each failed attempt means that another write
+   * succeeded, so the system as a whole makes progress.
    */
-  private static final int ATTEMPTS_MAX = 200;
+  private static final RetryPolicy<Object> CONFLICTS =
+      Retries.on(WriteConflictException.class, 200);
 
   WriteConflictException() {
     super(null, null, false, false);
@@ -28,17 +31,14 @@ final class WriteConflictException extends RuntimeException {
    * @throws WeirException COMMIT_CONFLICT if all attempts conflict
    */
   static <T> T retry(String subject, Supplier<T> attempt) {
-    for (int i = 0; i < ATTEMPTS_MAX; i++) {
-      try {
-        return attempt.get();
-      } catch (WriteConflictException expected) {
-        // A concurrent write changed the record. The next attempt reads it again.
-      }
+    try {
+      return Retries.get(CONFLICTS, attempt::get);
+    } catch (WriteConflictException conflict) {
+      throw new WeirException(
+          ErrorCode.COMMIT_CONFLICT,
+          subject + " was changed concurrently in every attempt",
+          "Try again.");
     }
-    throw new WeirException(
-        ErrorCode.COMMIT_CONFLICT,
-        subject + " was changed concurrently in every attempt",
-        "Try again.");
   }
 
   /**

@@ -1,18 +1,25 @@
 package dev.weir.meta.stream;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.Retries;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.state.Versioned;
+import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /** Repeats a read and a conditional write until no concurrent write comes between them. */
 final class OptimisticWrites {
   private static final int ATTEMPTS_MAX = 50;
   private static final int PAUSE_MILLIS_MAX = 20;
+  private static final RetryPolicy<Object> LOST_RACES =
+      RetryPolicy.builder()
+          .handle(LostRaceException.class)
+          .withMaxAttempts(ATTEMPTS_MAX)
+          .withDelayFn(execution -> pause(execution.getAttemptCount()))
+          .build();
 
   private OptimisticWrites() {}
 
@@ -29,18 +36,19 @@ final class OptimisticWrites {
    * @throws WeirException UNAVAILABLE if every attempt loses
    */
   static <T> T retry(Supplier<T> attempt) {
-    for (int attempts = 1; attempts <= ATTEMPTS_MAX; attempts++) {
-      try {
-        return attempt.get();
-      } catch (LostRaceException lost) {
-        int millis = ThreadLocalRandom.current().nextInt(Math.min(attempts, PAUSE_MILLIS_MAX));
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
-      }
+    try {
+      return Retries.get(LOST_RACES, attempt::get);
+    } catch (LostRaceException lost) {
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE,
+          "the change conflicted with " + ATTEMPTS_MAX + " concurrent changes in a row",
+          "Try again shortly.");
     }
-    throw new WeirException(
-        ErrorCode.UNAVAILABLE,
-        "the change conflicted with " + ATTEMPTS_MAX + " concurrent changes in a row",
-        "Try again shortly.");
+  }
+
+  private static Duration pause(int attempts) {
+    return Duration.ofMillis(
+        ThreadLocalRandom.current().nextInt(Math.min(attempts, PAUSE_MILLIS_MAX)));
   }
 
   private static final class LostRaceException extends RuntimeException {

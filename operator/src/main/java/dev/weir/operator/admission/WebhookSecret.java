@@ -1,7 +1,9 @@
 package dev.weir.operator.admission;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.Retries;
 import dev.weir.operator.apply.Labels;
 import dev.weir.operator.install.WebhookObjects;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -23,8 +25,9 @@ final class WebhookSecret {
 
   private static final Logger LOG = LoggerFactory.getLogger(WebhookSecret.class);
 
-  /** The maximum number of attempts when writes conflict with another replica. */
-  private static final int ATTEMPTS_MAX = 10;
+  /** Retries a write that conflicts with another replica. */
+  private static final RetryPolicy<Object> CONFLICTS =
+      Retries.whileFalseOrEmpty().withMaxAttempts(10).build();
 
   private final KubernetesClient client;
   private final String namespace;
@@ -41,22 +44,25 @@ final class WebhookSecret {
    * @param hosts the DNS names and IP addresses of the webhook
    */
   WebhookKeys ensure(Set<String> hosts, Instant now) {
-    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      Secret stored = client.secrets().inNamespace(namespace).withName(NAME).get();
-      Optional<WebhookKeys> current =
-          stored == null ? Optional.empty() : WebhookKeys.read(stored.getData());
-      WebhookKeys desired =
-          current
-              .map(keys -> keys.renewed(hosts, now))
-              .orElseGet(() -> WebhookKeys.generate(hosts, now));
-      if ((current.isPresent() && current.get() == desired) || write(stored, desired)) {
-        return desired;
-      }
-    }
-    throw new WeirException(
-        ErrorCode.COMMIT_CONFLICT,
-        "cannot update Secret \"" + NAME + "\": it keeps being modified concurrently",
-        "check which other client writes the Secret; the operator will retry");
+    return Retries.get(CONFLICTS, () -> tryEnsure(hosts, now))
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.COMMIT_CONFLICT,
+                    "cannot update Secret \"" + NAME + "\": it keeps being modified concurrently",
+                    "check which other client writes the Secret; the operator will retry"));
+  }
+
+  private Optional<WebhookKeys> tryEnsure(Set<String> hosts, Instant now) {
+    Secret stored = client.secrets().inNamespace(namespace).withName(NAME).get();
+    Optional<WebhookKeys> current =
+        stored == null ? Optional.empty() : WebhookKeys.read(stored.getData());
+    WebhookKeys desired =
+        current
+            .map(keys -> keys.renewed(hosts, now))
+            .orElseGet(() -> WebhookKeys.generate(hosts, now));
+    boolean unchanged = current.isPresent() && current.get() == desired;
+    return unchanged || write(stored, desired) ? Optional.of(desired) : Optional.empty();
   }
 
   /** Writes the Secret. Returns false on a conflict with another writer. */

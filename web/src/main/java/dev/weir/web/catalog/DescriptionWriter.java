@@ -1,7 +1,9 @@
 package dev.weir.web.catalog;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.Retries;
 import dev.weir.web.api.catalog.ColumnDescription;
 import dev.weir.web.api.catalog.DescriptionRequest;
 import dev.weir.web.api.catalog.RelationType;
@@ -34,8 +36,7 @@ import org.jspecify.annotations.Nullable;
  * different fields are all preserved. Thread-safe.
  */
 final class DescriptionWriter {
-  /** Maximum number of commit attempts when the table is modified concurrently. */
-  private static final int ATTEMPTS_MAX = 20;
+  private static final RetryPolicy<Object> CONFLICTS = Retries.on(CommitFailedException.class, 20);
 
   private final CatalogAccess access;
 
@@ -54,25 +55,20 @@ final class DescriptionWriter {
    */
   void write(VisibleRelation relation, DescriptionRequest request) {
     TableIdentifier name = relation.identifier();
-    for (int attempt = 1; true; attempt++) {
-      try {
-        if (relation.type() == RelationType.VIEW) {
-          writeView(access.open(), name, request);
-        } else {
-          writeTable(access.open().loadTable(name), request);
-        }
-        return;
-      } catch (CommitFailedException e) {
-        if (attempt == ATTEMPTS_MAX) {
-          throw new WeirException(
-              ErrorCode.COMMIT_CONFLICT,
-              "Could not update " + name + " because of repeated concurrent changes.",
-              "Nothing was written; try again.",
-              e);
-        }
-      } catch (RuntimeException e) {
-        throw failure(name, e);
+    try {
+      if (relation.type() == RelationType.VIEW) {
+        Retries.run(CONFLICTS, () -> writeView(access.open(), name, request));
+      } else {
+        Retries.run(CONFLICTS, () -> writeTable(access.open().loadTable(name), request));
       }
+    } catch (CommitFailedException e) {
+      throw new WeirException(
+          ErrorCode.COMMIT_CONFLICT,
+          "Could not update " + name + " because of repeated concurrent changes.",
+          "Nothing was written; try again.",
+          e);
+    } catch (RuntimeException e) {
+      throw failure(name, e);
     }
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.failsafe.RetryPolicy;
 import dev.weir.content.ContentChange;
 import dev.weir.content.ContentWriter;
 import dev.weir.content.Slug;
@@ -11,6 +12,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.task.Retries;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.StoredContent;
@@ -49,8 +51,9 @@ final class NotebookSynchronizer {
    */
   static final int SPEC_LENGTH_MAX = 1_000_000;
 
-  /** Maximum number of attempts when the notebook is stored concurrently. */
-  private static final int ATTEMPTS_MAX = 20;
+  /** Retries when the notebook is stored concurrently. */
+  private static final RetryPolicy<Object> CONFLICTS =
+      Retries.whileFalseOrEmpty().withMaxAttempts(20).build();
 
   private static final List<String> SHARING_FIELDS = List.of("visibility", "grants");
 
@@ -101,29 +104,34 @@ final class NotebookSynchronizer {
    * @param createIfMissing whether to create the document if it does not exist
    */
   Optional<NotebookDocument> open(Caller caller, String slug, boolean createIfMissing) {
-    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      // Read the Yjs document before the stored notebook, so that the version recorded in the
-      // document is never newer than the notebook's version.
-      Optional<NotebookDocument> document = documents.find(caller.tenant(), slug);
-      StoredContent stored = load(caller, slug);
-      if (document.isPresent() && document.get().version() == stored.version()) {
-        return document;
-      }
-      if (document.isPresent()) {
-        applyExternalChange(document.get(), stored);
-      } else if (!createIfMissing) {
-        return document;
-      } else {
-        boolean unused =
-            documents.create(
-                caller.tenant(),
-                slug,
-                UUID.randomUUID().toString(),
-                stored.version(),
-                script.create(spec(stored)));
-      }
+    return Retries.get(CONFLICTS, () -> tryOpen(caller, slug, createIfMissing))
+        .orElseThrow(() -> contention(slug));
+  }
+
+  /** Returns the result of {@link #open}, or empty if the document must be read again. */
+  private Optional<Optional<NotebookDocument>> tryOpen(
+      Caller caller, String slug, boolean createIfMissing) {
+    // Read the Yjs document before the stored notebook, so that the version recorded in the
+    // document is never newer than the notebook's version.
+    Optional<NotebookDocument> document = documents.find(caller.tenant(), slug);
+    StoredContent stored = load(caller, slug);
+    if (document.isPresent() && document.get().version() == stored.version()) {
+      return Optional.of(document);
     }
-    throw contention(slug);
+    if (document.isPresent()) {
+      applyExternalChange(document.get(), stored);
+    } else if (!createIfMissing) {
+      return Optional.of(document);
+    } else {
+      boolean unused =
+          documents.create(
+              caller.tenant(),
+              slug,
+              UUID.randomUUID().toString(),
+              stored.version(),
+              script.create(spec(stored)));
+    }
+    return Optional.empty();
   }
 
   /**
@@ -147,26 +155,29 @@ final class NotebookSynchronizer {
    * @throws WeirException for the same reasons as {@link ContentStore#put}
    */
   void save(Caller caller, String slug) {
-    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      Optional<NotebookDocument> found = open(caller, slug, false);
-      if (found.isEmpty() || found.get().savedEdit() == found.get().lastEdit()) {
-        return;
-      }
-      NotebookDocument document = found.get();
-      List<String> authors = documents.listUnsavedEditors(document);
-      if (authors.isEmpty()) {
-        // Another web server has already saved and compacted these edits.
-        continue;
-      }
-      Contents contents = script.read(document);
-      if (contents.resolvingEdit() != null) {
-        OptionalLong unused =
-            documents.add(document.id(), authors.getFirst(), contents.resolvingEdit());
-      } else if (store(caller, slug, document, contents.spec(), authors)) {
-        return;
-      }
+    if (!Retries.get(CONFLICTS, () -> trySave(caller, slug))) {
+      throw contention(slug);
     }
-    throw contention(slug);
+  }
+
+  private boolean trySave(Caller caller, String slug) {
+    Optional<NotebookDocument> found = open(caller, slug, false);
+    if (found.isEmpty() || found.get().savedEdit() == found.get().lastEdit()) {
+      return true;
+    }
+    NotebookDocument document = found.get();
+    List<String> authors = documents.listUnsavedEditors(document);
+    if (authors.isEmpty()) {
+      // Another web server has already saved and compacted these edits.
+      return false;
+    }
+    Contents contents = script.read(document);
+    if (contents.resolvingEdit() != null) {
+      OptionalLong unused =
+          documents.add(document.id(), authors.getFirst(), contents.resolvingEdit());
+      return false;
+    }
+    return store(caller, slug, document, contents.spec(), authors);
   }
 
   /** Stores the spec. Returns false if the notebook was changed concurrently. */

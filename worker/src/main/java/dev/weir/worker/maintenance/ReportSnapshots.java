@@ -1,5 +1,7 @@
 package dev.weir.worker.maintenance;
 
+import dev.failsafe.RetryPolicy;
+import dev.weir.contracts.task.Retries;
 import dev.weir.storage.iceberg.SnapshotTags;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +33,7 @@ public final class ReportSnapshots {
   private static final Duration RETENTION_MAX = Duration.ofDays(7);
   private static final Duration RETENTION_MIN = Duration.ofDays(1);
 
-  private static final int ATTEMPTS_MAX = 20;
+  private static final RetryPolicy<Object> CONFLICTS = Retries.on(CommitFailedException.class, 20);
 
   private final Supplier<Catalog> catalog;
 
@@ -67,23 +69,18 @@ public final class ReportSnapshots {
   }
 
   private Optional<Instant> retain(TableIdentifier name, Instant asOf) {
-    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      try {
-        return tag(catalog.get().loadTable(name), asOf);
-      } catch (NoSuchTableException droppedOrExternal) {
-        break;
-      } catch (CommitFailedException expected) {
-        // Another writer committed first.
-      } catch (RuntimeException failure) {
-        // The report is still sent, and its message states that the data is not retained.
-        LOG.atWarn()
-            .addKeyValue("table", name)
-            .setCause(failure)
-            .log("failed to tag the snapshot of a report");
-        break;
-      }
+    try {
+      return Retries.get(CONFLICTS, () -> tag(catalog.get().loadTable(name), asOf));
+    } catch (NoSuchTableException droppedOrExternal) {
+      return Optional.empty();
+    } catch (RuntimeException failure) {
+      // The report is still sent, and its message states that the data is not retained.
+      LOG.atWarn()
+          .addKeyValue("table", name)
+          .setCause(failure)
+          .log("failed to tag the snapshot of a report");
+      return Optional.empty();
     }
-    return Optional.empty();
   }
 
   private static Optional<Instant> tag(Table table, Instant asOf) {

@@ -1,9 +1,11 @@
 package dev.weir.worker.run;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.task.PeriodicTask;
+import dev.weir.contracts.task.Retries;
 import dev.weir.queue.Claim;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobEnd;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -228,17 +231,17 @@ public final class Worker implements AutoCloseable {
   }
 
   private boolean end(Claim claim, JobEnd end) {
-    for (int i = 1; ; i++) {
-      try {
-        return queue.end(claim, end);
-      } catch (WeirException e) {
-        int attemptsMax = closing.getCount() == 0 ? END_ATTEMPTS_WHEN_CLOSING : END_ATTEMPTS;
-        if (i >= attemptsMax || !TRANSIENT_ERRORS.contains(e.code())) {
-          throw e;
-        }
-        pause();
-      }
-    }
+    AtomicInteger failures = new AtomicInteger();
+    RetryPolicy<Object> queueOutages =
+        Retries.when(WeirException.class, e -> isTransient(e.code()))
+            .withMaxAttempts(END_ATTEMPTS)
+            .abortOn(
+                e ->
+                    failures.incrementAndGet() >= END_ATTEMPTS_WHEN_CLOSING
+                        && closing.getCount() == 0)
+            .withDelayFn(execution -> closing.getCount() == 0 ? Duration.ZERO : PAUSE)
+            .build();
+    return Retries.get(queueOutages, () -> queue.end(claim, end));
   }
 
   private static String describe(JobEnd end) {

@@ -1,8 +1,10 @@
 package dev.weir.engine.trino;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.Retries;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -31,7 +33,7 @@ public final class TrinoQuery implements AutoCloseable {
   private static final long RESPONSE_BYTES_MAX = 256L << 20;
 
   /** A GET can be repeated without losing rows, which covers a connection that was reset. */
-  private static final int GET_ATTEMPTS = 2;
+  private static final RetryPolicy<Object> CONNECTION_RESETS = Retries.on(IOException.class, 2);
 
   private static final int HTTP_OK = 200;
   private static final Set<Integer> HTTP_TRANSIENT = Set.of(404, 410, 429, 502, 503, 504);
@@ -115,15 +117,11 @@ public final class TrinoQuery implements AutoCloseable {
   }
 
   private TrinoPage fetch(URI uri) throws TrinoLostException, InterruptedException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return send(request(uri));
-      } catch (IOException e) {
-        if (attempt == GET_ATTEMPTS) {
-          throw new TrinoLostException(
-              "the Trino coordinator at " + coordinator + " was lost: " + reason(e), true, e);
-        }
-      }
+    try {
+      return Retries.getInterruptibly(CONNECTION_RESETS, () -> send(request(uri)));
+    } catch (IOException e) {
+      throw new TrinoLostException(
+          "the Trino coordinator at " + coordinator + " was lost: " + reason(e), true, e);
     }
   }
 

@@ -1,11 +1,13 @@
 package dev.weir.engine.load;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.task.Retries;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
 import dev.weir.engine.session.QueryContext;
@@ -94,18 +96,11 @@ public final class TableLoader {
       Progress progress)
       throws InterruptedException {
     requireFiles(input.files(), options);
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return loadOnce(context, name, input, options, progress);
-      } catch (WeirException failure) {
-        // A concurrent write used the keys that this load generated, so generate them again.
-        boolean raced =
-            options.generateKey() != null && failure.code() == ErrorCode.PRIMARY_KEY_DUPLICATE;
-        if (!raced || attempt >= writer.config().commitAttemptsMax()) {
-          throw failure;
-        }
-      }
-    }
+    // A concurrent write may use the keys that this load generated, so generate them again.
+    int attemptsMax = options.generateKey() == null ? 1 : writer.config().commitAttemptsMax();
+    RetryPolicy<Object> keyRaces = Retries.on(ErrorCode.PRIMARY_KEY_DUPLICATE, attemptsMax);
+    return Retries.getInterruptibly(
+        keyRaces, () -> loadOnce(context, name, input, options, progress));
   }
 
   private static void requireFiles(List<LoadFile> files, LoadOptions options) {

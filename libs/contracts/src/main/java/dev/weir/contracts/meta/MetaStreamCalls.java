@@ -1,14 +1,17 @@
 package dev.weir.contracts.meta;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.MetaStreamServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaStreamServiceGrpc.MetaStreamServiceBlockingStub;
+import dev.weir.contracts.task.Retries;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -52,27 +55,42 @@ public final class MetaStreamCalls {
    */
   public <T> T call(Function<MetaStreamServiceBlockingStub, T> call) {
     long deadline = System.nanoTime() + timeout.toNanos();
-    WeirException unknown = null;
-    int oldMembers = 0;
-    while (true) {
-      try {
-        return call.apply(service);
-      } catch (StatusRuntimeException e) {
-        if (Thread.currentThread().isInterrupted()) {
-          throw new WeirException(ErrorCode.CANCELLED, "the call to meta was cancelled", null, e);
-        }
-        boolean old = e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
-        WeirException failure = old ? notUpgraded(e) : MetaErrors.fromStatus(e);
-        if (failure.code() == ErrorCode.COMMIT_STATE_UNKNOWN) {
-          unknown = failure;
-        }
-        boolean repeats = old ? ++oldMembers < OLD_MEMBER_ATTEMPTS_MAX : isTransient(failure);
-        if (!repeats || System.nanoTime() - deadline >= 0) {
-          throw unknown == null ? failure : unknown;
-        }
-        LockSupport.parkNanos(old ? 0 : PAUSE.toNanos());
+    List<WeirException> failures = new ArrayList<>();
+    RetryPolicy<Object> otherMembers =
+        Retries.when(WeirException.class, e -> isRepeatable(e, failures))
+            .abortOn(
+                e -> Thread.currentThread().isInterrupted() || System.nanoTime() - deadline >= 0)
+            .withDelayFn(
+                execution -> isNotUpgraded(execution.getLastException()) ? Duration.ZERO : PAUSE)
+            .build();
+    try {
+      return Retries.get(otherMembers, () -> callOnce(call, failures));
+    } catch (WeirException last) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new WeirException(ErrorCode.CANCELLED, "the call to meta was cancelled", null, last);
       }
+      throw failures.reversed().stream()
+          .filter(failure -> failure.code() == ErrorCode.COMMIT_STATE_UNKNOWN)
+          .findFirst()
+          .orElse(last);
     }
+  }
+
+  private <T> T callOnce(
+      Function<MetaStreamServiceBlockingStub, T> call, List<WeirException> failures) {
+    try {
+      return call.apply(service);
+    } catch (StatusRuntimeException e) {
+      boolean old = e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
+      failures.add(old ? notUpgraded(e) : MetaErrors.fromStatus(e));
+      throw failures.getLast();
+    }
+  }
+
+  private static boolean isRepeatable(WeirException last, List<WeirException> failures) {
+    return isNotUpgraded(last)
+        ? failures.stream().filter(MetaStreamCalls::isNotUpgraded).count() < OLD_MEMBER_ATTEMPTS_MAX
+        : isTransient(last);
   }
 
   private static boolean isTransient(WeirException failure) {

@@ -1,6 +1,7 @@
 package dev.weir.contracts.owner;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
@@ -10,6 +11,7 @@ import dev.weir.contracts.meta.v1.ListRecordsRequest;
 import dev.weir.contracts.meta.v1.ListRecordsResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.StoredRecord;
+import dev.weir.contracts.task.Retries;
 import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,7 +24,8 @@ import java.util.UUID;
  * and fail like {@link MetaStreamCalls#call}.
  */
 public final class OwnershipStore {
-  private static final int ATTEMPTS_MAX = 5;
+  private static final RetryPolicy<Object> CONFLICTS =
+      Retries.whileFalseOrEmpty().withMaxAttempts(5).build();
 
   private final MetaStreamCalls meta;
 
@@ -71,13 +74,13 @@ public final class OwnershipStore {
    */
   public void recordStatement(String tenant, ManagedKind kind, String object, String sql) {
     String id = digest(sql);
-    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      Optional<Ownership> outdated =
-          findActive(tenant, kind, object).filter(found -> !id.equals(found.statementId()));
-      if (outdated.isEmpty() || put(tenant, outdated.get().withStatementId(id))) {
-        return;
-      }
-    }
+    Retries.get(
+        CONFLICTS,
+        () ->
+            findActive(tenant, kind, object)
+                .filter(found -> !id.equals(found.statementId()))
+                .map(outdated -> put(tenant, outdated.withStatementId(id)))
+                .orElse(true));
   }
 
   private boolean change(String tenant, Ownership record, ChangeRecordRequest.Builder change) {

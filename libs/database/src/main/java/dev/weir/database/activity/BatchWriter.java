@@ -1,8 +1,10 @@
 package dev.weir.database.activity;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.task.PeriodicTask;
+import dev.weir.contracts.task.Retries;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -24,7 +26,9 @@ final class BatchWriter<T> implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofMillis(250);
 
   private static final int BATCH_ENTRIES_MAX = 500;
-  private static final int CONFLICT_ATTEMPTS_MAX = 5;
+
+  /** If another process inserted the same row concurrently, the next attempt updates that row. */
+  private static final RetryPolicy<Object> INSERT_RACES = Retries.on(ErrorCode.ALREADY_EXISTS, 5);
 
   private final String name;
   private final Sink<T> sink;
@@ -85,7 +89,7 @@ final class BatchWriter<T> implements AutoCloseable {
     synchronized (writing) {
       for (int left = pending(); left > 0; ) {
         List<T> batch = peek(Math.min(left, BATCH_ENTRIES_MAX));
-        write(batch, 1);
+        write(batch);
         remove(batch.size());
         left -= batch.size();
       }
@@ -132,23 +136,15 @@ final class BatchWriter<T> implements AutoCloseable {
    * Writes a batch, dropping any entry that can never be stored so that it does not block later
    * entries.
    */
-  private void write(List<T> batch, int attempt) {
+  private void write(List<T> batch) {
     try {
-      sink.write(batch);
+      Retries.run(INSERT_RACES, () -> sink.write(batch));
     } catch (RuntimeException e) {
-      if (e instanceof WeirException known
-          && known.code() == ErrorCode.ALREADY_EXISTS
-          && attempt < CONFLICT_ATTEMPTS_MAX) {
-        // Another process inserted the same row concurrently. Retry, so that this batch updates
-        // that row instead.
-        write(batch, attempt + 1);
-        return;
-      }
       if (e instanceof WeirException known && known.code() != ErrorCode.BAD_REQUEST) {
         throw e;
       }
       if (batch.size() > 1) {
-        batch.forEach(entry -> write(List.of(entry), 1));
+        batch.forEach(entry -> write(List.of(entry)));
         return;
       }
       LOG.error("dropping an entry that the metadata DB rejected: log={}", name, e);

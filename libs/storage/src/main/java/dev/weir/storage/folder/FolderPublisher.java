@@ -1,5 +1,7 @@
 package dev.weir.storage.folder;
 
+import dev.failsafe.RetryPolicy;
+import dev.weir.contracts.task.Retries;
 import dev.weir.storage.DiskFullException;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.PreconditionFailedException;
@@ -88,21 +90,20 @@ final class FolderPublisher {
   }
 
   private void rename(String key, Path source, Path target) throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        Durability.createDirectories(layout.root(), target.getParent());
-        if (Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) {
-          throw new FileSystemException(
-              target.toString(), null, "key " + key + " is the parent directory of other objects");
-        }
-        Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
-        return;
-      } catch (NoSuchFileException removed) {
-        if (attempt == PUBLISH_ATTEMPTS_MAX || !Files.exists(source)) {
-          throw removed;
-        }
-      }
+    RetryPolicy<Object> removedParent =
+        Retries.when(NoSuchFileException.class, e -> Files.exists(source))
+            .withMaxAttempts(PUBLISH_ATTEMPTS_MAX)
+            .build();
+    Retries.run(removedParent, () -> renameOnce(key, source, target));
+  }
+
+  private void renameOnce(String key, Path source, Path target) throws IOException {
+    Durability.createDirectories(layout.root(), target.getParent());
+    if (Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) {
+      throw new FileSystemException(
+          target.toString(), null, "key " + key + " is the parent directory of other objects");
     }
+    Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
   }
 
   private void syncParent(Path target) throws IOException {

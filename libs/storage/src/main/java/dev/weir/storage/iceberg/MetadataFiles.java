@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ContainerNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.failsafe.RetryPolicy;
+import dev.weir.contracts.task.Retries;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +32,8 @@ import org.apache.iceberg.util.JsonUtil;
  */
 public final class MetadataFiles {
   /** Bounds the attempts to read a later version, which further commits may delete as well. */
-  private static final int ATTEMPTS_MAX = 10;
+  private static final RetryPolicy<Object> DELETED_SINCE_LISTING =
+      Retries.on(NotFoundException.class, 10);
 
   private MetadataFiles() {}
 
@@ -59,30 +62,25 @@ public final class MetadataFiles {
    * commit that is in progress or has failed, but the version that it is based on was committed.
    */
   private static Optional<TableMetadata> findLater(SupportsPrefixOperations io, String location) {
+    try {
+      return Retries.get(DELETED_SINCE_LISTING, () -> readLater(io, location));
+    } catch (NotFoundException deleted) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<TableMetadata> readLater(SupportsPrefixOperations io, String location) {
     int version = MetadataFileName.versionOf(location);
     String directory = MetadataFileName.directoryOf(location);
-    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      Optional<String> newest =
-          StreamSupport.stream(io.listPrefix(directory).spliterator(), false)
-              .map(FileInfo::location)
-              // Subdirectories hold the uncommitted versions of open transactions.
-              .filter(file -> MetadataFileName.directoryOf(file).equals(directory))
-              .filter(file -> MetadataFileName.versionOf(file) > version)
-              .max(Comparator.comparingInt(MetadataFileName::versionOf));
-      if (newest.isEmpty()) {
-        break;
-      }
-      try {
-        List<TableMetadata.MetadataLogEntry> log =
-            TableMetadataParser.read(io, newest.get()).previousFiles();
-        return log.isEmpty()
-            ? Optional.empty()
-            : Optional.of(TableMetadataParser.read(io, log.getLast().file()));
-      } catch (NotFoundException deletedSinceListing) {
-        continue;
-      }
-    }
-    return Optional.empty();
+    return StreamSupport.stream(io.listPrefix(directory).spliterator(), false)
+        .map(FileInfo::location)
+        // Subdirectories hold the uncommitted versions of open transactions.
+        .filter(file -> MetadataFileName.directoryOf(file).equals(directory))
+        .filter(file -> MetadataFileName.versionOf(file) > version)
+        .max(Comparator.comparingInt(MetadataFileName::versionOf))
+        .map(newest -> TableMetadataParser.read(io, newest).previousFiles())
+        .filter(log -> !log.isEmpty())
+        .map(log -> TableMetadataParser.read(io, log.getLast().file()));
   }
 
   private static boolean has(TableMetadata table, MetadataFileName state) {

@@ -1,11 +1,13 @@
 package dev.weir.engine.stream.dynamic;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.dynamic.DynamicTableStatus;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.task.Retries;
 import dev.weir.engine.stream.meta.MetaRecords;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,7 @@ import org.apache.iceberg.catalog.TableIdentifier;
 
 /** The definitions and statuses of dynamic tables in meta. Thread-safe. */
 final class DynamicTableStore {
-  private static final int UPDATE_ATTEMPTS_MAX = 10;
+  private static final RetryPolicy<Object> CONFLICTS = Retries.on(ErrorCode.COMMIT_CONFLICT, 10);
 
   private final MetaRecords records;
 
@@ -62,7 +64,8 @@ final class DynamicTableStore {
 
   /** Changes a definition, unless it has been deleted. */
   void update(String id, UnaryOperator<DynamicTableDefinition> change) {
-    retry(
+    Retries.run(
+        CONFLICTS,
         () ->
             find(id)
                 .ifPresent(
@@ -102,7 +105,8 @@ final class DynamicTableStore {
   /** Changes a status. Writes nothing if it stays the same or the definition has been deleted. */
   void updateStatus(String id, UnaryOperator<DynamicTableStatus> change) {
     if (find(id).isPresent()) {
-      retry(() -> putIfChanged(DynamicTableStatus.KIND, id, loadStatus(id), change));
+      Retries.run(
+          CONFLICTS, () -> putIfChanged(DynamicTableStatus.KIND, id, loadStatus(id), change));
     }
   }
 
@@ -129,19 +133,6 @@ final class DynamicTableStore {
 
   private void put(String kind, String id, Object value, long version) {
     var unused = records.put(kind, id, JsonMappers.STRICT.valueToTree(value).toString(), version);
-  }
-
-  private static void retry(Runnable conditionalWrite) {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        conditionalWrite.run();
-        return;
-      } catch (WeirException failure) {
-        if (failure.code() != ErrorCode.COMMIT_CONFLICT || attempt == UPDATE_ATTEMPTS_MAX) {
-          throw failure;
-        }
-      }
-    }
   }
 
   private static <T> Versioned<T> read(MetaRecords.Entry entry, Class<T> type) {

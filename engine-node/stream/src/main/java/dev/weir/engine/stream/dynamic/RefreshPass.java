@@ -2,11 +2,13 @@ package dev.weir.engine.stream.dynamic;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.dynamic.DynamicTableStatus;
 import dev.weir.contracts.dynamic.DynamicTableStatus.Cause;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.Retries;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.refresh.RefreshState;
 import dev.weir.engine.analyzer.refresh.RefreshTask;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RefreshPass {
   /** Each table whose columns change during a pass costs one attempt. */
-  private static final int ATTEMPTS_MAX = 10;
+  private static final RetryPolicy<Object> CONFLICTS = Retries.on(ErrorCode.COMMIT_CONFLICT, 10);
 
   private static final Progress NO_PROGRESS = (rows, bytes, percent) -> {};
 
@@ -75,15 +77,7 @@ final class RefreshPass {
    * @throws UpstreamException if another table is the cause of the failure
    */
   Optional<DynamicTableStatus.Refresh> run(Request request) throws InterruptedException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return attempt(request);
-      } catch (WeirException failure) {
-        if (failure.code() != ErrorCode.COMMIT_CONFLICT || attempt == ATTEMPTS_MAX) {
-          throw failure;
-        }
-      }
-    }
+    return Retries.getInterruptibly(CONFLICTS, () -> attempt(request));
   }
 
   private Optional<DynamicTableStatus.Refresh> attempt(Request request)

@@ -1,9 +1,11 @@
 package dev.weir.engine.stream.runner;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.task.Retries;
 import dev.weir.engine.stream.meta.MetaRecords;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +17,7 @@ import java.util.stream.Collectors;
 final class StreamRecords {
   private static final String DEFINITION = "stream";
   private static final String STATE = "stream-status";
-  private static final int ATTEMPTS_MAX = 10;
+  private static final RetryPolicy<Object> CONFLICTS = Retries.on(ErrorCode.COMMIT_CONFLICT, 10);
 
   private final MetaRecords records;
 
@@ -50,29 +52,25 @@ final class StreamRecords {
    * @return whether anything was written
    */
   boolean update(String name, UnaryOperator<Optional<StreamDefinition>> change) {
-    for (int attempt = 1; ; attempt++) {
-      Optional<MetaRecords.Entry> entry = records.find(DEFINITION, name);
-      Optional<StreamDefinition> before = entry.map(found -> read(found, StreamDefinition.class));
-      Optional<StreamDefinition> after =
-          change.apply(before).filter(next -> next.current() != null || !next.retired().isEmpty());
-      if (after.equals(before)) {
-        return false;
-      }
-      long version = entry.map(MetaRecords.Entry::version).orElse(MetaRecords.ABSENT);
-      try {
-        if (after.isPresent()) {
-          records.put(DEFINITION, name, write(after.get()), version);
-        } else {
-          records.delete(STATE, name, MetaRecords.ANY);
-          records.delete(DEFINITION, name, version);
-        }
-        return true;
-      } catch (WeirException failure) {
-        if (failure.code() != ErrorCode.COMMIT_CONFLICT || attempt == ATTEMPTS_MAX) {
-          throw failure;
-        }
-      }
+    return Retries.get(CONFLICTS, () -> updateOnce(name, change));
+  }
+
+  private boolean updateOnce(String name, UnaryOperator<Optional<StreamDefinition>> change) {
+    Optional<MetaRecords.Entry> entry = records.find(DEFINITION, name);
+    Optional<StreamDefinition> before = entry.map(found -> read(found, StreamDefinition.class));
+    Optional<StreamDefinition> after =
+        change.apply(before).filter(next -> next.current() != null || !next.retired().isEmpty());
+    if (after.equals(before)) {
+      return false;
     }
+    long version = entry.map(MetaRecords.Entry::version).orElse(MetaRecords.ABSENT);
+    if (after.isPresent()) {
+      records.put(DEFINITION, name, write(after.get()), version);
+    } else {
+      records.delete(STATE, name, MetaRecords.ANY);
+      records.delete(DEFINITION, name, version);
+    }
+    return true;
   }
 
   /** Returns the state that applies to this revision of the definition. */

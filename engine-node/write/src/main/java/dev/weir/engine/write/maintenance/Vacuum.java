@@ -1,11 +1,13 @@
 package dev.weir.engine.write.maintenance;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.task.Retries;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.CatalogProvider;
@@ -220,32 +222,34 @@ public final class Vacuum {
    */
   private void forEachTable(Caller caller, BiConsumer<TableIdentifier, BaseTable> visitor) {
     Set<String> visited = new HashSet<>();
-    for (int pass = 1; ; pass++) {
-      WeirException missed = null;
-      for (Relation relation : access.list(caller, null).getRelationsList()) {
-        TableIdentifier name = TableAccess.identifier(relation);
-        String key = relation.getUuid() + " " + name;
-        if (relation.getKind() != RelationKind.TABLE || visited.contains(key)) {
-          continue;
-        }
-        try {
-          BaseTable table = load(name, caller);
-          if (!relation.getUuid().equals(table.operations().current().uuid())) {
-            throw new NoSuchTableException("the table was replaced");
+    List<WeirException> missed = new ArrayList<>();
+    RetryPolicy<Object> missedTables =
+        Retries.when(WeirException.class, missed::contains).withMaxAttempts(PASSES_MAX).build();
+    Retries.run(
+        missedTables,
+        () -> {
+          missed.clear();
+          for (Relation relation : access.list(caller, null).getRelationsList()) {
+            TableIdentifier name = TableAccess.identifier(relation);
+            String key = relation.getUuid() + " " + name;
+            if (relation.getKind() != RelationKind.TABLE || visited.contains(key)) {
+              continue;
+            }
+            try {
+              BaseTable table = load(name, caller);
+              if (!relation.getUuid().equals(table.operations().current().uuid())) {
+                throw new NoSuchTableException("the table was replaced");
+              }
+              visitor.accept(name, table);
+              visited.add(key);
+            } catch (NoSuchTableException | NotFoundException changed) {
+              missed.add(unreadable(name, changed));
+            }
           }
-          visitor.accept(name, table);
-          visited.add(key);
-        } catch (NoSuchTableException | NotFoundException changed) {
-          missed = unreadable(name, changed);
-        }
-      }
-      if (missed == null) {
-        return;
-      }
-      if (pass == PASSES_MAX) {
-        throw missed;
-      }
-    }
+          if (!missed.isEmpty()) {
+            throw missed.getLast();
+          }
+        });
   }
 
   private static WeirException unreadable(TableIdentifier table, RuntimeException cause) {

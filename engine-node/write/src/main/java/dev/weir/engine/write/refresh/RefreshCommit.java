@@ -1,7 +1,9 @@
 package dev.weir.engine.write.refresh;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.dynamic.DynamicTableStatus.RefreshMode;
+import dev.weir.contracts.task.Retries;
 import dev.weir.engine.analyzer.refresh.RefreshState;
 import dev.weir.engine.analyzer.refresh.RefreshTask;
 import dev.weir.engine.analyzer.refresh.RowHistory;
@@ -34,8 +36,9 @@ import org.apache.iceberg.types.TypeUtil;
  * @param reason why the refresh has this mode
  */
 record RefreshCommit(RefreshTask task, RefreshMode mode, boolean append, String reason) {
-  /** How often a replacement is staged again after a refresh of the old definition overtook it. */
-  private static final int REPLACE_ATTEMPTS_MAX = 10;
+  /** Stages a replacement again after a refresh of the old definition overtook it. */
+  private static final RetryPolicy<Object> REPLACE_CONFLICTS =
+      Retries.when(RuntimeException.class, CommitFailures::isConflict).withMaxAttempts(10).build();
 
   /** Fails unless the table is still in the state for which the refresh was planned. */
   static void requirePlanned(RefreshTask task, Table table) {
@@ -94,21 +97,16 @@ record RefreshCommit(RefreshTask task, RefreshMode mode, boolean append, String 
       commit(draft, written.schema(), files, rows);
       return;
     }
-    for (int attempt = 1; ; attempt++) {
-      Transaction transaction = replacement.get();
-      if (!transaction.table().location().equals(written.location())
-          || transaction.table().spec().specId() != written.spec().specId()) {
-        throw RefreshTask.outdated("the table was replaced");
-      }
-      try {
-        commit(transaction, written.schema(), files, rows);
-        return;
-      } catch (RuntimeException failure) {
-        if (!CommitFailures.isConflict(failure) || attempt == REPLACE_ATTEMPTS_MAX) {
-          throw failure;
-        }
-      }
-    }
+    Retries.run(
+        REPLACE_CONFLICTS,
+        () -> {
+          Transaction transaction = replacement.get();
+          if (!transaction.table().location().equals(written.location())
+              || transaction.table().spec().specId() != written.spec().specId()) {
+            throw RefreshTask.outdated("the table was replaced");
+          }
+          commit(transaction, written.schema(), files, rows);
+        });
   }
 
   private void commit(Transaction transaction, Schema written, List<DataFile> files, long rows) {
