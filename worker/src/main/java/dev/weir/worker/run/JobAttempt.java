@@ -11,7 +11,6 @@ import dev.weir.queue.JobQueue;
  * claim, the lease that keeps other workers from taking the job. Thread-safe.
  */
 final class JobAttempt implements JobRun {
-
   private final JobQueue queue;
   private final Claim claim;
   private final Thread thread = Thread.currentThread();

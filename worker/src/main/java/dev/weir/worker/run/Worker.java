@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -60,9 +60,11 @@ public final class Worker implements AutoCloseable {
   private final Runnable dependency;
   private final Set<JobAttempt> running = ConcurrentHashMap.newKeySet();
   private final Set<Thread> waiting = ConcurrentHashMap.newKeySet();
-  private final CountDownLatch closing = new CountDownLatch(1);
+  private final ScheduledExecutorService renewer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("job-claims").factory());
   private final List<Thread> threads = new ArrayList<>();
-  private volatile boolean queueAvailable = true;
+  private volatile boolean closing;
 
   /**
    * Starts the worker threads.
@@ -105,41 +107,29 @@ public final class Worker implements AutoCloseable {
   }
 
   private void work() {
-    while (closing.getCount() > 0) {
-      try {
-        dependency.run();
-        waiting.add(Thread.currentThread());
-        Optional<Claim> claim = queue.claim(handlers.keySet(), name, CLAIM_TIMEOUT);
-        waiting.remove(Thread.currentThread());
-        queueAvailable = true;
-        claim.ifPresent(this::run);
-      } catch (InterruptedException e) {
-        // Only close() interrupts an idle thread.
-        return;
-      } catch (WeirException e) {
-        // During shutdown, the error only means that the thread was interrupted during a call.
-        if (closing.getCount() > 0) {
-          if (queueAvailable) {
-            LOG.atWarn()
-                .addKeyValue("reason", e.getMessage())
-                .log("job processing paused because a dependency is unavailable");
-          }
-          queueAvailable = false;
-          pause();
-        }
-      } catch (RuntimeException e) {
-        LOG.error("unexpected error in worker thread; continuing", e);
-        pause();
-      }
+    try {
+      PeriodicTask.paced("job-runner", PAUSE, this::claimAndRun).runOnCurrentThread();
+    } catch (InterruptedException expected) {
+      // Only close() interrupts an idle thread.
     }
   }
 
-  private void pause() {
+  private Duration claimAndRun() throws InterruptedException {
+    waiting.add(Thread.currentThread());
     try {
-      boolean ignored = closing.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      if (!closing) {
+        dependency.run();
+        Optional<Claim> claim = queue.claim(handlers.keySet(), name, CLAIM_TIMEOUT);
+        waiting.remove(Thread.currentThread());
+        claim.ifPresent(this::run);
+      }
+    } catch (WeirException e) {
+      // During shutdown, the error only means that the thread was interrupted during a call.
+      if (!closing) {
+        throw e;
+      }
     }
+    return closing ? PeriodicTask.DONE : Duration.ZERO;
   }
 
   private void run(Claim claim) {
@@ -148,10 +138,13 @@ public final class Worker implements AutoCloseable {
     JobAttempt attempt = new JobAttempt(queue, claim);
     running.add(attempt);
     PeriodicTask renewing =
-        PeriodicTask.every("job-claim", RENEW_INTERVAL, attempt::renew).about(job.id()).start();
+        PeriodicTask.every("job-claim", RENEW_INTERVAL, attempt::renew)
+            .about(job.id())
+            .on(renewer)
+            .start();
     JobEnd end;
     try {
-      if (closing.getCount() == 0) {
+      if (closing) {
         attempt.stop();
       }
       end = JobSpans.trace(job, () -> attempt(attempt));
@@ -235,11 +228,8 @@ public final class Worker implements AutoCloseable {
     RetryPolicy<Object> queueOutages =
         Retries.when(WeirException.class, e -> isTransient(e.code()))
             .withMaxAttempts(END_ATTEMPTS)
-            .abortOn(
-                e ->
-                    failures.incrementAndGet() >= END_ATTEMPTS_WHEN_CLOSING
-                        && closing.getCount() == 0)
-            .withDelayFn(execution -> closing.getCount() == 0 ? Duration.ZERO : PAUSE)
+            .abortOn(e -> failures.incrementAndGet() >= END_ATTEMPTS_WHEN_CLOSING && closing)
+            .withDelayFn(execution -> closing ? Duration.ZERO : PAUSE)
             .build();
     return Retries.get(queueOutages, () -> queue.end(claim, end));
   }
@@ -257,13 +247,14 @@ public final class Worker implements AutoCloseable {
   /** Stops the worker and returns its running jobs to the queue. */
   @Override
   public void close() {
-    closing.countDown();
+    closing = true;
     running.forEach(JobAttempt::stop);
     waiting.forEach(Thread::interrupt);
     long end = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
     for (Thread thread : threads) {
       join(thread, end);
     }
+    renewer.shutdownNow();
   }
 
   private static void join(Thread thread, long end) {

@@ -70,6 +70,9 @@ final class InvitedViewer {
     assertThat(suite.admin.send("GET", "/api/v1/metric-aliases/unknown", null).body())
         .asString(StandardCharsets.UTF_8)
         .contains("no such metric alias");
+    double lastFlush = lastAuditFlush(viewer);
+    Eventually.holds(() -> assertThat(lastAuditFlush(viewer)).isGreaterThan(lastFlush));
+    assertThat(metrics(viewer)).contains("weir_task_failures_total{task=\"audit-writer\"");
     if (suite.target instanceof PodTarget) {
       return; // A web pod does not export the metrics of the gateways.
     }
@@ -78,6 +81,13 @@ final class InvitedViewer {
     Eventually.holds(() -> assertThat(metrics(suite.admin)).contains("won_tenders"));
     assertThat(metrics(viewer)).contains("lag_seconds{table=").doesNotContain("tenders");
     suite.admin.sql("DROP DYNAMIC TABLE won_tenders");
+  }
+
+  private static double lastAuditFlush(AcceptanceRestClient client) throws Exception {
+    String series = "weir_task_last_success_timestamp_seconds{task=\"audit-writer\"";
+    String sample =
+        metrics(client).lines().filter(line -> line.startsWith(series)).findFirst().orElseThrow();
+    return Double.parseDouble(sample.substring(sample.indexOf(' ')));
   }
 
   private static String metrics(AcceptanceRestClient client) throws Exception {

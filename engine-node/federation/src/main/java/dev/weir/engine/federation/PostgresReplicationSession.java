@@ -2,6 +2,7 @@ package dev.weir.engine.federation;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.federation.ExternalCatalog.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -13,8 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A long-lived connection to PostgreSQL for logical replication, in autocommit mode. It does not
@@ -43,7 +42,7 @@ public final class PostgresReplicationSession implements AutoCloseable {
   private final ConnectionSettings settings;
   private final ExternalSession session = new ExternalSession();
   private final Properties properties = new Properties();
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PeriodicTask interruptCheck;
 
   /** Converts the current row of a result. */
   @FunctionalInterface
@@ -53,6 +52,11 @@ public final class PostgresReplicationSession implements AutoCloseable {
 
   private PostgresReplicationSession(ConnectionSettings settings) {
     this.settings = settings;
+    Thread owner = Thread.currentThread();
+    this.interruptCheck =
+        PeriodicTask.paced(
+                "postgres-interrupts", INTERRUPT_CHECK_INTERVAL, () -> abortOnInterrupt(owner))
+            .onVirtualThread();
   }
 
   /** Opens an ordinary connection, on which the connection's timeout applies to each statement. */
@@ -80,8 +84,7 @@ public final class PostgresReplicationSession implements AutoCloseable {
           "Specify a Connection of the type PostgreSQL.");
     }
     properties.setProperty("tcpKeepAlive", "true");
-    Thread owner = Thread.currentThread();
-    Thread.ofVirtual().name("postgres-interrupts").start(() -> abortOnInterrupt(owner));
+    interruptCheck.start();
     try {
       databases.open(settings, session, properties);
       connection().setAutoCommit(true);
@@ -101,17 +104,12 @@ public final class PostgresReplicationSession implements AutoCloseable {
   }
 
   /** A platform thread does not notice an interrupt while it reads from a socket. */
-  private void abortOnInterrupt(Thread owner) {
-    try {
-      while (!closed.await(INTERRUPT_CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-        if (owner.isInterrupted()) {
-          session.stop(Runnable::run);
-          return;
-        }
-      }
-    } catch (InterruptedException expected) {
-      // Nothing interrupts this thread.
+  private Duration abortOnInterrupt(Thread owner) {
+    if (!owner.isInterrupted()) {
+      return INTERRUPT_CHECK_INTERVAL;
     }
+    session.stop(Runnable::run);
+    return PeriodicTask.DONE;
   }
 
   /** Returns the JDBC connection. Pass its failures to {@link #failure}. */
@@ -202,7 +200,7 @@ public final class PostgresReplicationSession implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
+    interruptCheck.stop();
     try {
       session.close();
     } catch (SQLException expected) {

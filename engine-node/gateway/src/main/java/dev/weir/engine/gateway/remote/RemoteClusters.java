@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * without nodes stays queued until a node joins. Thread-safe.
  */
 public final class RemoteClusters implements Clusters {
-
   /** The interval at which the compute nodes of a cluster with queries are polled. */
   private static final Duration REFRESH_INTERVAL = Duration.ofMillis(200);
 

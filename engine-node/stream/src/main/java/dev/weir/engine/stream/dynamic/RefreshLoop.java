@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * definition when the table is gone. A table that is up to date costs only reads of meta.
  */
 final class RefreshLoop {
-
   /** Sources are checked four times per target lag, but at least this often. */
   private static final Duration CHECK_INTERVAL_MAX = Duration.ofSeconds(10);
 

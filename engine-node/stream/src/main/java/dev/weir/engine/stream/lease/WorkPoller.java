@@ -9,7 +9,6 @@ import java.util.Set;
  * no lease renewal. Thread-safe.
  */
 final class WorkPoller {
-
   private final String kind;
   private final LeasedWork work;
   private final PeriodicTask task;

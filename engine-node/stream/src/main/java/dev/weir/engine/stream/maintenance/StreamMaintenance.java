@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class StreamMaintenance implements AutoCloseable {
-
   private final MaintenanceConfig config;
   private final CatalogProvider catalogs;
   private final Caller service;
@@ -152,11 +151,14 @@ public final class StreamMaintenance implements AutoCloseable {
   }
 
   private void repeat(String name, Action<IOException> sweep) {
-    Action<IOException> counted =
+    Action<Exception> counted =
         () -> {
           try {
             sweep.run();
           } catch (IOException | RuntimeException failure) {
+            if (threads.isShutdown()) {
+              throw new InterruptedException();
+            }
             failures.inc();
             throw failure;
           }
