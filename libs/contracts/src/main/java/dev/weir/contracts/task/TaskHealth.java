@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -30,6 +31,7 @@ final class TaskHealth {
           WeirException.class, StatusRuntimeException.class, IOException.class, SQLException.class);
 
   private static final Set<TaskHealth> ACTIVE = ConcurrentHashMap.newKeySet();
+  private static final Map<String, Long> NEXT_LOG_NANOS = new ConcurrentHashMap<>();
   private static final Counter FAILURES =
       Counter.build("weir_task_failures_total", "Runs of a background task that failed.")
           .labelNames("task")
@@ -43,7 +45,6 @@ final class TaskHealth {
   private final String logName;
   private final Counter.Child failures;
   private volatile long successMillis;
-  private long nextLogNanos = System.nanoTime();
   private boolean failureLogged;
 
   TaskHealth(String name, @Nullable Object subject) {
@@ -69,11 +70,12 @@ final class TaskHealth {
     }
   }
 
-  /** A success does not reset the log interval, so intermittent failures cannot flood the log. */
+  /** The log interval applies per name, so that many or short-lived tasks cannot flood the log. */
   synchronized void failed(Throwable failure) {
     failures.inc();
-    if (System.nanoTime() - nextLogNanos >= 0) {
-      nextLogNanos = System.nanoTime() + LOG_INTERVAL.toNanos();
+    long now = System.nanoTime();
+    long due = NEXT_LOG_NANOS.computeIfAbsent(name, unused -> now);
+    if (now - due >= 0 && NEXT_LOG_NANOS.replace(name, due, now + LOG_INTERVAL.toNanos())) {
       failureLogged = true;
       boolean expected = EXPECTED.stream().anyMatch(type -> type.isInstance(failure));
       LOG.atWarn()
