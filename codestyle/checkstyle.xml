@@ -4,6 +4,10 @@
 <module name="Checker">
   <property name="severity" value="error"/>
   <module name="FileLength"><property name="max" value="700"/></module>
+  <module name="SuppressionSingleFilter">
+    <property name="id" value="timers"/>
+    <property name="files" value="[\\/]src[\\/]test[\\/]"/>
+  </module>
   <module name="TreeWalker">
     <module name="ImportControl">
       <property name="file" value="${weir.codestyle}/import-control.xml"/>
@@ -14,6 +18,12 @@
     <module name="RegexpSinglelineJava">
       <property name="format" value="System\.(Logger|getLogger)|io\.quarkus\.logging\."/>
       <property name="message" value="Log through SLF4J."/>
+    </module>
+    <module name="RegexpSinglelineJava">
+      <property name="id" value="timers"/>
+      <property name="format" value="\b(scheduleAtFixedRate|scheduleWithFixedDelay|setPeriodic|java\.util\.Timer(Task)?)\b"/>
+      <property name="ignoreComments" value="true"/>
+      <property name="message" value="Use PeriodicTask, which survives an exception and reports its last success."/>
     </module>
     <module name="IllegalType"><property name="illegalClassNames" value="java.util.Vector, java.util.Hashtable"/></module>
     <module name="MissingJavadocType"><property name="scope" value="public"/></module>
