@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -34,28 +35,26 @@ public final class ScopeCleaner implements AutoCloseable {
   private final MetaLog log;
   private final ObjectStore store;
   private final Clock clock;
-  private final PeriodicTask expiry =
-      PeriodicTask.every("meta-scope-expiry", SCAN_INTERVAL, this::expire);
-  private final PeriodicTask deletion =
-      PeriodicTask.every("meta-scope-folders", SCAN_INTERVAL, this::deleteFolders);
+  private final PeriodicTask worker = PeriodicTask.every("meta-scopes", SCAN_INTERVAL, this::clean);
+  private long scannedMillis;
 
   private ScopeCleaner(MetaLog log, ObjectStore store, Clock clock) {
     this.log = log;
     this.store = store;
     this.clock = clock;
+    this.scannedMillis = clock.millis();
   }
 
-  /** Starts the background tasks. */
+  /** Starts the worker. */
   public static ScopeCleaner start(MetaLog log, ObjectStore store, Clock clock) {
     ScopeCleaner cleaner = new ScopeCleaner(log, store, clock);
-    cleaner.expiry.start();
-    cleaner.deletion.start();
+    cleaner.worker.start();
     return cleaner;
   }
 
   /** Signals that folders were discarded. */
   void wake() {
-    deletion.wake();
+    worker.wake();
   }
 
   /**
@@ -92,22 +91,22 @@ public final class ScopeCleaner implements AutoCloseable {
         });
   }
 
-  private void expire() {
-    try {
-      forEach(StateKeys.sqlTransactions(), this::expireTransaction);
-    } finally {
-      forEach(StateKeys.sessions(), this::expireSession);
+  private void clean() {
+    List<Runnable> steps = new ArrayList<>();
+    // Wakeups do not make the scans for expiry more frequent. The clock may have been set back.
+    if (Math.abs(clock.millis() - scannedMillis) >= SCAN_INTERVAL.toMillis()) {
+      scannedMillis = clock.millis();
+      steps.add(() -> forEach(StateKeys.sqlTransactions(), this::expireTransaction));
+      steps.add(() -> forEach(StateKeys.sessions(), this::expireSession));
     }
-  }
-
-  private void deleteFolders() {
-    forEach(StateKeys.discardedFolders(), this::deleteFolder);
+    steps.add(() -> forEach(StateKeys.discardedFolders(), this::deleteFolder));
+    PeriodicTask.forEach(steps, Runnable::run);
   }
 
   /** Visits the records under a prefix. After a failure, the next scan visits the rest. */
   private void forEach(byte[] prefix, Consumer<StateView.Entry> visitor) {
     byte[] after = {};
-    while (!Thread.currentThread().isInterrupted()) {
+    while (!worker.isStopped()) {
       byte[] from = after;
       List<StateView.Entry> page = log.read(view -> view.scan(prefix, from, RECORDS_PAGE));
       page.forEach(visitor);
@@ -132,7 +131,6 @@ public final class ScopeCleaner implements AutoCloseable {
       discarded.saveTo(write);
       try {
         write.commit(log);
-        wake();
       } catch (WriteConflictException expected) {
         // Another member, or a statement of the session, has applied the expiry.
       }
@@ -156,10 +154,9 @@ public final class ScopeCleaner implements AutoCloseable {
     ConditionalWrite.of(NO_TENANT).delete(entry.key()).commit(log);
   }
 
-  /** Stops the background tasks. Unfinished work is completed after the next start. */
+  /** Stops the worker. Unfinished work is completed after the next start. */
   @Override
   public void close() {
-    expiry.closeAndWait();
-    deletion.closeAndWait();
+    worker.closeAndWait();
   }
 }
