@@ -166,8 +166,6 @@
     <subpackage name="protocol">
       <allow pkg="dev.weir.engine.(protocol|gateway|task|stream|analyzer|execution|load|write|result)" regex="true"/>
       <subpackage name="(flight|postgres|driver)" regex="true">
-        <!-- Decides whether a statement begins the transaction of a driver without autocommit. -->
-        <allow class="dev.weir.engine.transaction.ScopeRules"/>
         <allow pkg="(org.apache.arrow|io.netty)" regex="true"/>
         <!-- Queries on PostgreSQL's system catalog run in a database of their own. -->
         <subpackage name="catalog">

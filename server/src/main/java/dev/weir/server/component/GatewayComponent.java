@@ -15,9 +15,8 @@ import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.command.CommandDispatcher;
-import dev.weir.engine.command.DataStatementExecutor;
-import dev.weir.engine.command.ManagedObjectCommands;
 import dev.weir.engine.command.WriteScheduler;
+import dev.weir.engine.command.WriteServices;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.load.upload.LocalUploads;
@@ -69,7 +68,7 @@ public final class GatewayComponent implements AutoCloseable {
   private final RowIngestion rows;
   private final FlightSqlServer flight;
   private final PostgresEndpoint postgres;
-  private @Nullable DataStatementExecutor writes;
+  private @Nullable WriteServices writes;
 
   /**
    * The dependencies of a gateway that differ between standalone mode and a pod. The caller closes
@@ -136,11 +135,8 @@ public final class GatewayComponent implements AutoCloseable {
                           io,
                           adapters.meta(),
                           (sessions, scheduler) ->
-                              withDynamicTables(
-                                  commands(config, scratch, imports, adapters, sessions, scheduler),
-                                  adapters,
-                                  sessions,
-                                  metrics),
+                              commands(
+                                  config, scratch, imports, adapters, sessions, scheduler, metrics),
                           adapters.history()::record,
                           metrics)));
       lifecycle.add(maintenance).start(engine::snapshotTimes);
@@ -186,16 +182,17 @@ public final class GatewayComponent implements AutoCloseable {
       List<Path> imports,
       Adapters adapters,
       SessionOpener sessions,
-      WriteScheduler scheduler) {
+      WriteScheduler scheduler,
+      CollectorRegistry metrics) {
     MetaServiceCalls calls = new MetaServiceCalls(adapters.meta());
     CatalogProvider catalogs =
         new ScopedCatalogs(adapters.catalogs(), calls, new ObjectStoreFileIO(adapters.store()));
     WriteConfig defaults = WriteConfig.defaults(scratch).withImportFolders(imports);
-    DataStatementExecutor data;
+    WriteServices data;
     try {
       data =
           lifecycle.add(
-              DataStatementExecutor.open(
+              WriteServices.open(
                   adapters.onlyWriter() ? defaults.withOrphanAgeMillis(0) : defaults,
                   adapters.store(),
                   catalogs,
@@ -211,17 +208,30 @@ public final class GatewayComponent implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     this.writes = data;
-    return new CommandDispatcher(
-            data,
-            catalogs,
+    DynamicTables tables =
+        new DynamicTables(
             calls,
+            streams.records(),
+            ProcessComponents.SERVICE,
+            new ObjectStoreFileIO(adapters.store()),
             sessions,
-            ClusterDirectory.of(this::clusters, this::owners),
-            adapters.history()::listUsage,
-            new ConnectionStore(adapters.store()),
-            new ExternalDatabases(config))
-        .withBacklogs(streams.backlogs())
-        .withStreams(new StreamStatements(streams.records(), streams.tasks()::wake));
+            data,
+            maintenance::afterCommit,
+            metrics);
+    streams.tasks().register("dynamic-tables", tables.scheduler());
+    return new CommandDispatcher(
+        data,
+        catalogs,
+        calls,
+        sessions,
+        ClusterDirectory.of(this::clusters, this::owners),
+        adapters.history()::listUsage,
+        new ConnectionStore(adapters.store()),
+        new ExternalDatabases(config),
+        new CommandDispatcher.StreamHandlers(
+            streams.backlogs(),
+            new StreamStatements(streams.records(), streams.tasks()::wake),
+            tables.handler()));
   }
 
   private StreamRunner streamRunner(
@@ -253,7 +263,10 @@ public final class GatewayComponent implements AutoCloseable {
   }
 
   private AppliedChanges apply(ChangeSet changes) throws InterruptedException {
-    return Objects.requireNonNull(writes).applier(ProcessComponents.SERVICE).apply(changes);
+    return Objects.requireNonNull(writes)
+        .scheduled()
+        .applier(ProcessComponents.SERVICE)
+        .apply(changes);
   }
 
   public StreamServices streams() {
@@ -262,25 +275,6 @@ public final class GatewayComponent implements AutoCloseable {
 
   public RowStreams rows() {
     return rows;
-  }
-
-  private CommandRunner withDynamicTables(
-      CommandRunner commands,
-      Adapters adapters,
-      SessionOpener sessions,
-      CollectorRegistry metrics) {
-    DynamicTables tables =
-        new DynamicTables(
-            new MetaServiceCalls(adapters.meta()),
-            streams.records(),
-            ProcessComponents.SERVICE,
-            new ObjectStoreFileIO(adapters.store()),
-            sessions,
-            Objects.requireNonNull(writes),
-            maintenance::afterCommit,
-            metrics);
-    streams.tasks().register("dynamic-tables", tables.scheduler());
-    return new ManagedObjectCommands(tables.around(commands), adapters.meta());
   }
 
   public FlightSqlServer flight() {

@@ -23,8 +23,8 @@ import dev.weir.engine.GatewayNode;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.command.CommandDispatcher;
-import dev.weir.engine.command.DataStatementExecutor;
 import dev.weir.engine.command.WriteScheduler;
+import dev.weir.engine.command.WriteServices;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.gateway.remote.NodeAccess;
@@ -206,9 +206,9 @@ final class TestingCluster implements AutoCloseable {
             caller -> meta.catalog(caller.tenant()), calls, new ObjectStoreFileIO(store));
     try {
       uploads.put(name, UploadDirectory.open(root.resolve(name + "-uploads"), 1L << 30, 0));
-      DataStatementExecutor data =
+      WriteServices data =
           register(
-              DataStatementExecutor.open(
+              WriteServices.open(
                   WriteConfig.defaults(root.resolve(name)),
                   store,
                   catalogs,
@@ -227,7 +227,8 @@ final class TestingCluster implements AutoCloseable {
               List::of, (cluster, table, factor) -> engineOf(name).owners(cluster, table, factor)),
           caller -> List.of(),
           new ConnectionStore(store),
-          new ExternalDatabases(root.resolve("secrets")));
+          new ExternalDatabases(root.resolve("secrets")),
+          TestingStreamHandlers.of(meta(), store, sessions, data));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

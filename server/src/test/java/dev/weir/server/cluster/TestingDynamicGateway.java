@@ -9,8 +9,8 @@ import dev.weir.engine.EngineNode;
 import dev.weir.engine.GatewayNode;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.command.CommandDispatcher;
-import dev.weir.engine.command.DataStatementExecutor;
 import dev.weir.engine.command.WriteScheduler;
+import dev.weir.engine.command.WriteServices;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.gateway.remote.NodeAccess;
@@ -41,7 +41,7 @@ final class TestingDynamicGateway implements AutoCloseable {
   private final TestingRestWarehouse warehouse;
   private final CollectorRegistry metrics = new CollectorRegistry();
   private final EngineNode engine;
-  private DataStatementExecutor data;
+  private WriteServices data;
   private DynamicTables tables;
 
   /**
@@ -81,7 +81,7 @@ final class TestingDynamicGateway implements AutoCloseable {
     CatalogProvider catalogs = new ScopedCatalogs(caller -> warehouse.catalog(), calls, io);
     try {
       data =
-          DataStatementExecutor.open(
+          WriteServices.open(
               WriteConfig.defaults(disk),
               store,
               catalogs,
@@ -103,16 +103,16 @@ final class TestingDynamicGateway implements AutoCloseable {
             data,
             (table, cluster) -> {},
             metrics);
-    return tables.around(
-        new CommandDispatcher(
-            data,
-            catalogs,
-            calls,
-            sessions,
-            List::of,
-            caller -> List.of(),
-            new ConnectionStore(store),
-            new ExternalDatabases(disk.resolve("secrets"))));
+    return new CommandDispatcher(
+        data,
+        catalogs,
+        calls,
+        sessions,
+        List::of,
+        caller -> List.of(),
+        new ConnectionStore(store),
+        new ExternalDatabases(disk.resolve("secrets")),
+        TestingStreamHandlers.of(records, tables));
   }
 
   /** Runs the scheduler until the result is closed. */

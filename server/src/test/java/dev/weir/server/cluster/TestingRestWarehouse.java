@@ -20,8 +20,8 @@ import dev.weir.engine.ComputeNode;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.GatewayNode;
 import dev.weir.engine.command.CommandDispatcher;
-import dev.weir.engine.command.DataStatementExecutor;
 import dev.weir.engine.command.WriteScheduler;
+import dev.weir.engine.command.WriteServices;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.gateway.SqlGateway;
@@ -250,7 +250,7 @@ final class TestingRestWarehouse implements AutoCloseable {
   final class Gateway {
     private final UploadDirectory uploads;
     private final EngineNode engine;
-    private DataStatementExecutor data;
+    private WriteServices data;
 
     private Gateway(Path disk, BiFunction<EngineConfig, EngineNode.Dependencies, EngineNode> start)
         throws IOException {
@@ -275,7 +275,7 @@ final class TestingRestWarehouse implements AutoCloseable {
       try {
         data =
             register(
-                DataStatementExecutor.open(
+                WriteServices.open(
                     WriteConfig.defaults(disk),
                     store,
                     catalogs,
@@ -294,7 +294,8 @@ final class TestingRestWarehouse implements AutoCloseable {
           List::of,
           caller -> List.of(),
           new ConnectionStore(store),
-          new ExternalDatabases(root.resolve("secrets")));
+          new ExternalDatabases(root.resolve("secrets")),
+          TestingStreamHandlers.of(meta(), store, sessions, data));
     }
 
     EngineNode engine() {
@@ -306,7 +307,7 @@ final class TestingRestWarehouse implements AutoCloseable {
     }
 
     ChangeApplier applier() {
-      return data.applier(ADMIN);
+      return data.scheduled().applier(ADMIN);
     }
 
     SqlGateway sql() {

@@ -13,6 +13,8 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.StatementDescription;
+import dev.weir.contracts.query.StatementEffect;
 import dev.weir.crds.query.StructuredQuery;
 import dev.weir.web.api.dashboard.StructuredQueryRequest;
 import dev.weir.web.dashboard.StructuredQueryService;
@@ -59,21 +61,16 @@ final class QueryTools {
 
   ToolResult runSql(ToolCall call) {
     QueryRequest request = request(call);
-    String kind = gateway.describe(request).kind();
-    if (!onlyReads(kind)) {
+    StatementDescription statement = gateway.describe(request);
+    if (statement.effect() != StatementEffect.READ_ONLY) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "run_sql is read-only, and the statement is " + kind + ". Nothing was run.",
+          "run_sql is read-only, and the statement is " + statement.kind() + ". Nothing was run.",
           allowsWrites()
               ? "Use run_write_sql."
               : "Use SELECT, EXPLAIN, DESCRIBE or SHOW. " + ENABLE_WRITES);
     }
     return run(call, request, null);
-  }
-
-  /** Lists the kinds that read, so that a kind that a newer gateway adds is refused. */
-  private static boolean onlyReads(String kind) {
-    return kind.equals("SELECT") || kind.equals("DESCRIBE") || kind.startsWith("SHOW ");
   }
 
   ToolResult runWrite(ToolCall call) {

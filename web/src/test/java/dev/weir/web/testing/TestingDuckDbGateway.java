@@ -126,7 +126,8 @@ public final class TestingDuckDbGateway implements QueryGateway, AutoCloseable {
           columns(meta),
           List.of(),
           List.copyOf(read.keySet()),
-          read);
+          read,
+          null);
     } catch (SQLException e) {
       throw toWeir(e);
     }

@@ -29,7 +29,6 @@ import dev.weir.database.notebook.NotebookRunRepository;
 import dev.weir.database.notebook.RunDocument;
 import dev.weir.queue.ContentJobs;
 import dev.weir.queue.Job;
-import dev.weir.worker.run.IdempotentStatements;
 import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
@@ -193,8 +192,8 @@ public final class NotebookRunner implements JobHandler {
     Predicate<String> tables = CellStatement.tables(gateway::describe, author, spec.namespace());
     for (Cell cell : queries(spec)) {
       CellStatement statement = CellStatement.of(spec, cell, tables);
-      if (!IdempotentStatements.isIdempotent(
-          gateway, statement.request(author, spec, origin(name, cell)))) {
+      QueryRequest request = statement.request(author, spec, origin(name, cell));
+      if (!new ResumableQuery(gateway, request).isSafeToResubmit()) {
         throw new WeirException(
             ErrorCode.COMMIT_STATE_UNKNOWN,
             "The run was interrupted, and it is unknown whether cell \""

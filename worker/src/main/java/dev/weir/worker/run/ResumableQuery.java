@@ -7,6 +7,7 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.StatementEffect;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +29,6 @@ public final class ResumableQuery {
   private static final int SUBMISSIONS_MAX = 4;
 
   private static final Duration RESUBMIT_DELAY = Duration.ofSeconds(1);
-
-  /**
-   * Statement kinds that cannot commit twice, because they record their write ID in the table and a
-   * resubmission detects it.
-   */
-  private static final Set<String> DEDUPLICATED =
-      Set.of("INSERT", "COPY", "UPDATE", "DELETE", "MERGE", "TRUNCATE", "CREATE TABLE AS");
 
   /**
    * Errors after which the statement may have committed. A restarted gateway reports
@@ -108,8 +102,18 @@ public final class ResumableQuery {
    * @throws WeirException UNAVAILABLE if no gateway can be reached
    */
   public boolean isSafeToResubmit() {
-    return IdempotentStatements.isIdempotent(gateway, request)
-        || (request.writeId() != null && DEDUPLICATED.contains(gateway.describe(request).kind()));
+    try {
+      StatementEffect effect = gateway.describe(request).effect();
+      return effect.isIdempotent()
+          || (effect == StatementEffect.DEDUPLICATED && request.writeId() != null);
+    } catch (WeirException e) {
+      if (e.code() == ErrorCode.UNAVAILABLE) {
+        throw e;
+      }
+      // The gateway rejected the statement during analysis. Running it would fail before modifying
+      // data, so it is safe to rerun.
+      return true;
+    }
   }
 
   /** Creates the error for a statement that may have committed and cannot be resubmitted. */

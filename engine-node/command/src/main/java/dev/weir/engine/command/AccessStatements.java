@@ -20,7 +20,7 @@ import dev.weir.contracts.meta.v1.StageChangeRequest;
 import dev.weir.contracts.meta.v1.TokenInfo;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.AccessCommand;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.engine.write.table.NearestName;
@@ -45,7 +45,7 @@ final class AccessStatements {
     this.access = access;
   }
 
-  CommandResult run(AccessCommand command, QueryContext context) {
+  CommandOutput run(AccessCommand command, QueryContext context) {
     TableAccess.requireAdmin(context.caller(), command.kind());
     Caller caller = context.caller();
     return switch (command) {
@@ -58,24 +58,24 @@ final class AccessStatements {
     };
   }
 
-  private CommandResult createRole(AccessCommand.CreateRole create, Caller caller) {
+  private CommandOutput createRole(AccessCommand.CreateRole create, Caller caller) {
     Role role = Role.newBuilder().setTenant(caller.tenant()).setName(create.role()).build();
     return create("role " + create.role(), create.ifNotExists(), stub -> stub.createRole(role));
   }
 
-  private CommandResult dropRole(AccessCommand.DropRole drop, Caller caller) {
+  private CommandOutput dropRole(AccessCommand.DropRole drop, Caller caller) {
     if (drop.ifExists()
         && roles(caller).stream().noneMatch(role -> role.getName().equals(drop.role()))) {
-      return CommandResults.status("role " + drop.role() + " does not exist");
+      return CommandOutput.status("role " + drop.role() + " does not exist");
     }
     requireRole(drop.role(), caller);
     DeleteRoleRequest request =
         DeleteRoleRequest.newBuilder().setTenant(caller.tenant()).setName(drop.role()).build();
     meta.call(stub -> stub.deleteRole(request));
-    return CommandResults.status("role " + drop.role() + " dropped");
+    return CommandOutput.status("role " + drop.role() + " dropped");
   }
 
-  private CommandResult createUser(AccessCommand.CreateUser create, Caller caller) {
+  private CommandOutput createUser(AccessCommand.CreateUser create, Caller caller) {
     PutPrincipalRequest request =
         PutPrincipalRequest.newBuilder()
             .setOnlyNew(true)
@@ -94,11 +94,11 @@ final class AccessStatements {
    * Creates a user or role. The meta service detects duplicates, so exactly one of two concurrent
    * attempts creates the object.
    */
-  private CommandResult create(
+  private CommandOutput create(
       String description, boolean ifNotExists, Function<MetaServiceBlockingStub, ?> call) {
     try {
       meta.call(call);
-      return CommandResults.status(description + " created");
+      return CommandOutput.status(description + " created");
     } catch (WeirException failure) {
       if (failure.code() != ErrorCode.ALREADY_EXISTS) {
         throw failure;
@@ -110,11 +110,11 @@ final class AccessStatements {
             "Choose another name.",
             failure);
       }
-      return CommandResults.status(description + " already exists");
+      return CommandOutput.status(description + " already exists");
     }
   }
 
-  private CommandResult dropUser(AccessCommand.DropUser drop, Caller caller) {
+  private CommandOutput dropUser(AccessCommand.DropUser drop, Caller caller) {
     if (drop.user().equals(caller.principal())) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
@@ -123,14 +123,14 @@ final class AccessStatements {
     }
     if (!users(caller).contains(drop.user())) {
       if (drop.ifExists()) {
-        return CommandResults.status("user " + drop.user() + " does not exist");
+        return CommandOutput.status("user " + drop.user() + " does not exist");
       }
       requireUser(drop.user(), caller);
     }
     DeletePrincipalRequest request =
         DeletePrincipalRequest.newBuilder().setTenant(caller.tenant()).setName(drop.user()).build();
     meta.call(stub -> stub.deletePrincipal(request));
-    return CommandResults.status(
+    return CommandOutput.status(
         "user " + drop.user() + " dropped" + describeInvited(drop.user(), caller));
   }
 
@@ -149,7 +149,7 @@ final class AccessStatements {
         : "; tokens from this user's invitations remain for " + String.join(", ", users);
   }
 
-  private CommandResult changeGrant(AccessCommand.ChangeGrant change, QueryContext context) {
+  private CommandOutput changeGrant(AccessCommand.ChangeGrant change, QueryContext context) {
     Caller caller = context.caller();
     requireRoles(change.roles(), caller);
     String object = object(change, context);
@@ -174,7 +174,7 @@ final class AccessStatements {
       ChangeRoleRequest.Builder request = changeOf(change.roles().getFirst(), caller);
       change(change.grant() ? request.addGrant(privileges) : request.addRevoke(privileges));
     }
-    return CommandResults.status(
+    return CommandOutput.status(
         (change.grant() ? "granted " : "revoked ")
             + list(change.privileges())
             + " on "
@@ -211,7 +211,7 @@ final class AccessStatements {
     return SqlText.grantObject(object);
   }
 
-  private CommandResult changeMembership(AccessCommand.ChangeMembership change, Caller caller) {
+  private CommandOutput changeMembership(AccessCommand.ChangeMembership change, Caller caller) {
     requireRole(change.role(), caller);
     ChangeRoleRequest.Builder request = changeOf(change.role(), caller);
     if (change.grant()) {
@@ -220,12 +220,12 @@ final class AccessStatements {
     } else {
       change(request.addRemoveMembers(change.user()));
       if (hasRole(change.user(), change.role(), caller)) {
-        return CommandResults.status(
+        return CommandOutput.status(
             "%s still has the role %s through a group; remove the user from that group at the identity provider"
                 .formatted(change.user(), change.role()));
       }
     }
-    return CommandResults.status(
+    return CommandOutput.status(
         change.user()
             + (change.grant() ? " has" : " no longer has")
             + " the role "

@@ -3,8 +3,10 @@ package dev.weir.engine.command;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.ColumnCommand;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
@@ -12,6 +14,7 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.VerifiedCommits;
 import dev.weir.engine.write.ddl.ColumnBackfill;
 import dev.weir.engine.write.ddl.NotNullChange;
+import dev.weir.engine.write.file.TableWriter;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.DefaultExpressions;
 import dev.weir.engine.write.table.IcebergCatalogCalls;
@@ -41,20 +44,36 @@ import org.apache.iceberg.types.Types;
 final class ColumnStatements {
   private final CatalogProvider catalogs;
   private final TableAccess access;
-  private final DataStatementExecutor data;
+  private final TableWriter writer;
 
-  ColumnStatements(CatalogProvider catalogs, TableAccess access, DataStatementExecutor data) {
+  ColumnStatements(CatalogProvider catalogs, TableAccess access, TableWriter writer) {
     this.catalogs = catalogs;
     this.access = access;
-    this.data = data;
+    this.writer = writer;
   }
 
-  CommandResult addColumn(TableCommand.AddColumn add, QueryContext context, Progress progress)
+  CommandOutput run(ColumnCommand command, QueryContext context, Progress progress)
+      throws InterruptedException {
+    return switch (command) {
+      case ColumnCommand.AddColumn add -> addColumn(add, context, progress);
+      case ColumnCommand.DropColumn drop -> dropColumn(drop, context);
+      case ColumnCommand.AlterColumns alter -> alterColumns(alter, context);
+      case ColumnCommand.RenameColumn rename -> renameColumn(rename, context);
+      case ColumnCommand.SetDefault set -> setDefault(set, context);
+      case ColumnCommand.SetType set -> setType(set, context);
+      case ColumnCommand.SetRequired set -> setRequired(set, context);
+      case ColumnCommand.CommentColumn comment ->
+          new CommentStatements(catalogs, access).column(comment, context);
+    };
+  }
+
+  private CommandOutput addColumn(
+      ColumnCommand.AddColumn add, QueryContext context, Progress progress)
       throws InterruptedException {
     Table table = load(add.table(), context);
     String column = add.column().name();
     if (add.ifNotExists() && findColumn(table.schema(), column).isPresent()) {
-      return CommandResults.status("column " + column + " already exists");
+      return CommandOutput.status("column " + column + " already exists");
     }
     Type type = requireAddable(table.schema(), add.column());
     String expression = add.column().defaultSql();
@@ -62,13 +81,13 @@ final class ColumnStatements {
       DefaultExpressions.require(column, type, expression);
     }
     if (add.column().required() || (expression != null && !expression.equalsIgnoreCase("NULL"))) {
-      ColumnBackfill.add(data.writer(), table, add.column(), type, context, progress);
-      return CommandResults.status("column " + column + " added");
+      ColumnBackfill.add(writer, table, add.column(), type, context, progress);
+      return CommandOutput.status("column " + column + " added");
     }
     IcebergCatalogCalls.run(
         "add the column " + column,
         () -> table.updateSchema().addColumn(null, column, type, add.column().comment()).commit());
-    return CommandResults.status("column " + column + " added");
+    return CommandOutput.status("column " + column + " added");
   }
 
   /** Returns the type of a column that can be added to the schema. */
@@ -89,7 +108,10 @@ final class ColumnStatements {
   }
 
   /** Applies the changes in order, as one commit. */
-  CommandResult alterColumns(TableCommand.AlterColumns alter, QueryContext context) {
+  private CommandOutput alterColumns(ColumnCommand.AlterColumns alter, QueryContext context) {
+    if (alter.changes().stream().anyMatch(ColumnCommand.DropColumn.class::isInstance)) {
+      access.find(alter.table(), context).ifPresent(ColumnStatements::requireUnrestricted);
+    }
     Transaction transaction = load(alter.table(), context).newTransaction();
     IcebergCatalogCalls.run(
         "change the columns of " + alter.table(),
@@ -97,12 +119,12 @@ final class ColumnStatements {
           alter.changes().forEach(change -> stage(transaction, change));
           transaction.commitTransaction();
         });
-    return CommandResults.status("columns changed");
+    return CommandOutput.status("columns changed");
   }
 
   private static void stage(Transaction transaction, TableCommand change) {
     Schema schema = transaction.table().schema();
-    if (change instanceof TableCommand.AddColumn add) {
+    if (change instanceof ColumnCommand.AddColumn add) {
       TableCommand.ColumnDefinition column = add.column();
       if (!add.ifNotExists() || findColumn(schema, column.name()).isEmpty()) {
         Type type = requireAddable(schema, column);
@@ -110,7 +132,7 @@ final class ColumnStatements {
       }
       return;
     }
-    TableCommand.DropColumn drop = (TableCommand.DropColumn) change;
+    ColumnCommand.DropColumn drop = (ColumnCommand.DropColumn) change;
     if (!drop.ifExists() || findColumn(schema, drop.column()).isPresent()) {
       stageDrop(transaction, requireDroppable(transaction.table(), drop.column()));
     }
@@ -121,11 +143,12 @@ final class ColumnStatements {
     transaction.updateProperties().remove(ColumnDefaults.property(field)).commit();
   }
 
-  CommandResult dropColumn(TableCommand.DropColumn drop, QueryContext context) {
+  private CommandOutput dropColumn(ColumnCommand.DropColumn drop, QueryContext context) {
+    access.find(drop.table(), context).ifPresent(ColumnStatements::requireUnrestricted);
     Table table = load(drop.table(), context);
     Optional<Types.NestedField> column = findColumn(table.schema(), drop.column());
     if (column.isEmpty() && drop.ifExists()) {
-      return CommandResults.status("column " + drop.column() + " does not exist");
+      return CommandOutput.status("column " + drop.column() + " does not exist");
     }
     Types.NestedField field = requireDroppable(table, drop.column());
     IcebergCatalogCalls.run(
@@ -135,7 +158,7 @@ final class ColumnStatements {
           stageDrop(change, field);
           change.commitTransaction();
         });
-    return CommandResults.status("column " + field.name() + " dropped");
+    return CommandOutput.status("column " + field.name() + " dropped");
   }
 
   private static Types.NestedField requireDroppable(Table table, String column) {
@@ -166,7 +189,8 @@ final class ColumnStatements {
     return field;
   }
 
-  CommandResult renameColumn(TableCommand.RenameColumn rename, QueryContext context) {
+  private CommandOutput renameColumn(ColumnCommand.RenameColumn rename, QueryContext context) {
+    access.find(rename.table(), context).ifPresent(ColumnStatements::requireUnrestricted);
     Table table = load(rename.table(), context);
     String old = requireColumn(table.schema(), rename.column()).name();
     Optional<Types.NestedField> conflicting = findColumn(table.schema(), rename.newName());
@@ -188,10 +212,10 @@ final class ColumnStatements {
           }
           change.commitTransaction();
         });
-    return CommandResults.status("column " + old + " renamed to " + rename.newName());
+    return CommandOutput.status("column " + old + " renamed to " + rename.newName());
   }
 
-  CommandResult setDefault(TableCommand.SetDefault set, QueryContext context) {
+  private CommandOutput setDefault(ColumnCommand.SetDefault set, QueryContext context) {
     Table table = load(set.table(), context);
     Types.NestedField field = requireColumn(table.schema(), set.column());
     String expression = set.expression();
@@ -211,11 +235,11 @@ final class ColumnStatements {
               .commit();
           change.commitTransaction();
         });
-    return CommandResults.status(
+    return CommandOutput.status(
         "default of column " + field.name() + (expression == null ? " dropped" : " set"));
   }
 
-  CommandResult setType(TableCommand.SetType set, QueryContext context) {
+  private CommandOutput setType(ColumnCommand.SetType set, QueryContext context) {
     Table table = load(set.table(), context);
     Types.NestedField field = requireColumn(table.schema(), set.column());
     Map<Integer, Type.PrimitiveType> widened = TypeWidening.plan(field, set.type());
@@ -227,19 +251,19 @@ final class ColumnStatements {
           widened.forEach((id, type) -> update.updateColumn(schema.findColumnName(id), type));
           update.commit();
         });
-    return CommandResults.status(
+    return CommandOutput.status(
         "column "
             + field.name()
             + " is "
             + SqlTypeNames.of(table.schema().findType(field.fieldId())));
   }
 
-  CommandResult setRequired(TableCommand.SetRequired set, QueryContext context)
+  private CommandOutput setRequired(ColumnCommand.SetRequired set, QueryContext context)
       throws InterruptedException {
     Table table = load(set.table(), context);
     Types.NestedField field = requireColumn(table.schema(), set.column());
     if (set.required()) {
-      new NotNullChange(data.writer()).apply(table, field, context);
+      new NotNullChange(writer).apply(table, field, context);
     } else if (table.schema().identifierFieldIds().contains(field.fieldId())) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
@@ -250,7 +274,7 @@ final class ColumnStatements {
           "allow NULL in the column " + field.name(),
           () -> table.updateSchema().makeColumnOptional(field.name()).commit());
     }
-    return CommandResults.status(
+    return CommandOutput.status(
         "column " + field.name() + (set.required() ? " is NOT NULL" : " allows NULL"));
   }
 
@@ -286,5 +310,20 @@ final class ColumnStatements {
         : schema.columns().stream()
             .filter(field -> field.name().toLowerCase(Locale.ROOT).equals(folded))
             .findFirst();
+  }
+
+  /**
+   * Row filters and masks refer to columns by name. A caller who is subject to them could read past
+   * them by moving a name.
+   */
+  private static void requireUnrestricted(Relation table) {
+    if (table.getPolicy().getRowFiltersCount() > 0 || table.getPolicy().getColumnMasksCount() > 0) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "a row filter or column mask on "
+              + TableAccess.identifier(table)
+              + " applies to you, so you cannot rename or drop its columns",
+          "Ask an administrator to change the table.");
+    }
   }
 }

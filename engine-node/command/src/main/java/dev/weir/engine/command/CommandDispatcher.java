@@ -2,29 +2,37 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.owner.Ownership;
+import dev.weir.contracts.owner.OwnershipStore;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.StatementEffect;
 import dev.weir.engine.analyzer.command.AccessCommand;
 import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.ConnectionCommand;
 import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.Descriptor;
+import dev.weir.engine.analyzer.command.DynamicTableCommand;
 import dev.weir.engine.analyzer.command.LogCommand;
 import dev.weir.engine.analyzer.command.SessionCommand;
-import dev.weir.engine.analyzer.command.SetCommand;
 import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.analyzer.command.StreamCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.command.Target;
+import dev.weir.engine.analyzer.command.WarehouseCommand;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.transaction.ScopeAudit;
-import dev.weir.engine.transaction.ScopeRules;
 import dev.weir.engine.transaction.TransactionStatements;
 import dev.weir.engine.write.commit.ResubmittedWrites;
+import dev.weir.engine.write.ddl.TransactionRebase;
 import dev.weir.engine.write.dml.ParameterRows;
 import dev.weir.engine.write.dml.QueryColumns;
 import dev.weir.engine.write.dml.StatementParameters;
@@ -32,14 +40,15 @@ import dev.weir.engine.write.file.WriteResult;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.engine.write.table.TableAccess;
+import dev.weir.engine.write.table.WriteStep;
 import dev.weir.storage.StorageFailures;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.iceberg.catalog.TableIdentifier;
-import org.jspecify.annotations.Nullable;
 
 /** Parses statements that are not queries and dispatches each to the handler for its kind. */
 public final class CommandDispatcher implements CommandRunner {
@@ -47,10 +56,11 @@ public final class CommandDispatcher implements CommandRunner {
       Set.of(ErrorCode.COMMIT_CONFLICT, ErrorCode.PRIMARY_KEY_DUPLICATE, ErrorCode.ALREADY_EXISTS);
 
   private final TableAccess access;
-  private final DataStatementExecutor data;
+  private final ScheduledWrites writes;
   private final ResubmittedWrites resubmitted;
   private final CatalogStatements catalog;
-  private final PolicyEffects policies;
+  private final ManagedObjectEdits managed;
+  private final ConflictRetries retries = new ConflictRetries();
   private final ShowStatements show;
   private final AccessStatements accessStatements;
   private final ConnectionStatements connectionStatements;
@@ -59,9 +69,12 @@ public final class CommandDispatcher implements CommandRunner {
   private final StatementParameters parameters;
   private final TransactionStatements transactions;
   private final StatementTables tables;
-  private final MetaServiceCalls meta;
-  private @Nullable WriteOrder order;
-  private StreamCommands streams = StreamCommands.UNSUPPORTED;
+  private final WriteOrder order;
+  private final StreamHandlers streaming;
+
+  /** The parts of the stream module that statements use. */
+  public record StreamHandlers(
+      Backlogs backlogs, StreamCommands streams, DynamicTableHandler dynamicTables) {}
 
   /**
    * Creates a dispatcher.
@@ -73,20 +86,22 @@ public final class CommandDispatcher implements CommandRunner {
    * @param databases opens sessions on external databases
    */
   public CommandDispatcher(
-      DataStatementExecutor data,
+      WriteServices data,
       CatalogProvider catalogs,
       MetaServiceCalls meta,
       SessionOpener sessions,
       ClusterDirectory clusters,
       UsageSource usage,
       ConnectionStore connections,
-      ExternalDatabases databases) {
+      ExternalDatabases databases,
+      StreamHandlers streaming) {
     this.access = new TableAccess(meta);
     QueryColumns queries = new QueryColumns(sessions);
     ViewStatements views = new ViewStatements(catalogs, access, queries);
-    this.data = data;
-    this.meta = meta;
+    this.writes = data.scheduled();
+    this.streaming = streaming;
     this.tables = new StatementTables(access, sessions);
+    this.order = new WriteOrder(streaming.backlogs(), tables, meta);
     this.resubmitted = new ResubmittedWrites(catalogs, access);
     DroppedTables dropped = new DroppedTables(meta, access);
     this.catalog =
@@ -97,13 +112,14 @@ public final class CommandDispatcher implements CommandRunner {
             views,
             queries,
             new DropStatements(catalogs, access, meta),
-            dropped);
-    this.policies = new PolicyEffects(access);
+            dropped,
+            streaming.dynamicTables());
+    this.managed = new ManagedObjectEdits(meta.call(OwnershipStore::new), access);
     this.show =
         new ShowStatements(
             access,
             queries,
-            new TableDescriptions(catalogs, access, clusters),
+            new TableDescriptions(catalogs, access, clusters, streaming.dynamicTables()),
             new TenantLists(meta, access, clusters, usage),
             dropped,
             new RejectedRowsStatement(data.writer(), catalogs, access));
@@ -112,28 +128,14 @@ public final class CommandDispatcher implements CommandRunner {
     this.logStatements = new LogStatements(meta, access);
     this.columnRefresher = new ColumnRefresher(catalogs, connections, databases);
     this.parameters = new StatementParameters(catalogs, access, sessions);
-    this.transactions = new TransactionStatements(meta, catalogs, data.rebase());
-  }
-
-  /** Sets the handler of stream statements. Call it before the first statement. */
-  public CommandDispatcher withStreams(StreamCommands handler) {
-    streams = handler;
-    return this;
-  }
-
-  /** Orders statements after streamed rows. Call it before the first statement. */
-  public CommandDispatcher withBacklogs(Backlogs backlogs) {
-    order = new WriteOrder(backlogs, tables, meta);
-    return this;
+    this.transactions =
+        new TransactionStatements(meta, catalogs, new TransactionRebase(data.writer()));
   }
 
   @Override
-  public void applyBacklogs(
-      @Nullable Command command, QueryContext context, Consumer<String> warnings)
+  public void applyBacklogs(Descriptor statement, QueryContext context, Consumer<String> warnings)
       throws InterruptedException {
-    if (order != null) {
-      order.applyBacklogs(command, context, warnings);
-    }
+    order.applyBacklogs(statement, context, warnings);
   }
 
   @Override
@@ -148,7 +150,11 @@ public final class CommandDispatcher implements CommandRunner {
       ConnectionDefinitions.requireStorable(connection, context.caller());
     }
     if (command instanceof StreamCommand stream) {
-      streams.check(stream, context.caller());
+      streaming.streams().check(stream, context.caller());
+    }
+    if (command.descriptor().target() instanceof Target.Table table
+        && table.change() == Target.Change.NONE) {
+      Relation unused = access.relation(table.name(), context);
     }
     return parameters.types(command, context);
   }
@@ -169,32 +175,40 @@ public final class CommandDispatcher implements CommandRunner {
   }
 
   @Override
-  public CommandResult run(Command command, QueryContext context, Progress progress)
+  public CommandResult run(WarehouseCommand command, QueryContext context, Progress progress)
       throws InterruptedException {
-    ScopeRules.require(command, context, access);
-    ScopeAudit.amend(command, context, access, progress.usage());
-    if (!context.caller().inTransaction() || command instanceof SessionCommand) {
-      return execute(command, context, progress);
+    Descriptor statement = command.descriptor();
+    TransactionStatements.requireAllowed(statement, context.caller());
+    ScopeAudit.amend(statement, context, access, progress.usage());
+    List<Ownership> edited = managed.list(statement.target(), context);
+    CommandOutput output = execute(command, statement, context, progress);
+    if (statement.target() instanceof Target.Table table && table.change().affectsPolicies()) {
+      TableIdentifier name =
+          table.change().creates() ? TableAccess.qualified(table.name(), context) : table.name();
+      new ClosedTableWarnings(access).warnIfClosed(name, context, progress);
     }
-    CommandResult result = execute(command, context, progress);
-    if (result.affectedRows() == 0) {
-      tables
-          .findSearched(command, context)
-          .forEach(uuid -> transactions.recordSearch(uuid, context));
+    if (context.caller().inTransaction()
+        && statement.transaction() == Descriptor.InTransaction.ALLOWED) {
+      if (output.affectedRows() == 0) {
+        tables
+            .findSearched(statement, context)
+            .forEach(uuid -> transactions.recordSearch(uuid, context));
+      }
+      transactions.deferLineage(context, progress);
     }
-    transactions.deferLineage(context, progress);
-    return result;
+    edited.forEach(object -> managed.recordEdit(object, context, progress));
+    return output.toResult(statement.result());
   }
 
-  private CommandResult execute(Command command, QueryContext context, Progress progress)
+  private CommandOutput execute(
+      WarehouseCommand command, Descriptor statement, QueryContext context, Progress progress)
       throws InterruptedException {
+    WriteStep<CommandOutput> handler =
+        () -> retries.run(statement, context, () -> dispatch(command, context, progress));
     try {
-      return switch (command) {
-        case DataCommand change -> runOnce(change, change.table(), context, progress);
-        case TableCommand.CreateTableAs create ->
-            runOnce(create, create.table(), context, progress);
-        default -> dispatch(command, context, progress);
-      };
+      return statement.effect() == StatementEffect.DEDUPLICATED
+          ? runOnce(((Target.Table) statement.target()).name(), context, handler)
+          : handler.run();
     } catch (RuntimeException failure) {
       // Iceberg reads manifests lazily, so a storage failure can surface in any statement.
       throw StorageFailures.isUnavailable(failure)
@@ -207,53 +221,46 @@ public final class CommandDispatcher implements CommandRunner {
    * Runs a write statement, unless an earlier execution with the same write ID (its idempotency
    * key) has already committed.
    */
-  private CommandResult runOnce(
-      Command write, TableIdentifier table, QueryContext context, Progress progress)
+  private CommandOutput runOnce(
+      TableIdentifier table, QueryContext context, WriteStep<CommandOutput> handler)
       throws InterruptedException {
     OptionalLong before = resubmitted.findRows(table, context);
     if (before.isPresent()) {
-      return CommandResults.count(before.getAsLong());
+      return CommandOutput.count(before.getAsLong());
     }
     try {
-      return dispatch(write, context, progress);
+      return handler.run();
     } catch (WeirException failure) {
       // An earlier execution of the same write may have committed in the meantime and caused this
       // failure.
       if (!CAUSED_BY_OTHER_COMMIT.contains(failure.code())) {
         throw failure;
       }
-      return CommandResults.count(resubmitted.findRows(table, context).orElseThrow(() -> failure));
+      return CommandOutput.count(resubmitted.findRows(table, context).orElseThrow(() -> failure));
     }
   }
 
-  private CommandResult dispatch(Command command, QueryContext context, Progress progress)
+  private CommandOutput dispatch(WarehouseCommand command, QueryContext context, Progress progress)
       throws InterruptedException {
     return switch (command) {
-      case DataCommand change -> toCommandResult(data.run(change, context, progress));
-      case TableCommand change ->
-          policies.run(change, context, progress, () -> catalog.run(change, context, progress));
+      case DataCommand change -> toOutput(writes.run(change, context, progress));
+      case TableCommand change -> catalog.run(change, context, progress);
       case ShowCommand showCommand -> show.run(showCommand, context, progress);
       case AccessCommand change -> accessStatements.run(change, context);
       case ConnectionCommand change -> connectionStatements.run(change, context, progress);
       case LogCommand log -> logStatements.run(log, context);
-      case StreamCommand stream -> streams.run(stream, context.caller(), progress);
-      case SetCommand set -> CommandResults.status("max_threads = " + set.maxThreads());
+      case StreamCommand stream -> streaming.streams().run(stream, context.caller(), progress);
+      case DynamicTableCommand table -> streaming.dynamicTables().run(table, context, progress);
       case SessionCommand session -> transactions.run(session, context, progress);
-      default -> throw new IllegalArgumentException("unknown command kind: " + command.kind());
     };
   }
 
-  private static CommandResult toCommandResult(WriteResult result) {
+  private static CommandOutput toOutput(WriteResult result) {
     if (result.rejectReport() == null && result.notes().isEmpty()) {
-      return CommandResults.count(result.rows());
+      return CommandOutput.count(result.rows());
     }
-    return CommandResults.table(
-            "count", "BIGINT", "rejected", "BIGINT", "reject_report", "VARCHAR", "notes", "VARCHAR")
-        .add(
-            result.rows(),
-            result.rejectedRows(),
-            result.rejectReport(),
-            String.join("\n", result.notes()))
-        .result(result.rows());
+    String notes = String.join("\n", result.notes());
+    return new CommandOutput(new ArrayList<>(), result.rows())
+        .add(result.rows(), result.rejectedRows(), result.rejectReport(), notes);
   }
 }

@@ -5,7 +5,8 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.ColumnCommand;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.session.QueryContext;
@@ -44,7 +45,7 @@ final class CommentStatements {
     this.access = access;
   }
 
-  CommandResult namespace(TableCommand.CommentNamespace comment, QueryContext context) {
+  CommandOutput namespace(TableCommand.CommentNamespace comment, QueryContext context) {
     TableAccess.requireAdmin(context.caller(), "COMMENT ON NAMESPACE");
     Namespace name = TableAccess.namespace(access.requireNamespace(comment.namespace(), context));
     // Iceberg's REST client looks up a null key, which Map.of and Set.of reject.
@@ -56,7 +57,7 @@ final class CommentStatements {
         () -> namespaces.removeProperties(name, Collections.singleton(PROPERTY)));
   }
 
-  CommandResult relation(TableCommand.CommentRelation comment, QueryContext context) {
+  CommandOutput relation(TableCommand.CommentRelation comment, QueryContext context) {
     RelationKind kind = comment.view() ? RelationKind.VIEW : RelationKind.TABLE;
     TableIdentifier name =
         TableAccess.identifier(access.require(comment.name(), kind, Privilege.ALTER, context));
@@ -76,7 +77,7 @@ final class CommentStatements {
         () -> update.remove(PROPERTY).commit());
   }
 
-  CommandResult column(TableCommand.CommentColumn comment, QueryContext context) {
+  CommandOutput column(ColumnCommand.CommentColumn comment, QueryContext context) {
     Relation relation = access.relation(comment.table(), context);
     TableAccess.requirePrivilege(relation, Privilege.ALTER, context.caller());
     TableIdentifier name = TableAccess.identifier(relation);
@@ -123,12 +124,11 @@ final class CommentStatements {
     next.commit();
   }
 
-  private static CommandResult commit(
+  private static CommandOutput commit(
       String object, String comment, Consumer<String> set, Runnable remove) {
     IcebergCatalogCalls.run(
         "set the comment of the " + object, comment.isEmpty() ? remove : () -> set.accept(comment));
-    return CommandResults.status(
-        "comment of " + object + (comment.isEmpty() ? " removed" : " set"));
+    return CommandOutput.status("comment of " + object + (comment.isEmpty() ? " removed" : " set"));
   }
 
   private Table table(TableIdentifier name, QueryContext context) {

@@ -3,7 +3,7 @@ package dev.weir.engine.command;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.ConnectionCommand;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
@@ -51,7 +51,7 @@ final class ConnectionStatements {
     this.definitions = new ConnectionDefinitions(connections, databases.cipher());
   }
 
-  CommandResult run(ConnectionCommand command, QueryContext context, Progress progress) {
+  CommandOutput run(ConnectionCommand command, QueryContext context, Progress progress) {
     TableAccess.requireAdmin(context.caller(), command.kind());
     return switch (command) {
       case ConnectionCommand.CreateConnection create -> create(create, context, progress);
@@ -61,7 +61,7 @@ final class ConnectionStatements {
     };
   }
 
-  private CommandResult create(
+  private CommandOutput create(
       ConnectionCommand.CreateConnection create, QueryContext context, Progress progress) {
     ConnectionSettings settings =
         definitions.build(create.name(), create.settings(), create.credentials(), context);
@@ -103,7 +103,7 @@ final class ConnectionStatements {
     return summarize(found);
   }
 
-  private CommandResult test(ConnectionCommand.TestConnection test, QueryContext context) {
+  private CommandOutput test(ConnectionCommand.TestConnection test, QueryContext context) {
     if (test.settings() != null) {
       return summarize(
           readCatalog(
@@ -135,10 +135,8 @@ final class ConnectionStatements {
     return found;
   }
 
-  private static CommandResult summarize(ExternalCatalog found) {
-    return CommandResults.table("server", "VARCHAR", "tables", "BIGINT")
-        .add(found.server(), found.tables().size())
-        .result();
+  private static CommandOutput summarize(ExternalCatalog found) {
+    return new CommandOutput().add(found.server(), found.tables().size());
   }
 
   /**
@@ -237,10 +235,10 @@ final class ConnectionStatements {
     return all;
   }
 
-  private CommandResult drop(ConnectionCommand.DropConnection drop, Caller caller) {
+  private CommandOutput drop(ConnectionCommand.DropConnection drop, Caller caller) {
     if (connections.find(drop.name()).isEmpty()) {
       if (drop.ifExists()) {
-        return CommandResults.status("connection " + drop.name() + " does not exist");
+        return CommandOutput.status("connection " + drop.name() + " does not exist");
       }
       throw ConnectionStore.notFound(drop.name());
     }
@@ -260,26 +258,11 @@ final class ConnectionStatements {
           });
     }
     connections.delete(drop.name());
-    return CommandResults.status("connection " + drop.name() + " dropped");
+    return CommandOutput.status("connection " + drop.name() + " dropped");
   }
 
-  private CommandResult list() {
-    CommandResults.Table result =
-        CommandResults.table(
-            "name",
-            "VARCHAR",
-            "type",
-            "VARCHAR",
-            "host",
-            "VARCHAR",
-            "database",
-            "VARCHAR",
-            "secret",
-            "VARCHAR",
-            "stored_credentials",
-            "BOOLEAN",
-            "settings",
-            "VARCHAR");
+  private CommandOutput list() {
+    CommandOutput result = new CommandOutput();
     connections
         .list()
         .forEach(
@@ -292,6 +275,6 @@ final class ConnectionStatements {
                     each.secret(),
                     each.credentials() != null,
                     each.withCredentials(null).toJson()));
-    return result.result();
+    return result;
   }
 }

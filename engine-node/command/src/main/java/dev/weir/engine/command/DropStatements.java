@@ -9,7 +9,7 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.query.Caller;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.command.TableCommand.Dependents;
@@ -47,11 +47,11 @@ final class DropStatements {
     this.meta = meta;
   }
 
-  CommandResult relation(TableCommand.DropRelation drop, QueryContext context, Progress progress) {
+  CommandOutput relation(TableCommand.DropRelation drop, QueryContext context, Progress progress) {
     String noun = drop.view() ? "view " : "table ";
     TableIdentifier name = TableAccess.qualified(drop.name(), context);
     if (drop.ifExists() && access.find(drop.name(), context).isEmpty()) {
-      return CommandResults.status(noun + name + " does not exist");
+      return CommandOutput.status(noun + name + " does not exist");
     }
     Relation relation =
         access.require(
@@ -74,10 +74,10 @@ final class DropStatements {
     send(
         request(Stream.concat(Stream.of(relation), views.stream()).toList(), context.caller())
             .setPurge(drop.purge()));
-    return CommandResults.status(noun + exact + " dropped" + with(views));
+    return CommandOutput.status(noun + exact + " dropped" + with(views));
   }
 
-  CommandResult namespace(
+  CommandOutput namespace(
       TableCommand.DropNamespace drop, QueryContext context, Progress progress) {
     Namespace namespace = drop.namespace();
     TableAccess.requireAdmin(context.caller(), "DROP NAMESPACE");
@@ -89,13 +89,13 @@ final class DropStatements {
     if (caller.inTransaction()
         ? stage(namespace, contents, caller)
         : drop(namespace, contents, caller)) {
-      return CommandResults.status(
+      return CommandOutput.status(
           "namespace " + namespace + " dropped" + with(contents.relations()));
     }
     if (!drop.ifExists()) {
       throw TableAccess.namespaceNotFound(namespace);
     }
-    return CommandResults.status("namespace " + namespace + " does not exist");
+    return CommandOutput.status("namespace " + namespace + " does not exist");
   }
 
   /**

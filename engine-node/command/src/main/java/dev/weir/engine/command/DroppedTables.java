@@ -9,10 +9,10 @@ import dev.weir.contracts.meta.v1.ListDroppedTablesResponse;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.command.MaintenanceCommand;
 import dev.weir.engine.analyzer.command.ShowCommand;
-import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.parse.LikePattern;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.session.QueryContext;
@@ -39,21 +39,10 @@ final class DroppedTables {
     this.access = access;
   }
 
-  CommandResult show(ShowCommand.ShowDropped show, QueryContext context, Progress progress) {
+  CommandOutput show(ShowCommand.ShowDropped show, QueryContext context, Progress progress) {
     Predicate<String> nameFilter =
         show.like() == null ? name -> true : LikePattern.ofName(show.like());
-    CommandResults.Table result =
-        CommandResults.table(
-            "namespace",
-            "VARCHAR",
-            "name",
-            "VARCHAR",
-            "dropped_at",
-            "VARCHAR",
-            "dropped_by",
-            "VARCHAR",
-            "retained_until",
-            "VARCHAR");
+    CommandOutput result = new CommandOutput();
     ListDroppedTablesResponse listed = list(null, context.caller());
     for (DroppedTable table : listed.getTablesList()) {
       RelationName name = RelationName.of(table.getName());
@@ -74,10 +63,10 @@ final class DroppedTables {
               + listed.getTablesCount()
               + " most recently dropped tables were searched. UNDROP TABLE also finds older ones.");
     }
-    return result.result();
+    return result;
   }
 
-  CommandResult undrop(TableCommand.Undrop undrop, QueryContext context, Progress progress) {
+  CommandOutput undrop(MaintenanceCommand.Undrop undrop, QueryContext context, Progress progress) {
     DroppedTable table = require(undrop.table(), context).getFirst();
     TableIdentifier name = identifier(table);
     access.requireCreate(name.namespace(), context);
@@ -100,19 +89,19 @@ final class DroppedTables {
               + name
               + " were not restored, because those roles were dropped or changed. Check SHOW GRANTS.");
     }
-    return CommandResults.status(
+    return CommandOutput.status(
         "table "
             + name
             + " undropped, as it was at "
             + Instant.ofEpochMilli(table.getDroppedEpochMillis()));
   }
 
-  CommandResult purge(TableCommand.Purge purge, QueryContext context) {
+  CommandOutput purge(MaintenanceCommand.Purge purge, QueryContext context) {
     List<DroppedTable> tables = require(purge.table(), context);
     for (DroppedTable table : tables) {
       var unused = meta.call(stub -> stub.purgeDroppedTable(request(table, context)));
     }
-    return CommandResults.status(
+    return CommandOutput.status(
         tables.size()
             + (tables.size() == 1 ? " dropped table" : " dropped tables")
             + " named "

@@ -2,7 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.query.Caller;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.storage.iceberg.FileKeyRange;
 import dev.weir.storage.iceberg.KeyRanges;
 import dev.weir.storage.iceberg.LiveRows;
@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.Schema;
@@ -33,24 +32,6 @@ import org.jspecify.annotations.Nullable;
  * PARTITIONS.
  */
 final class FileListing {
-  private static final List<String> FILE_COLUMNS =
-      List.of(
-          "file",
-          "VARCHAR",
-          "rows",
-          "BIGINT",
-          "bytes",
-          "BIGINT",
-          "row_groups",
-          "BIGINT",
-          "key_min",
-          "VARCHAR",
-          "key_max",
-          "VARCHAR",
-          "partition",
-          "VARCHAR");
-  private static final List<String> OWNER_COLUMNS =
-      List.of("overlaps", "BIGINT", "owners", "VARCHAR", "preloaded", "BOOLEAN");
 
   private final Table table;
   private final boolean filtered;
@@ -62,19 +43,17 @@ final class FileListing {
     this.unrestricted = caller.admin() || isUnrestricted(policy);
   }
 
-  CommandResult files() {
-    CommandResults.Table result = CommandResults.table(FILE_COLUMNS.toArray(String[]::new));
+  CommandOutput files() {
+    CommandOutput result = new CommandOutput();
     list().forEach(task -> result.add(row(task).toArray()));
-    return result.result();
+    return result;
   }
 
   /**
    * Lists the files in key order, with the number of files that each overlaps, and their owners.
    */
-  CommandResult partitions(ClusterDirectory.Owners owners) {
-    CommandResults.Table result =
-        CommandResults.table(
-            Stream.concat(FILE_COLUMNS.stream(), OWNER_COLUMNS.stream()).toArray(String[]::new));
+  CommandOutput partitions(ClusterDirectory.Owners owners) {
+    CommandOutput result = new CommandOutput();
     List<FileScanTask> tasks = list();
     Map<String, FileScanTask> byLocation = new HashMap<>();
     tasks.forEach(task -> byLocation.put(task.file().location(), task));
@@ -90,7 +69,7 @@ final class FileListing {
                 result.add(row.toArray());
               });
     }
-    return result.result();
+    return result;
   }
 
   private List<FileScanTask> list() {

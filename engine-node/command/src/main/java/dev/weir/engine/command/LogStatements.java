@@ -18,7 +18,7 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.TrimLogRequest;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.LogCommand;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.MetaServiceCalls;
@@ -40,7 +40,7 @@ final class LogStatements {
     this.access = access;
   }
 
-  CommandResult run(LogCommand command, QueryContext context) {
+  CommandOutput run(LogCommand command, QueryContext context) {
     Caller caller = context.caller();
     Relation relation =
         access.require(command.table(), RelationKind.TABLE, Privilege.INSERT, context);
@@ -66,15 +66,9 @@ final class LogStatements {
     return meta.call(stub -> stub.readLog(request));
   }
 
-  private static CommandResult backlog(LogStatus log) {
+  private static CommandOutput backlog(LogStatus log) {
     long records = log.getAppended().getSequence() - log.getApplied().getSequence();
-    return CommandResults.table(
-            "rows", "BIGINT",
-            "bytes", "BIGINT",
-            "records", "BIGINT",
-            "lag_seconds", "DOUBLE",
-            "next_record", "BIGINT",
-            "error", "VARCHAR")
+    return new CommandOutput()
         .add(
             log.getAppended().getRows() - log.getApplied().getRows(),
             log.getAppended().getBytes() - log.getApplied().getBytes(),
@@ -88,21 +82,14 @@ final class LogStatements {
                         log.getError().getMessage(),
                         log.getError().getHint())
                     .strip()
-                : null)
-        .result();
+                : null);
   }
 
   /** Lists the caller's channels, or those of all users for an administrator. */
-  private CommandResult channels(LogTable table, Caller caller) {
+  private CommandOutput channels(LogTable table, Caller caller) {
     ListChannelsRequest request = ListChannelsRequest.newBuilder().setTable(table).build();
     ListChannelsResponse response = meta.call(stub -> stub.listChannels(request));
-    CommandResults.Table result =
-        CommandResults.table(
-            "user", "VARCHAR",
-            "channel", "VARCHAR",
-            "offset", "BIGINT",
-            "applied", "BOOLEAN",
-            "last_batch", "VARCHAR");
+    CommandOutput result = new CommandOutput();
     for (LogChannel channel : response.getChannelsList()) {
       String owner = channel.getName().getPrincipalId();
       if (caller.isAdminOr(owner)) {
@@ -114,11 +101,11 @@ final class LogStatements {
             Instant.ofEpochMilli(channel.getAppendedMillis()));
       }
     }
-    return result.result();
+    return result;
   }
 
   /** Trims the record that blocks the log. Its object remains until VACUUM deletes it. */
-  private CommandResult discard(LogTable table, LogCommand.DiscardRecord command) {
+  private CommandOutput discard(LogTable table, LogCommand.DiscardRecord command) {
     ReadLogResponse backlog = read(table);
     LogStatus log = backlog.getStatus();
     if (!log.hasError() || command.sequence() != log.getApplied().getSequence() + 1) {
@@ -152,6 +139,6 @@ final class LogStatements {
         command.sequence(),
         rows,
         record.getFile());
-    return CommandResults.count(rows);
+    return CommandOutput.count(rows);
   }
 }

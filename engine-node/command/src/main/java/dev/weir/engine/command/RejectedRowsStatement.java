@@ -5,7 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.session.QueryContext;
@@ -23,7 +23,7 @@ import org.apache.iceberg.catalog.TableIdentifier;
 /** Runs SHOW REJECTED ROWS. Thread-safe. */
 record RejectedRowsStatement(TableWriter writer, CatalogProvider catalogs, TableAccess access) {
 
-  CommandResult run(ShowCommand.ShowRejectedRows show, QueryContext context, Progress progress)
+  CommandOutput run(ShowCommand.ShowRejectedRows show, QueryContext context, Progress progress)
       throws InterruptedException {
     Table table = VerifiedCommits.load(catalogs, requireReadable(show.table(), context), context);
     List<RejectedRows.Row> rows;
@@ -40,23 +40,12 @@ record RejectedRowsStatement(TableWriter writer, CatalogProvider catalogs, Table
               : "%s older rows were rejected. A table retains the last %s rejected rows for %s days."
                   .formatted(older, RejectedRows.ROWS_MAX, RejectedRows.RETENTION.toDays()));
     }
-    CommandResults.Table result =
-        CommandResults.table(
-            "number",
-            "BIGINT",
-            "rejected_at",
-            "VARCHAR",
-            "position",
-            "VARCHAR",
-            "reason",
-            "VARCHAR",
-            "raw",
-            "VARCHAR");
+    CommandOutput result = new CommandOutput();
     for (RejectedRows.Row row : rows) {
       result.add(
           row.number(), row.rejectedAt().toString(), row.position(), row.reason(), row.raw());
     }
-    return result.result();
+    return result;
   }
 
   /** Policies cannot be applied to the raw text of a row, so the caller must have none. */

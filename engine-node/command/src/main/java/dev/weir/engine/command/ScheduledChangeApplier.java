@@ -22,7 +22,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * @param service the caller that loads and commits to the tables
  */
 record ScheduledChangeApplier(
-    DataStatementExecutor executor, WritePlanner planner, WriteScheduler scheduler, Caller service)
+    WriteExecutor executor, WritePlanner planner, WriteScheduler scheduler, Caller service)
     implements ChangeApplier {
   /** The time limit of one attempt, including the wait for a suspended cluster. */
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
@@ -66,7 +66,7 @@ record ScheduledChangeApplier(
     Instant now = Instant.now();
     return new QueryContext(
         "stream-" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()),
-        QueryRequest.of(service, changes.kind(), Origin.of(Origin.Kind.SYSTEM))
+        QueryRequest.of(service, "APPLY CHANGES", Origin.of(Origin.Kind.SYSTEM))
             .withCluster(changes.cluster()),
         now,
         now.plus(TIMEOUT));

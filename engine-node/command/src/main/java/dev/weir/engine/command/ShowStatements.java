@@ -3,7 +3,7 @@ package dev.weir.engine.command;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.analyzer.parse.LikePattern;
@@ -40,7 +40,7 @@ final class ShowStatements {
     this.lists = lists;
   }
 
-  CommandResult run(ShowCommand command, QueryContext context, Progress progress)
+  CommandOutput run(ShowCommand command, QueryContext context, Progress progress)
       throws InterruptedException {
     return switch (command) {
       case ShowCommand.ShowTables show -> relations(show, context);
@@ -67,12 +67,11 @@ final class ShowStatements {
         : show.namespace();
   }
 
-  private CommandResult relations(ShowCommand.ShowTables show, QueryContext context) {
+  private CommandOutput relations(ShowCommand.ShowTables show, QueryContext context) {
     Namespace namespace = namespace(show, context);
     Predicate<String> nameFilter =
         show.like() == null ? name -> true : LikePattern.ofName(show.like());
-    CommandResults.Table table =
-        CommandResults.table("namespace", "VARCHAR", "name", "VARCHAR", "kind", "VARCHAR");
+    CommandOutput table = new CommandOutput();
     List<Relation> relations =
         access.list(context.caller(), null).getRelationsList().stream()
             .filter(
@@ -93,15 +92,15 @@ final class ShowStatements {
           relation.getName().getName(),
           relation.getKind() == RelationKind.VIEW ? "VIEW" : "TABLE");
     }
-    return table.result();
+    return table;
   }
 
-  private CommandResult describe(ShowCommand.DescribeQuery describe, QueryContext context)
+  private CommandOutput describe(ShowCommand.DescribeQuery describe, QueryContext context)
       throws InterruptedException {
-    CommandResults.Table table = TableDescriptions.columnsTable();
+    CommandOutput table = new CommandOutput();
     queries
         .describe(describe.query(), List.of(), context)
         .forEach(column -> table.add(column.getKey(), column.getValue(), true, false, null, null));
-    return table.result();
+    return table;
   }
 }

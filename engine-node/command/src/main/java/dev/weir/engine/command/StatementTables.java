@@ -4,21 +4,17 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.engine.analyzer.command.Command;
-import dev.weir.engine.analyzer.command.DataCommand;
-import dev.weir.engine.analyzer.command.LogCommand;
-import dev.weir.engine.analyzer.command.MergeClause;
-import dev.weir.engine.analyzer.command.ShowCommand;
-import dev.weir.engine.analyzer.command.SqlSlice;
-import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.command.Descriptor;
+import dev.weir.engine.analyzer.command.Sources;
+import dev.weir.engine.analyzer.command.Target;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.dml.ComposedSql;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.sql.SqlText;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,54 +27,14 @@ import org.jspecify.annotations.Nullable;
  * to report. Thread-safe.
  */
 record StatementTables(TableAccess access, SessionOpener sessions) {
-  /** Returns the table that a command changes or describes, if it has one. */
-  static Optional<TableIdentifier> targetOf(@Nullable Command command) {
-    return Optional.ofNullable(
-        switch (command) {
-          case DataCommand change -> change.table();
-          case TableCommand.CreateTable create when create.orReplace() -> create.table();
-          case TableCommand.CreateTableAs create when create.orReplace() -> create.table();
-          case TableCommand.CreateTableLike create -> targetOf(create.declared()).orElse(null);
-          case TableCommand.DropRelation drop -> drop.name();
-          case TableCommand.RenameRelation rename -> rename.name();
-          case TableCommand.CreateTag create -> create.table();
-          case TableCommand.Restore restore -> restore.table();
-          case TableCommand.SetOptions set -> set.table();
-          case TableCommand.CommentRelation comment -> comment.name();
-          case ShowCommand.ShowColumns show -> show.relation();
-          case ShowCommand.ShowCreate show -> show.relation();
-          case ShowCommand.ShowSnapshots show -> show.table();
-          case ShowCommand.ShowFiles show -> show.table();
-          case ShowCommand.ShowRejectedRows show -> show.table();
-          case ShowCommand.ShowRefs show -> show.table();
-          case LogCommand log -> log.table();
-          case null, default -> columnTargetOf(command);
-        });
-  }
-
-  /** Returns the table whose columns a command changes; null for any other command. */
-  static @Nullable TableIdentifier columnTargetOf(@Nullable Command command) {
-    return switch (command) {
-      case TableCommand.AddColumn add -> add.table();
-      case TableCommand.DropColumn drop -> drop.table();
-      case TableCommand.AlterColumns alter -> alter.table();
-      case TableCommand.RenameColumn rename -> rename.table();
-      case TableCommand.CommentColumn comment -> comment.table();
-      case TableCommand.SetDefault set -> set.table();
-      case TableCommand.SetType set -> set.table();
-      case TableCommand.SetRequired set -> set.table();
-      case null, default -> null;
-    };
-  }
 
   /**
    * Returns the UUIDs of the tables that a statement reads directly or through views.
    *
-   * @param command null for a query
    * @throws WeirException if DuckDB cannot parse the statement's query
    */
-  Set<String> findSources(@Nullable Command command, QueryContext context) {
-    String query = queryOf(command, context.request().sql());
+  Set<String> findSources(Descriptor statement, QueryContext context) {
+    String query = queryOf(statement, context.request().sql());
     if (query == null) {
       return Set.of();
     }
@@ -92,31 +48,24 @@ record StatementTables(TableAccess access, SessionOpener sessions) {
   }
 
   /** Returns the UUIDs of the tables that a command names outside its queries. */
-  Set<String> findNamed(@Nullable Command command, QueryContext context) {
-    return find(
-        Stream.concat(
-            targetOf(command).stream(),
-            command instanceof TableCommand.CreateTableLike like
-                ? Stream.of(like.source())
-                : Stream.empty()),
-        context);
+  Set<String> findNamed(Descriptor statement, QueryContext context) {
+    List<TableIdentifier> names = new ArrayList<>(statement.execution().sources().tables());
+    if (statement.target() instanceof Target.Table table
+        && table.change() != Target.Change.CREATE) {
+      names.add(table.name());
+    }
+    return find(names.stream(), context);
   }
 
   /** Returns the UUIDs of the tables in which a finished write has searched for rows. */
-  Set<String> findSearched(Command command, QueryContext context) {
+  Set<String> findSearched(Descriptor statement, QueryContext context) {
     Set<String> searched = new HashSet<>();
-    if (command instanceof DataCommand.Update
-        || command instanceof DataCommand.Delete
-        || command instanceof DataCommand.Merge) {
-      access
-          .find(((DataCommand) command).table(), context)
-          .map(Relation::getUuid)
-          .ifPresent(searched::add);
+    if (statement.target() instanceof Target.Table table
+        && table.change() == Target.Change.MATCHING_ROWS) {
+      access.find(table.name(), context).map(Relation::getUuid).ifPresent(searched::add);
     }
     try {
-      if (command instanceof DataCommand || command instanceof TableCommand.CreateTableAs) {
-        searched.addAll(findSources(command, context));
-      }
+      searched.addAll(findSources(statement, context));
     } catch (WeirException failure) {
       // Any other failure means that the query is in Trino's dialect.
       if (failure.code() == ErrorCode.UNAVAILABLE) {
@@ -152,63 +101,22 @@ record StatementTables(TableAccess access, SessionOpener sessions) {
   }
 
   /** Returns a query with all table references of a statement. It is parsed, but never bound. */
-  private static @Nullable String queryOf(@Nullable Command command, String sql) {
-    return switch (command) {
-      case null -> sql;
-      case TableCommand.CreateTableAs create -> create.query().text();
-      case TableCommand.CreateView create -> create.query().text();
-      case ShowCommand.DescribeQuery describe -> describe.query().text();
-      case DataCommand.Insert insert when mayReadTables(insert) ->
-          select(insert.with(), null, expressions(insert));
-      case DataCommand.Delete delete ->
-          select(delete.with(), delete.using(), Stream.ofNullable(delete.where()));
-      case DataCommand.Update update ->
-          select(update.with(), update.from(), expressions(update.assignments(), update.where()));
-      case DataCommand.Merge merge ->
-          select(
-              merge.with(),
-              merge.source(),
-              Stream.concat(
-                  Stream.ofNullable(merge.on()),
-                  merge.clauses().stream().flatMap(StatementTables::expressions)));
-      default -> null;
-    };
-  }
-
-  /** Returns false only if the statement certainly has no query other than VALUES. */
-  static boolean mayReadTables(DataCommand.Insert insert) {
-    return insert.with() != null || expressions(insert).anyMatch(SqlSlice::mayReadTables);
-  }
-
-  private static String select(
-      DataCommand.@Nullable With with, @Nullable SqlSlice from, Stream<SqlSlice> expressions) {
-    ComposedSql query =
-        (with == null ? new ComposedSql() : new ComposedSql().add(with.clause())).add("\nSELECT 1");
-    expressions
+  private static @Nullable String queryOf(Descriptor statement, String sql) {
+    if (statement.equals(Descriptor.QUERY)) {
+      return sql;
+    }
+    Sources sources = statement.execution().sources();
+    if (!sources.mayQueryTables()) {
+      return null;
+    }
+    ComposedSql query = new ComposedSql();
+    if (sources.with() != null) {
+      query.add(sources.with().clause());
+    }
+    query.add("\nSELECT 1");
+    sources.expressions().stream()
         .filter(each -> !each.isDefault())
         .forEach(each -> query.add(", (").add(each).add("\n)"));
-    return (from == null ? query : query.add(" FROM ").add(from)).text();
-  }
-
-  private static Stream<SqlSlice> expressions(DataCommand.Insert insert) {
-    DataCommand.Conflict conflict = insert.conflict();
-    return Stream.concat(
-        Stream.of(insert.query()),
-        conflict == null ? Stream.empty() : expressions(conflict.assignments(), conflict.where()));
-  }
-
-  private static Stream<SqlSlice> expressions(MergeClause clause) {
-    return switch (clause.action()) {
-      case MergeClause.Update update -> expressions(update.assignments(), clause.condition());
-      case MergeClause.Insert insert ->
-          Stream.concat(insert.values().stream(), Stream.ofNullable(clause.condition()));
-      default -> Stream.ofNullable(clause.condition());
-    };
-  }
-
-  private static Stream<SqlSlice> expressions(
-      List<DataCommand.Assignment> assignments, @Nullable SqlSlice condition) {
-    return Stream.concat(
-        assignments.stream().map(DataCommand.Assignment::value), Stream.ofNullable(condition));
+    return (sources.from() == null ? query : query.add(" FROM ").add(sources.from())).text();
   }
 }

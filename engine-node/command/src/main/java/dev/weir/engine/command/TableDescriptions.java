@@ -3,7 +3,7 @@ package dev.weir.engine.command;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.session.QueryContext;
@@ -27,40 +27,19 @@ import org.apache.iceberg.types.Types;
 import org.apache.iceberg.view.View;
 
 /** Describes a table or view: its columns, CREATE statement, snapshots and files. Thread-safe. */
-final class TableDescriptions {
-  private final CatalogProvider catalogs;
-  private final TableAccess access;
-  private final ClusterDirectory clusters;
+record TableDescriptions(
+    CatalogProvider catalogs,
+    TableAccess access,
+    ClusterDirectory clusters,
+    DynamicTableHandler dynamicTables) {
 
-  TableDescriptions(CatalogProvider catalogs, TableAccess access, ClusterDirectory clusters) {
-    this.clusters = clusters;
-    this.catalogs = catalogs;
-    this.access = access;
-  }
-
-  static CommandResults.Table columnsTable() {
-    return CommandResults.table(
-        "name",
-        "VARCHAR",
-        "type",
-        "VARCHAR",
-        "nullable",
-        "BOOLEAN",
-        "key",
-        "BOOLEAN",
-        "comment",
-        "VARCHAR",
-        "default",
-        "VARCHAR");
-  }
-
-  CommandResult columns(TableIdentifier name, QueryContext context) {
+  CommandOutput columns(TableIdentifier name, QueryContext context) {
     Relation relation = access.relation(name, context);
     Table table = relation.getKind() == RelationKind.VIEW ? null : table(relation, context);
     Schema schema = table == null ? view(relation, context).schema() : table.schema();
     ColumnDefaults defaults =
         table == null ? ColumnDefaults.NONE : ColumnDefaults.of(schema, table.properties());
-    CommandResults.Table result = columnsTable();
+    CommandOutput result = new CommandOutput();
     for (Types.NestedField field : schema.columns()) {
       result.add(
           field.name(),
@@ -70,55 +49,33 @@ final class TableDescriptions {
           field.doc(),
           defaults.describe(field));
     }
-    return result.result();
+    return result;
   }
 
-  CommandResult createStatement(TableIdentifier name, QueryContext context) {
+  CommandOutput createStatement(TableIdentifier name, QueryContext context) {
     Relation relation = access.relation(name, context);
     TableAccess.requirePrivilege(relation, Privilege.SELECT, context.caller());
     TableIdentifier exact = TableAccess.identifier(relation);
     String text =
         relation.getKind() == RelationKind.VIEW
             ? DdlFormatter.view(exact, view(relation, context))
-            : DdlFormatter.table(exact, table(relation, context));
-    return CommandResults.table("name", "VARCHAR", "statement", "VARCHAR")
-        .add(exact.toString(), text)
-        .result();
+            : dynamicTables
+                .findCreateStatement(relation)
+                .orElseGet(() -> DdlFormatter.table(exact, table(relation, context)));
+    return new CommandOutput().add(exact.toString(), text);
   }
 
-  CommandResult createStatement(Namespace namespace, QueryContext context) {
+  CommandOutput createStatement(Namespace namespace, QueryContext context) {
     var found = access.requireNamespace(namespace, context);
     Namespace exact = TableAccess.namespace(found);
-    return CommandResults.table("name", "VARCHAR", "statement", "VARCHAR")
-        .add(exact.toString(), DdlFormatter.namespace(exact, found.getComment()))
-        .result();
+    return new CommandOutput()
+        .add(exact.toString(), DdlFormatter.namespace(exact, found.getComment()));
   }
 
-  CommandResult snapshots(TableIdentifier name, QueryContext context) {
+  CommandOutput snapshots(TableIdentifier name, QueryContext context) {
     Relation relation = access.require(name, RelationKind.TABLE, Privilege.SELECT, context);
     Table table = table(relation, context);
-    CommandResults.Table result =
-        CommandResults.table(
-            "snapshot_id",
-            "BIGINT",
-            "parent_id",
-            "BIGINT",
-            "committed_at",
-            "VARCHAR",
-            "operation",
-            "VARCHAR",
-            "added_rows",
-            "BIGINT",
-            "deleted_rows",
-            "BIGINT",
-            "total_rows",
-            "BIGINT",
-            "added_files",
-            "BIGINT",
-            "total_files",
-            "BIGINT",
-            "current",
-            "BOOLEAN");
+    CommandOutput result = new CommandOutput();
     boolean filtered = relation.getPolicy().getRowFiltersCount() > 0;
     for (Snapshot snapshot : table.snapshots()) {
       Map<String, String> summary = snapshot.summary();
@@ -134,22 +91,13 @@ final class TableDescriptions {
           number(summary, SnapshotSummary.TOTAL_DATA_FILES_PROP),
           snapshot.equals(table.currentSnapshot()));
     }
-    return result.result();
+    return result;
   }
 
-  CommandResult refs(ShowCommand.ShowRefs show, QueryContext context) {
+  CommandOutput refs(ShowCommand.ShowRefs show, QueryContext context) {
     Table table =
         table(access.require(show.table(), RelationKind.TABLE, Privilege.SELECT, context), context);
-    CommandResults.Table result =
-        CommandResults.table(
-            "name",
-            "VARCHAR",
-            "snapshot_id",
-            "BIGINT",
-            "committed_at",
-            "VARCHAR",
-            "expires_at",
-            "VARCHAR");
+    CommandOutput result = new CommandOutput();
     for (String name : new TreeSet<>(table.refs().keySet())) {
       if (table.refs().get(name).isBranch() == show.branches()) {
         Snapshot snapshot = table.snapshot(name);
@@ -160,14 +108,14 @@ final class TableDescriptions {
             SnapshotTags.expiry(table, name).map(Instant::toString).orElse(null));
       }
     }
-    return result.result();
+    return result;
   }
 
   private static long number(Map<String, String> summary, String key) {
     return Long.parseLong(summary.getOrDefault(key, "0"));
   }
 
-  CommandResult files(ShowCommand.ShowFiles show, QueryContext context) {
+  CommandOutput files(ShowCommand.ShowFiles show, QueryContext context) {
     Relation relation = access.require(show.table(), RelationKind.TABLE, Privilege.SELECT, context);
     Table table = table(relation, context);
     FileListing listing = new FileListing(table, relation.getPolicy(), context.caller());

@@ -5,8 +5,8 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.engine.analyzer.command.CommandResult;
-import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.command.CommandOutput;
+import dev.weir.engine.analyzer.command.MaintenanceCommand;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.session.QueryContext;
@@ -36,7 +36,7 @@ final class TagStatements {
     this.access = access;
   }
 
-  CommandResult create(TableCommand.CreateTag create, QueryContext context) {
+  CommandOutput create(MaintenanceCommand.CreateTag create, QueryContext context) {
     String tag = create.tag();
     requireValidName(tag);
     Relation relation =
@@ -46,7 +46,7 @@ final class TagStatements {
     if (!hasTag(table, tag)) {
       requireRoom(table, name);
     } else if (create.ifNotExists()) {
-      return CommandResults.status("tag " + tag + " already exists");
+      return CommandOutput.status("tag " + tag + " already exists");
     } else if (!create.orReplace()) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
@@ -57,16 +57,16 @@ final class TagStatements {
     Instant expiry = create.retention() == null ? null : Instant.now().plus(create.retention());
     IcebergCatalogCalls.run(
         "create the tag " + tag, () -> SnapshotTags.set(table, tag, snapshot, expiry));
-    return CommandResults.status("tag " + tag + " created at snapshot " + snapshot.snapshotId());
+    return CommandOutput.status("tag " + tag + " created at snapshot " + snapshot.snapshotId());
   }
 
-  CommandResult drop(TableCommand.DropTag drop, QueryContext context) {
+  CommandOutput drop(MaintenanceCommand.DropTag drop, QueryContext context) {
     String tag = drop.tag();
     Table table =
         load(access.require(drop.table(), RelationKind.TABLE, Privilege.ALTER, context), context);
     if (!hasTag(table, tag)) {
       if (drop.ifExists()) {
-        return CommandResults.status("tag " + tag + " does not exist");
+        return CommandOutput.status("tag " + tag + " does not exist");
       }
       throw new WeirException(
           ErrorCode.VALUE_ERROR,
@@ -80,10 +80,11 @@ final class TagStatements {
           "Leave it in place; Weir moves it as snapshots expire.");
     }
     IcebergCatalogCalls.run("drop the tag " + tag, () -> SnapshotTags.remove(table, List.of(tag)));
-    return CommandResults.status("tag " + tag + " dropped");
+    return CommandOutput.status("tag " + tag + " dropped");
   }
 
-  private static Snapshot target(TableCommand.CreateTag create, RelationName name, Table table) {
+  private static Snapshot target(
+      MaintenanceCommand.CreateTag create, RelationName name, Table table) {
     if (create.target() != null) {
       return Pin.parse(create.byTime(), create.target())
           .snapshotOf(name, ((HasTableOperations) table).operations().current());

@@ -8,7 +8,7 @@ import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryUsage;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.ShowCommand.Subject;
 import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.engine.write.table.TableAccess;
@@ -39,7 +39,7 @@ final class TenantLists {
     this.clusters = clusters;
   }
 
-  CommandResult list(Subject subject, Caller caller) {
+  CommandOutput list(Subject subject, Caller caller) {
     return switch (subject) {
       case NAMESPACES -> namespaces(caller);
       case USERS -> users(caller);
@@ -50,18 +50,16 @@ final class TenantLists {
     };
   }
 
-  private CommandResult namespaces(Caller caller) {
-    CommandResults.Table result = CommandResults.table("namespace", "VARCHAR");
+  private CommandOutput namespaces(Caller caller) {
+    CommandOutput result = new CommandOutput();
     for (Namespace namespace : access.list(caller, null).getNamespacesList()) {
       result.add(String.join(".", namespace.getLevelsList()));
     }
-    return result.result();
+    return result;
   }
 
-  private CommandResult users(Caller caller) {
-    CommandResults.Table result =
-        CommandResults.table(
-            "name", "VARCHAR", "display_name", "VARCHAR", "admin", "BOOLEAN", "roles", "VARCHAR");
+  private CommandOutput users(Caller caller) {
+    CommandOutput result = new CommandOutput();
     List<Principal> principals =
         meta.call(
                 stub ->
@@ -77,7 +75,7 @@ final class TenantLists {
             String.join(", ", principal.getRolesList()));
       }
     }
-    return result.result();
+    return result;
   }
 
   private List<Role> visibleRoles(Caller caller) {
@@ -91,8 +89,8 @@ final class TenantLists {
         .toList();
   }
 
-  private CommandResult roles(Caller caller) {
-    CommandResults.Table result = CommandResults.table("name", "VARCHAR", "members", "VARCHAR");
+  private CommandOutput roles(Caller caller) {
+    CommandOutput result = new CommandOutput();
     for (Role role : visibleRoles(caller)) {
       List<String> members =
           role.getMembersList().stream()
@@ -100,22 +98,11 @@ final class TenantLists {
               .toList();
       result.add(role.getName(), String.join(", ", members));
     }
-    return result.result();
+    return result;
   }
 
-  private CommandResult grants(Caller caller) {
-    CommandResults.Table result =
-        CommandResults.table(
-            "role",
-            "VARCHAR",
-            "object",
-            "VARCHAR",
-            "privileges",
-            "VARCHAR",
-            "row_filter",
-            "VARCHAR",
-            "masked_columns",
-            "VARCHAR");
+  private CommandOutput grants(Caller caller) {
+    CommandOutput result = new CommandOutput();
     for (Role role : visibleRoles(caller)) {
       for (Grant grant : role.getGrantsList()) {
         result.add(
@@ -133,36 +120,11 @@ final class TenantLists {
                     .collect(Collectors.joining(", ")));
       }
     }
-    return result.result();
+    return result;
   }
 
-  private CommandResult usage(Caller caller) {
-    CommandResults.Table result =
-        CommandResults.table(
-            "user",
-            "VARCHAR",
-            "queries",
-            "BIGINT",
-            "failed_queries",
-            "BIGINT",
-            "cache_hits",
-            "BIGINT",
-            "rows_returned",
-            "BIGINT",
-            "bytes_scanned",
-            "BIGINT",
-            "cpu_millis",
-            "BIGINT",
-            "cpu_seconds",
-            "DOUBLE",
-            "unmeasured_queries",
-            "BIGINT",
-            "origin",
-            "VARCHAR",
-            "cluster",
-            "VARCHAR",
-            "day",
-            "DATE");
+  private CommandOutput usage(Caller caller) {
+    CommandOutput result = new CommandOutput();
     for (QueryUsage usage : usageSource.listUsage(caller)) {
       result.add(
           usage.principal(),
@@ -178,14 +140,11 @@ final class TenantLists {
           usage.cluster(),
           usage.day());
     }
-    return result.result();
+    return result;
   }
 
-  private CommandResult clusters() {
-    CommandResults.Table result =
-        CommandResults.table(
-            "name", "VARCHAR", "nodes", "BIGINT", "state", "VARCHAR", "running", "BIGINT", "queued",
-            "BIGINT");
+  private CommandOutput clusters() {
+    CommandOutput result = new CommandOutput();
     clusters
         .list()
         .forEach(
@@ -196,6 +155,6 @@ final class TenantLists {
                     cluster.state(),
                     cluster.running(),
                     cluster.queued()));
-    return result.result();
+    return result;
   }
 }

@@ -9,7 +9,7 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Derivation;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.lineage.QuerySources;
@@ -50,13 +50,13 @@ final class ViewStatements {
     this.queries = queries;
   }
 
-  CommandResult create(TableCommand.CreateView create, QueryContext context, Progress progress)
+  CommandOutput create(TableCommand.CreateView create, QueryContext context, Progress progress)
       throws InterruptedException {
     TableIdentifier name = TableAccess.qualified(create.name(), context);
     access.requireCreate(name.namespace(), context);
     Optional<Relation> existing = access.find(name, context);
     if (existing.isPresent() && create.ifNotExists()) {
-      return CommandResults.status("view " + name + " already exists");
+      return CommandOutput.status("view " + name + " already exists");
     }
     boolean replace = existing.isPresent() && create.orReplace();
     if (replace) {
@@ -99,7 +99,7 @@ final class ViewStatements {
             .getFirst()
             .derive(name.toString(), true, columns.stream().map(Map.Entry::getKey).toList()),
         sources.getFirst().views());
-    return CommandResults.status("view " + name + (replace ? " replaced" : " created"));
+    return CommandOutput.status("view " + name + (replace ? " replaced" : " created"));
   }
 
   private static void requireNoCycle(SqlSession session, TableIdentifier name) {
@@ -152,7 +152,7 @@ final class ViewStatements {
         .forEach((key, value) -> view.updateProperties().set(key, value).commit());
   }
 
-  CommandResult rename(
+  CommandOutput rename(
       TableCommand.RenameRelation rename, QueryContext context, Progress progress) {
     TableIdentifier name =
         TableAccess.identifier(
@@ -165,6 +165,6 @@ final class ViewStatements {
         "rename the view " + name,
         () -> catalogs.views(context.caller()).renameView(name, newName));
     progress.reportLineage(Derivation.renamed(name.toString(), newName.toString()), List.of());
-    return CommandResults.status("view " + name + " renamed to " + newName);
+    return CommandOutput.status("view " + name + " renamed to " + newName);
   }
 }

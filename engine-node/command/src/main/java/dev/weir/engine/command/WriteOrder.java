@@ -6,10 +6,10 @@ import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.LogStatus;
 import dev.weir.contracts.meta.v1.PreparedTransaction;
 import dev.weir.contracts.query.Caller;
-import dev.weir.engine.analyzer.command.Command;
-import dev.weir.engine.analyzer.command.DataCommand;
-import dev.weir.engine.analyzer.command.SessionCommand;
-import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.command.Descriptor;
+import dev.weir.engine.analyzer.command.Sources;
+import dev.weir.engine.analyzer.command.Target;
+import dev.weir.engine.analyzer.command.Target.Backlog;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.MetaServiceCalls;
 import java.time.Duration;
@@ -38,31 +38,21 @@ record WriteOrder(Backlogs backlogs, StatementTables tables, MetaServiceCalls me
   /** Leaves time to report the backlog as the reason for a timeout. */
   private static final Duration DEADLINE_MARGIN = Duration.ofMillis(200);
 
-  /** How much a statement depends on the backlog. */
-  private enum Need {
-    REQUIRED,
-    /** The statement may repair a backlog that fails, or rescue the rows of its table. */
-    UNLESS_FAILING,
-    /** The rows can also be applied after the statement. */
-    OPTIONAL,
-    NONE
-  }
-
   /** Implements {@link dev.weir.engine.analyzer.command.CommandRunner#applyBacklogs}. */
-  void applyBacklogs(@Nullable Command written, QueryContext context, Consumer<String> warnings)
+  void applyBacklogs(Descriptor statement, QueryContext context, Consumer<String> warnings)
       throws InterruptedException {
-    Command command =
-        written instanceof TableCommand.AlterIfExists alter ? alter.change() : written;
-    Need need = needOf(command, context.caller().inTransaction());
-    List<LogStatus> logs = need == Need.NONE ? List.of() : backlogs.list();
+    Backlog need = needOf(statement, context.caller().inTransaction());
+    List<LogStatus> logs = need == null ? List.of() : backlogs.list();
     if (logs.isEmpty()) {
       return;
     }
-    Map<String, Need> needs = findNeeds(command, need, context, logs);
+    Map<String, Backlog> needs = findNeeds(statement, need, context, logs);
     for (LogStatus log : logs) {
       if (needs.containsKey(log.getTable().getUuid())) {
         apply(log, needs.get(log.getTable().getUuid()), context, warnings);
-        if (command instanceof TableCommand.DropRelation && !context.caller().inTransaction()) {
+        if (statement.target() instanceof Target.Table table
+            && table.change() == Target.Change.DROP
+            && !context.caller().inTransaction()) {
           warnings.accept(
               nameOf(log)
                   + " was still receiving streamed rows, which an earlier copy of it lacks.");
@@ -71,54 +61,45 @@ record WriteOrder(Backlogs backlogs, StatementTables tables, MetaServiceCalls me
     }
   }
 
-  private static Need needOf(@Nullable Command command, boolean inTransaction) {
-    Need read = inTransaction ? Need.OPTIONAL : Need.NONE;
-    return switch (command) {
-      case SessionCommand session -> session == SessionCommand.COMMIT ? read : Need.NONE;
-      case TableCommand.CreateTableAs _ -> Need.REQUIRED;
-      case TableCommand.SetOptions set ->
-          set.options().containsKey("version_column") ? Need.UNLESS_FAILING : Need.OPTIONAL;
-      case TableCommand.SetDefault _, TableCommand.RenameColumn _ -> Need.UNLESS_FAILING;
-      case TableCommand.DropRelation _,
-          TableCommand.DropNamespace _,
-          TableCommand.RenameRelation _,
-          TableCommand.CommentRelation _,
-          TableCommand.CreateTag _,
-          TableCommand.CommentColumn _ ->
-          Need.OPTIONAL;
-      case DataCommand _, TableCommand _ ->
-          StatementTables.targetOf(command).isPresent() ? Need.REQUIRED : read;
-      case null, default -> read;
+  /** Returns null if the statement does not wait for any backlog. */
+  private static @Nullable Backlog needOf(Descriptor statement, boolean inTransaction) {
+    Backlog read = inTransaction ? Backlog.OPTIONAL : null;
+    boolean hasSources =
+        statement.equals(Descriptor.QUERY) || !statement.execution().sources().equals(Sources.NONE);
+    return switch (statement.target()) {
+      case Target.Table table -> table.backlog() == Backlog.AS_READ ? read : table.backlog();
+      case Target.Schema schema -> schema.dropsTables() ? Backlog.OPTIONAL : null;
+      case Target.Staged _ -> read;
+      case Target.None _, Target.Named _ -> hasSources ? read : null;
     };
   }
 
   /** Returns how much a statement depends on the backlog of each table, by UUID. */
-  private Map<String, Need> findNeeds(
-      @Nullable Command command, Need need, QueryContext context, List<LogStatus> logs) {
-    Map<String, Need> needs = new HashMap<>();
+  private Map<String, Backlog> findNeeds(
+      Descriptor statement, Backlog need, QueryContext context, List<LogStatus> logs) {
+    Map<String, Backlog> needs = new HashMap<>();
     PreparedTransaction transaction = loadTransaction(context.caller());
-    if (command == SessionCommand.COMMIT) {
+    if (statement.target() instanceof Target.Staged) {
       transaction.getChangesList().forEach(change -> needs.put(change.getLive().getUuid(), need));
       return needs;
     }
-    if (command instanceof TableCommand.DropNamespace drop) {
+    if (statement.target() instanceof Target.Schema dropped) {
       findVisible(
-              logs.stream()
-                  .filter(log -> nameOf(log).toString().startsWith(drop.namespace() + ".")),
+              logs.stream().filter(log -> nameOf(log).toString().startsWith(dropped.name() + ".")),
               context)
           .forEach(table -> needs.put(table, need));
     }
     try {
-      Need source = need == Need.REQUIRED ? Need.UNLESS_FAILING : need;
-      tables.findSources(command, context).forEach(table -> needs.put(table, source));
+      Backlog source = need == Backlog.REQUIRED ? Backlog.UNLESS_FAILING : need;
+      tables.findSources(statement, context).forEach(table -> needs.put(table, source));
     } catch (WeirException unparsed) {
       // The query may be in Trino's dialect, and may read any table.
       findVisible(logs.stream().filter(log -> !log.hasError()), context)
-          .forEach(table -> needs.put(table, Need.OPTIONAL));
+          .forEach(table -> needs.put(table, Backlog.OPTIONAL));
     }
-    tables.findNamed(command, context).forEach(table -> needs.put(table, need));
+    tables.findNamed(statement, context).forEach(table -> needs.put(table, need));
     // A transaction would not see the rows of a table whose version it has already fixed.
-    transaction.getUsedList().forEach(table -> needs.remove(table, Need.OPTIONAL));
+    transaction.getUsedList().forEach(table -> needs.remove(table, Backlog.OPTIONAL));
     return needs;
   }
 
@@ -137,10 +118,10 @@ record WriteOrder(Backlogs backlogs, StatementTables tables, MetaServiceCalls me
     }
   }
 
-  private void apply(LogStatus log, Need need, QueryContext context, Consumer<String> warnings)
+  private void apply(LogStatus log, Backlog need, QueryContext context, Consumer<String> warnings)
       throws InterruptedException {
     Duration timeout = Duration.between(Instant.now(), context.deadline()).minus(DEADLINE_MARGIN);
-    if (need == Need.OPTIONAL) {
+    if (need == Backlog.OPTIONAL) {
       timeout = Collections.min(List.of(OPTIONAL_TIMEOUT, timeout.dividedBy(2)));
     }
     WeirException failure = null;
@@ -162,7 +143,7 @@ record WriteOrder(Backlogs backlogs, StatementTables tables, MetaServiceCalls me
                 ? " were not applied in time"
                 : " cannot be applied (" + failure.code() + ")");
     String hint = "Check SHOW BACKLOG FROM " + nameOf(log) + " and the table's stream_cluster.";
-    if (need == Need.REQUIRED || (need == Need.UNLESS_FAILING && failure == null)) {
+    if (need == Backlog.REQUIRED || (need == Backlog.UNLESS_FAILING && failure == null)) {
       throw new WeirException(
           failure == null ? ErrorCode.DEADLINE_EXCEEDED : ErrorCode.UNAVAILABLE,
           "the statement must wait for earlier writes, but " + cause,

@@ -5,11 +5,12 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.DynamicTableCommand;
+import dev.weir.engine.analyzer.command.MaintenanceCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.command.WriteCommand;
 import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.QueryContext;
@@ -38,9 +39,6 @@ final class WritePlanner {
   /** Maximum total size of the files that automatic maintenance processes in the gateway. */
   static final long GATEWAY_MAINTENANCE_BYTES_MAX = 16L << 20;
 
-  private static final Set<Privilege> WRITE_PRIVILEGES =
-      Set.of(Privilege.INSERT, Privilege.UPDATE, Privilege.DELETE, Privilege.DROP);
-
   private final CatalogProvider catalogs;
   private final TableAccess access;
   private final UploadDirectory uploads;
@@ -56,13 +54,13 @@ final class WritePlanner {
    * its executor is certain to refuse.
    */
   Optional<WriteTask> plan(
-      Command command, TableIdentifier table, boolean replace, QueryContext context) {
+      WriteCommand command, TableIdentifier table, boolean replace, QueryContext context) {
     List<Upload> files = uploadsOf(command, context);
     if (command instanceof DataCommand.Truncate || isSmallInsert(command, context, files)) {
       return Optional.empty();
     }
     // The compute node parses the statement's text, so it cannot run a derived command.
-    if (!CommandParser.parse(context.request().sql()).equals(Optional.of(command))) {
+    if (CommandParser.parse(context.request().sql()).filter(command::equals).isEmpty()) {
       return Optional.empty();
     }
     Optional<Relation> existing = access.find(table, context);
@@ -78,8 +76,10 @@ final class WritePlanner {
       return Optional.empty();
     }
     String key = existing.map(Relation::getUuid).orElse(target.toString());
-    WriteTask task = new WriteTask(command, replace, context, target, key, files, catalogs, access);
-    return isSmallMaintenance(task) ? Optional.empty() : Optional.of(task);
+    boolean compacts = command instanceof MaintenanceCommand.Optimize;
+    WriteTask task =
+        new WriteTask(null, compacts, replace, context, target, key, files, catalogs, access);
+    return isSmallMaintenance(command, task) ? Optional.empty() : Optional.of(task);
   }
 
   /** Plans a change set as a task. Returns empty if it changes only properties. */
@@ -89,10 +89,10 @@ final class WritePlanner {
         ? Optional.empty()
         : Optional.of(
             new WriteTask(
-                changes, false, context, changes.table(), key, List.of(), catalogs, access));
+                changes, false, false, context, changes.table(), key, List.of(), catalogs, access));
   }
 
-  private List<Upload> uploadsOf(Command command, QueryContext context) {
+  private List<Upload> uploadsOf(WriteCommand command, QueryContext context) {
     return Stream.concat(
             command instanceof DataCommand.Copy copy ? copy.files().stream() : Stream.empty(),
             Stream.ofNullable(context.request().parameterRows()))
@@ -101,7 +101,8 @@ final class WritePlanner {
         .toList();
   }
 
-  private static boolean isSmallInsert(Command command, QueryContext context, List<Upload> files) {
+  private static boolean isSmallInsert(
+      WriteCommand command, QueryContext context, List<Upload> files) {
     if (!(command instanceof DataCommand.Insert insert)) {
       return false;
     }
@@ -110,7 +111,8 @@ final class WritePlanner {
         sizeOf(sql)
             + context.request().parameters().stream().mapToLong(WritePlanner::sizeOf).sum()
             + files.stream().mapToLong(Upload::bytes).sum();
-    return bytes <= GATEWAY_INSERT_BYTES_MAX && !StatementTables.mayReadTables(insert);
+    return bytes <= GATEWAY_INSERT_BYTES_MAX
+        && !insert.descriptor().execution().sources().mayQueryTables();
   }
 
   private static long sizeOf(@Nullable Object value) {
@@ -122,21 +124,14 @@ final class WritePlanner {
   }
 
   /** A coarse check; the executor checks the exact privileges and the row policies. */
-  private static boolean mayWrite(Command command, Relation relation, QueryContext context) {
-    Set<Privilege> sufficient =
-        switch (command) {
-          case DataCommand.Insert insert -> Set.of(Privilege.INSERT);
-          case DataCommand.Update update -> Set.of(Privilege.UPDATE);
-          case DataCommand.Delete delete -> Set.of(Privilege.DELETE);
-          case TableCommand.Optimize optimize -> Set.of(Privilege.INSERT);
-          default -> WRITE_PRIVILEGES;
-        };
+  private static boolean mayWrite(WriteCommand command, Relation relation, QueryContext context) {
+    Set<Privilege> sufficient = command.descriptor().execution().writePrivileges();
     return relation.getKind() == RelationKind.TABLE
         && (context.caller().admin()
             || relation.getPolicy().getPrivilegesList().stream().anyMatch(sufficient::contains));
   }
 
-  private boolean mayCreate(Command command, TableIdentifier target, QueryContext context) {
+  private boolean mayCreate(WriteCommand command, TableIdentifier target, QueryContext context) {
     if (command instanceof TableCommand.CreateTableAs
         || command instanceof DynamicTableCommand.RunRefresh) {
       // Throw here, because the executor would read the source before this check.
@@ -157,12 +152,12 @@ final class WritePlanner {
     }
   }
 
-  private boolean isSmallMaintenance(WriteTask task) {
-    if (task.command() instanceof TableCommand.Optimize optimize && optimize.tier() != null) {
+  private boolean isSmallMaintenance(WriteCommand command, WriteTask task) {
+    if (command instanceof MaintenanceCommand.Optimize optimize && optimize.tier() != null) {
       // Runs on the node that applies the table's streams, where the two take turns to commit.
       return false;
     }
-    boolean expiresRows = task.isMaintenance() && task.command() instanceof DataCommand.Delete;
+    boolean expiresRows = task.isMaintenance() && command instanceof DataCommand.Delete;
     if (!task.isCompaction() && !expiresRows) {
       return false;
     }

@@ -1,11 +1,7 @@
 package dev.weir.engine.command;
 
 import dev.weir.contracts.meta.v1.ClusterDefinition;
-import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
-import dev.weir.engine.analyzer.command.DataCommand;
-import dev.weir.engine.analyzer.command.DynamicTableCommand;
-import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.session.QueryContext;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -37,12 +33,4 @@ public interface WriteScheduler {
   WriteOutcome run(
       QueryContext context, Supplier<Optional<WriteTask>> task, Progress progress, LocalWrite local)
       throws InterruptedException;
-
-  /** Returns whether a command writes data files, and is therefore admitted by a scheduler. */
-  static boolean schedules(Command command) {
-    return command instanceof DataCommand
-        || command instanceof DynamicTableCommand.Write
-        || command instanceof TableCommand.CreateTableAs
-        || command instanceof TableCommand.Optimize;
-  }
 }

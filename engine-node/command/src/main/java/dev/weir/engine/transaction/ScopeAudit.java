@@ -2,9 +2,9 @@ package dev.weir.engine.transaction;
 
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.query.Caller;
-import dev.weir.engine.analyzer.command.Command;
-import dev.weir.engine.analyzer.command.DataCommand;
-import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.command.Audit;
+import dev.weir.engine.analyzer.command.Descriptor;
+import dev.weir.engine.analyzer.command.Target;
 import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.TableAccess;
@@ -19,20 +19,17 @@ public final class ScopeAudit {
    * effect only with a COMMIT.
    */
   public static void amend(
-      Command command, QueryContext context, TableAccess access, StatementUsage usage) {
+      Descriptor statement, QueryContext context, TableAccess access, StatementUsage usage) {
     Caller caller = context.caller();
     String object = usage.auditObject();
     if (object == null || !Scopes.has(caller)) {
       return;
     }
-    TableIdentifier target =
-        switch (command) {
-          case DataCommand change -> change.table();
-          case TableCommand.DropRelation drop -> drop.name();
-          default -> null;
-        };
-    if (target != null && !target.hasNamespace()) {
-      TableIdentifier temporary = TableIdentifier.of(Scopes.TEMPORARY, target.name());
+    if (statement.audit() instanceof Audit.OfRelation
+        && statement.target() instanceof Target.Table table
+        && !table.change().creates()
+        && !table.name().hasNamespace()) {
+      TableIdentifier temporary = TableIdentifier.of(Scopes.TEMPORARY, table.name().name());
       if (access.find(temporary, context).isPresent()) {
         object = "Table " + temporary;
       }

@@ -8,16 +8,15 @@ import dev.weir.contracts.meta.v1.RollbackTransactionResponse;
 import dev.weir.contracts.meta.v1.RollbackTransactionResponse.Outcome;
 import dev.weir.contracts.meta.v1.TransactionNote;
 import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.ResultColumn;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.SessionCommand;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.ddl.TransactionRebase;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.MetaServiceCalls;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Runs BEGIN, COMMIT, ROLLBACK and DISCARD TEMP. Thread-safe. */
@@ -50,6 +49,16 @@ public final class TransactionStatements {
     return Scopes.has(caller) ? ScopeRenewal.start(meta, Scopes.of(caller)) : () -> {};
   }
 
+  /** Throws STATEMENT_NOT_SUPPORTED if the caller's transaction cannot contain the statement. */
+  public static void requireAllowed(Descriptor statement, Caller caller) {
+    if (caller.inTransaction() && statement.transaction() == Descriptor.InTransaction.REFUSED) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          statement.kind() + " cannot run in a transaction, because it could not be rolled back",
+          OUTSIDE_HINT);
+    }
+  }
+
   private StagedFiles requireFiles() {
     if (files == null) {
       throw new WeirException(
@@ -59,11 +68,11 @@ public final class TransactionStatements {
   }
 
   /** Runs the statement. */
-  public CommandResult run(SessionCommand command, QueryContext context, Progress progress)
+  public CommandOutput run(SessionCommand command, QueryContext context, Progress progress)
       throws InterruptedException {
     Caller caller = context.caller();
     if (!Scopes.has(caller)) {
-      throw ScopeRules.needsSession(command.kind());
+      throw TemporaryNames.needsSession(command.kind());
     }
     return switch (command) {
       case BEGIN -> begin(caller);
@@ -72,12 +81,12 @@ public final class TransactionStatements {
           caller.inTransaction() ? rollback(caller, progress) : noTransaction(progress);
       case DISCARD_TEMP -> {
         meta.call(stub -> stub.discardTemporaryTables(Scopes.of(caller)));
-        yield row("status", "temporary tables dropped");
+        yield CommandOutput.status("temporary tables dropped");
       }
     };
   }
 
-  private CommandResult begin(Caller caller) {
+  private CommandOutput begin(Caller caller) {
     requireFiles();
     if (caller.inTransaction()) {
       meta.call(stub -> stub.renewScope(Scopes.of(caller)));
@@ -86,17 +95,16 @@ public final class TransactionStatements {
           "a transaction is already open, and transactions cannot be nested",
           "End it with COMMIT or ROLLBACK first.");
     }
-    return row(
-        "transaction",
-        meta.call(stub -> stub.beginTransaction(Scopes.of(caller))).getTransaction());
+    return new CommandOutput()
+        .add(meta.call(stub -> stub.beginTransaction(Scopes.of(caller))).getTransaction());
   }
 
-  private static CommandResult noTransaction(Progress progress) {
+  private static CommandOutput noTransaction(Progress progress) {
     progress.warn("No transaction was open, so each earlier statement has committed on its own.");
-    return row("status", "no transaction is open");
+    return CommandOutput.status("no transaction is open");
   }
 
-  private CommandResult commit(QueryContext context, Progress progress)
+  private CommandOutput commit(QueryContext context, Progress progress)
       throws InterruptedException {
     Caller caller = context.caller();
     TransactionCommit commit =
@@ -118,7 +126,7 @@ public final class TransactionStatements {
     audit(commit.notes().stream().anyMatch(TransactionNote::getAudited), caller, progress);
     commit.warnings().forEach(progress::warn);
     progress.usage().recordCommitted(commit.notes());
-    return row("status", "transaction committed");
+    return CommandOutput.status("transaction committed");
   }
 
   /**
@@ -147,7 +155,7 @@ public final class TransactionStatements {
     }
   }
 
-  private CommandResult rollback(Caller caller, Progress progress) {
+  private CommandOutput rollback(Caller caller, Progress progress) {
     RollbackTransactionResponse ended =
         meta.call(stub -> stub.rollbackTransaction(Scopes.of(caller)));
     if (ended.getOutcome() == Outcome.COMMITTED) {
@@ -160,7 +168,7 @@ public final class TransactionStatements {
       progress.warn("The transaction had already ended, for example after the idle timeout.");
     }
     audit(ended.getAudited(), caller, progress);
-    return row("status", "transaction rolled back");
+    return CommandOutput.status("transaction rolled back");
   }
 
   private static void audit(boolean audited, Caller caller, Progress progress) {
@@ -203,10 +211,5 @@ public final class TransactionStatements {
     } catch (WeirException failure) {
       progress.warn("The statement's lineage is not recorded: " + failure.getMessage() + ".");
     }
-  }
-
-  private static CommandResult row(String column, String value) {
-    return new CommandResult(
-        List.of(new ResultColumn(column, "VARCHAR", false)), List.of(List.of(value)), -1);
   }
 }

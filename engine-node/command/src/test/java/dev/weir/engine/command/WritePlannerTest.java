@@ -3,7 +3,6 @@ package dev.weir.engine.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.engine.analyzer.command.CommandParser;
-import dev.weir.engine.analyzer.command.DataCommand;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,7 +37,11 @@ class WritePlannerTest {
   }
 
   private static boolean mayReadTables(String sql) {
-    return StatementTables.mayReadTables(
-        (DataCommand.Insert) CommandParser.parse(sql).orElseThrow());
+    return CommandParser.parse(sql)
+        .orElseThrow()
+        .descriptor()
+        .execution()
+        .sources()
+        .mayQueryTables();
   }
 }

@@ -5,13 +5,14 @@ import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.command.WarehouseCommand;
+import dev.weir.engine.analyzer.command.WriteCommand;
 import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.command.CommandDispatcher;
-import dev.weir.engine.command.DataStatementExecutor;
 import dev.weir.engine.command.WriteScheduler;
+import dev.weir.engine.command.WriteServices;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.load.upload.UploadDirectory;
@@ -46,7 +47,7 @@ public final class TestingStatements implements AutoCloseable {
   private final boolean ownsEngine;
   private final Path imports;
   private final UploadDirectory uploads;
-  private final DataStatementExecutor data;
+  private final WriteServices data;
   private final CommandDispatcher statements;
 
   public TestingStatements(Path root) throws IOException {
@@ -95,7 +96,7 @@ public final class TestingStatements implements AutoCloseable {
     MetaServiceCalls meta = new MetaServiceCalls(engine.warehouse().meta().stub());
     CatalogProvider catalogs = caller -> engine.warehouse().meta().catalog();
     data =
-        DataStatementExecutor.open(
+        WriteServices.open(
             change.apply(config),
             store,
             catalogs,
@@ -114,10 +115,11 @@ public final class TestingStatements implements AutoCloseable {
             clusters,
             caller -> List.of(),
             new ConnectionStore(engine.warehouse().store()),
-            new ExternalDatabases(root.resolve("secrets")));
+            new ExternalDatabases(root.resolve("secrets")),
+            TestingNoStreams.handlers());
   }
 
-  public DataStatementExecutor data() {
+  public WriteServices data() {
     return data;
   }
 
@@ -126,7 +128,7 @@ public final class TestingStatements implements AutoCloseable {
   }
 
   public ChangeApplier applier() {
-    return data.applier(ADMIN);
+    return data.scheduled().applier(ADMIN);
   }
 
   public Path imports() {
@@ -151,7 +153,7 @@ public final class TestingStatements implements AutoCloseable {
 
   public CommandResult runAs(Caller caller, String sql, @Nullable Object... parameters)
       throws InterruptedException {
-    Command command = statements.parse(sql).orElseThrow();
+    WarehouseCommand command = parse(sql);
     return statements.run(command, context(caller, sql, parameters), (rows, bytes, percent) -> {});
   }
 
@@ -162,14 +164,14 @@ public final class TestingStatements implements AutoCloseable {
         new QueryRequest(
             ADMIN, sql, List.of(), List.of(), namespace, plain.origin(), null, null, 0, 0, true);
     return statements.run(
-        statements.parse(sql).orElseThrow(),
+        parse(sql),
         new QueryContext(plain.queryId(), request, plain.submitted(), plain.deadline()),
         (rows, bytes, percent) -> {});
   }
 
   /** Returns the parameter types that a prepared statement reports. */
   public List<String> parameterTypes(String sql) {
-    return statements.parameterTypes(statements.parse(sql).orElseThrow(), context(ADMIN, sql));
+    return statements.parameterTypes(parse(sql), context(ADMIN, sql));
   }
 
   /** Runs a statement and returns its warnings. */
@@ -181,23 +183,24 @@ public final class TestingStatements implements AutoCloseable {
 
   /** Runs a write within the limits of a cluster. */
   public void runWithin(ClusterDefinition cluster, String sql) throws InterruptedException {
-    data.execute(
-        statements.parse(sql).orElseThrow(),
-        false,
-        cluster,
-        context(ADMIN, sql),
-        (rows, bytes, percent) -> {});
+    data.executor()
+        .execute(
+            (WriteCommand) parse(sql),
+            false,
+            cluster,
+            context(ADMIN, sql),
+            (rows, bytes, percent) -> {});
   }
 
   /** Runs a statement that reports to {@code progress}. */
   public void run(String sql, CommandRunner.Progress progress) throws InterruptedException {
-    statements.run(statements.parse(sql).orElseThrow(), context(ADMIN, sql), progress);
+    statements.run(parse(sql), context(ADMIN, sql), progress);
   }
 
   /** Runs the statement of the context. */
   public void run(QueryContext context, Consumer<String> warnings) throws InterruptedException {
     statements.run(
-        statements.parse(context.request().sql()).orElseThrow(),
+        parse(context.request().sql()),
         context,
         new CommandRunner.Progress() {
           @Override
@@ -208,6 +211,10 @@ public final class TestingStatements implements AutoCloseable {
             warnings.accept(warning);
           }
         });
+  }
+
+  private WarehouseCommand parse(String sql) {
+    return (WarehouseCommand) statements.parse(sql).orElseThrow();
   }
 
   public static QueryContext context(Caller caller, String sql, @Nullable Object... parameters) {

@@ -1,15 +1,17 @@
 package dev.weir.engine.testing;
 
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.engine.analyzer.command.AccessCommand;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.command.Descriptor;
+import dev.weir.engine.analyzer.command.WarehouseCommand;
 import dev.weir.engine.session.QueryContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A command runner that supports a single statement, {@code WAIT}, which blocks until it is
@@ -18,13 +20,6 @@ import org.jspecify.annotations.Nullable;
 public final class TestingCommands implements CommandRunner {
   private final CountDownLatch started = new CountDownLatch(1);
   private final CountDownLatch released = new CountDownLatch(1);
-
-  private record Wait() implements Command {
-    @Override
-    public String kind() {
-      return "WAIT";
-    }
-  }
 
   /** Blocks until a WAIT is running. */
   public void awaitStart() throws InterruptedException {
@@ -37,7 +32,9 @@ public final class TestingCommands implements CommandRunner {
 
   @Override
   public Optional<Command> parse(String sql) {
-    return sql.equals("WAIT") ? Optional.of(new Wait()) : Optional.empty();
+    return sql.equals("WAIT")
+        ? Optional.of(new AccessCommand.DropRole("waiting", true))
+        : Optional.empty();
   }
 
   @Override
@@ -51,7 +48,7 @@ public final class TestingCommands implements CommandRunner {
   }
 
   @Override
-  public CommandResult run(Command command, QueryContext context, Progress progress)
+  public CommandResult run(WarehouseCommand command, QueryContext context, Progress progress)
       throws InterruptedException {
     started.countDown();
     progress.report(7, 70, 50);
@@ -65,5 +62,5 @@ public final class TestingCommands implements CommandRunner {
 
   @Override
   public void applyBacklogs(
-      @Nullable Command command, QueryContext context, Consumer<String> warnings) {}
+      Descriptor statement, QueryContext context, Consumer<String> warnings) {}
 }

@@ -5,12 +5,12 @@ import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.engine.v1.WriteStart;
 import dev.weir.contracts.files.FileTrees;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
-import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
-import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.analyzer.command.WriteCommand;
 import dev.weir.engine.command.WriteOutcome;
 import dev.weir.engine.command.WriteScheduler;
+import dev.weir.engine.command.WriteServices;
 import dev.weir.engine.execution.duckdb.ScratchDirectory;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.QueryContext;
@@ -40,13 +40,12 @@ import org.slf4j.LoggerFactory;
 public final class NodeWrites implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeWrites.class);
 
-  private final DataStatementExecutor executor;
+  private final WriteServices services;
   private final UploadDirectory uploads;
   private final Counter writes;
 
-  private NodeWrites(
-      DataStatementExecutor executor, UploadDirectory uploads, CollectorRegistry metrics) {
-    this.executor = executor;
+  private NodeWrites(WriteServices services, UploadDirectory uploads, CollectorRegistry metrics) {
+    this.services = services;
     this.uploads = uploads;
     this.writes = EngineMetrics.countWrites(metrics);
   }
@@ -75,8 +74,8 @@ public final class NodeWrites implements AutoCloseable {
               scratch.resolve("uploads"),
               UploadDirectory.BYTES_MAX,
               UploadDirectory.DISK_RESERVE_BYTES);
-      DataStatementExecutor executor =
-          DataStatementExecutor.open(
+      WriteServices services =
+          WriteServices.open(
               WriteConfig.defaults(scratch),
               store,
               caller -> catalog,
@@ -84,7 +83,7 @@ public final class NodeWrites implements AutoCloseable {
               sessions,
               uploads,
               WriteScheduler.DIRECT);
-      return new NodeWrites(executor, uploads, metrics);
+      return new NodeWrites(services, uploads, metrics);
     } catch (IOException e) {
       throw ScratchDirectory.unusable(scratch, e);
     }
@@ -98,20 +97,24 @@ public final class NodeWrites implements AutoCloseable {
   WriteOutcome run(WriteStart start, GatewayLink link, Progress progress)
       throws InterruptedException {
     QueryContext context = WriteMessages.context(start);
-    Command command = CommandParser.parse(context.request().sql()).orElseThrow();
+    WriteCommand command =
+        (WriteCommand) CommandParser.parse(context.request().sql()).orElseThrow();
     ClusterDefinition cluster = clusterOf(start);
     try (GatewayUploads copies = new GatewayUploads(uploads, link)) {
       start.getUploadsList().forEach(file -> copies.fetch(file, context.caller()));
       WriteOutcome outcome =
           ScopedValue.where(GatewayLink.CURRENT, link)
               .call(
-                  () -> executor.execute(command, start.getReplace(), cluster, context, progress));
+                  () ->
+                      services
+                          .executor()
+                          .execute(command, start.getReplace(), cluster, context, progress));
       writes.inc();
       return outcome;
     } catch (RuntimeException failure) {
       // Iceberg reads manifests lazily, so a storage failure can surface in any step.
       throw StorageFailures.isUnavailable(failure)
-          ? StorageFailures.toWeirException(command.kind(), failure)
+          ? StorageFailures.toWeirException(command.descriptor().kind(), failure)
           : failure;
     }
   }
@@ -127,7 +130,8 @@ public final class NodeWrites implements AutoCloseable {
     QueryContext context = WriteMessages.context(start);
     WriteOutcome outcome =
         ScopedValue.where(GatewayLink.CURRENT, link)
-            .call(() -> executor.apply(changes, clusterOf(start), context, beforeCommit));
+            .call(
+                () -> services.executor().apply(changes, clusterOf(start), context, beforeCommit));
     writes.inc();
     return outcome;
   }
@@ -139,7 +143,7 @@ public final class NodeWrites implements AutoCloseable {
   @Override
   public void close() {
     try {
-      executor.close();
+      services.close();
     } catch (IOException e) {
       LOG.warn("cannot delete the staging directory of the compute node", e);
     }

@@ -89,7 +89,7 @@ public final class ClusterWriteScheduler implements WriteScheduler {
       Cluster cluster = clusters.find(context.request().cluster());
       ClusterLimits limits = clusters.definitions().limits(cluster.name());
       if (limits.isTrino()) {
-        throw TrinoCommands.unsupported("this write", cluster.name(), clusters.definitions());
+        throw TrinoWrites.unsupported("this write", cluster.name(), clusters.definitions());
       }
       if (limits.definition() == null && cluster.nodes().getAsInt() == 0) {
         return Optional.empty();

@@ -3,18 +3,14 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryState;
-import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner;
-import dev.weir.engine.analyzer.command.DynamicTableCommand;
-import dev.weir.engine.analyzer.command.SetCommand;
-import dev.weir.engine.analyzer.command.ShowCommand;
-import dev.weir.engine.analyzer.command.UseClusterCommand;
-import dev.weir.engine.command.WriteScheduler;
+import dev.weir.engine.analyzer.command.Descriptor;
+import dev.weir.engine.analyzer.command.SettingCommand;
+import dev.weir.engine.analyzer.command.WarehouseCommand;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.CommandRows;
 import dev.weir.engine.result.ResultSpool;
@@ -24,19 +20,12 @@ import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.task.AdmissionController;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ScheduledFuture;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
 
 /** Executes a command and stores or streams its result. Thread-safe. */
 final class CommandExecution {
-  /**
-   * The kinds of client that keep a session, and can therefore apply USE CLUSTER to their later
-   * statements.
-   */
-  private static final Set<Origin.Kind> SESSION_ORIGINS =
-      Set.of(Origin.Kind.CLI, Origin.Kind.CONSOLE, Origin.Kind.FLIGHT_SQL);
 
   private final EngineConfig config;
   private final SessionOpener sessions;
@@ -45,7 +34,7 @@ final class CommandExecution {
   private final ResultSpool spool;
   private final BufferAllocator allocator;
   private final QueryWaits waits;
-  private final ExplainThreads explainThreads;
+  private final SettingStatements settings;
 
   CommandExecution(
       EngineConfig config,
@@ -63,26 +52,22 @@ final class CommandExecution {
     this.spool = spool;
     this.allocator = allocator;
     this.waits = waits;
-    this.explainThreads = explainThreads;
+    this.settings = new SettingStatements(clusters.definitions(), explainThreads);
   }
 
   void execute(TrackedQuery query, Command command, @Nullable BatchSink sink) {
-    query.kind(command.kind());
-    query.use().auditAs(AuditObjects.of(command, query.context()));
-    if (!onlyReads(command)) {
+    Descriptor statement = command.descriptor();
+    if (statement.effect().writes()) {
       query.context().caller().requireNoViewer();
     }
     ScheduledFuture<?> deadline = waits.armDeadline(query);
     try {
-      applyBacklogs(query, command);
+      applyBacklogs(query, statement);
       // A write is admitted by its scheduler, once it is known where the write runs.
       CommandResult result =
-          WriteScheduler.schedules(command)
+          statement.execution().isScheduled()
               ? runCommand(query, command)
               : admitAndRun(query, command);
-      if (command instanceof SetCommand set) {
-        explainThreads.put(query.context().caller(), set.maxThreads());
-      }
       if (sink != null) {
         CommandRows.write(result, allocator, sink);
         query.columns(result.columns());
@@ -102,10 +87,10 @@ final class CommandExecution {
   }
 
   /** Calls {@link CommandRunner#applyBacklogs} as a wait that can be cancelled. */
-  void applyBacklogs(TrackedQuery query, @Nullable Command command) {
+  void applyBacklogs(TrackedQuery query, Descriptor statement) {
     try {
       query.canceller().enterWait();
-      commands.applyBacklogs(command, query.context(), query::warn);
+      commands.applyBacklogs(statement, query.context(), query::warn);
     } catch (InterruptedException e) {
       throw QueryWaits.interrupted(query.canceller());
     } finally {
@@ -116,22 +101,16 @@ final class CommandExecution {
   /**
    * Describing a statement in a transaction fixes the versions of its tables, as running it does.
    */
-  void beforeDescribe(QueryContext context, @Nullable Command command) {
+  void beforeDescribe(QueryContext context, Descriptor statement) {
     if (!context.caller().inTransaction()) {
       return;
     }
     try {
-      commands.applyBacklogs(command, context, warning -> {});
+      commands.applyBacklogs(statement, context, warning -> {});
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new WeirException(ErrorCode.CANCELLED, "the statement was interrupted", null, e);
     }
-  }
-
-  private static boolean onlyReads(Command command) {
-    return command instanceof ShowCommand
-        || command instanceof DynamicTableCommand.Show
-        || command instanceof UseClusterCommand;
   }
 
   private CommandResult admitAndRun(TrackedQuery query, Command command) {
@@ -142,13 +121,14 @@ final class CommandExecution {
   }
 
   private CommandResult runCommand(TrackedQuery query, Command command) {
-    if (command instanceof UseClusterCommand use) {
-      return useCluster(use, query.context());
-    }
     CommandProgress progress = new CommandProgress(query);
     try {
       query.canceller().enterWait();
-      return commands.run(command, contextOf(query, command), progress);
+      return switch (command) {
+        case SettingCommand setting ->
+            settings.run(setting, query.context()).toResult(setting.descriptor().result());
+        case WarehouseCommand other -> commands.run(other, contextOf(query, other), progress);
+      };
     } catch (InterruptedException e) {
       throw QueryWaits.interrupted(query.canceller());
     } finally {
@@ -163,7 +143,7 @@ final class CommandExecution {
     if (!query.limits().isTrino()) {
       return context;
     }
-    return TrinoCommands.query(command, context, clusters.definitions())
+    return TrinoWrites.query(command, context, clusters.definitions())
         .map(
             sql ->
                 context.withSource(
@@ -171,45 +151,18 @@ final class CommandExecution {
         .orElse(context);
   }
 
-  /**
-   * Executes USE CLUSTER by validating the cluster name. The gateway has no sessions, so the client
-   * must send the name with its later statements.
-   */
-  private CommandResult useCluster(UseClusterCommand use, QueryContext context) {
-    if (!SESSION_ORIGINS.contains(context.origin().kind())) {
-      throw new WeirException(
-          ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "USE CLUSTER needs a session, and this request has none",
-          "Name the cluster in the field 'cluster' of the request, or in spec.computeClusterRef of the resource.");
-    }
-    String name = clusters.definitions().resolve(use.cluster());
-    return new CommandResult(
-        List.of(new ResultColumn("cluster", "VARCHAR", false)), List.of(List.of(name)), -1);
-  }
-
   StatementDescription describe(QueryContext context, Command command) {
-    beforeDescribe(context, command);
-    return new StatementDescription(
-        command.kind(),
-        columns(command, context),
-        commands.parameterTypes(command, context),
-        List.of(),
-        null);
+    beforeDescribe(context, command.descriptor());
+    return describe(command.descriptor(), commands.parameterTypes(command, context));
   }
 
-  /**
-   * Returns a command's result columns. For SHOW and DESCRIBE this runs the command, which is safe
-   * because they only read the catalog.
-   */
-  private List<ResultColumn> columns(Command command, QueryContext context) {
-    if (!(command instanceof ShowCommand || command instanceof DynamicTableCommand.Show)) {
-      return List.of();
-    }
-    try {
-      return commands.run(command, context, (rows, bytes, percent) -> {}).columns();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.CANCELLED, "the statement was interrupted", null, e);
-    }
+  static StatementDescription describe(Descriptor statement, List<String> parameterTypes) {
+    return new StatementDescription(
+        statement.kind(),
+        statement.result().columns(),
+        parameterTypes,
+        List.of(),
+        null,
+        statement.effect());
   }
 }

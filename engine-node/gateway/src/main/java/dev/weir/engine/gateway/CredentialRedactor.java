@@ -4,8 +4,7 @@ import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
-import dev.weir.engine.analyzer.command.StreamCommand;
-import java.util.Set;
+import dev.weir.engine.analyzer.command.Descriptor;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +15,7 @@ import org.jspecify.annotations.Nullable;
  * database's syntax.
  */
 final class CredentialRedactor {
-  private static final Set<String> WITH_SETTINGS =
-      Set.of("CREATE CONNECTION", "TEST CONNECTION", StreamCommand.CreateStream.KIND);
+
   private static final String MARK = "<redacted>";
 
   private static final Pattern DATA_STATEMENT =
@@ -42,15 +40,15 @@ final class CredentialRedactor {
    * If the statement may contain a password, returns only the text before its first literal or
    * other value. Otherwise returns the statement unchanged.
    *
-   * @param kind the statement kind; null if the statement has not been parsed
+   * @param history null if the statement has not been parsed
    */
-  static String redact(String sql, @Nullable String kind, QueryState state) {
+  static String redact(String sql, Descriptor.@Nullable History history, QueryState state) {
     boolean suspect =
-        kind == null
+        history == null
             ? state.isFinal()
                 && !DATA_STATEMENT.matcher(sql).lookingAt()
                 && KEYWORD.matcher(sql).find()
-            : WITH_SETTINGS.contains(kind) && state != QueryState.SUCCEEDED;
+            : history == Descriptor.History.REDACTED && state != QueryState.SUCCEEDED;
     if (!suspect) {
       return sql;
     }

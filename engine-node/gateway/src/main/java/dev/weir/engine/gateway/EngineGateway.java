@@ -1,9 +1,11 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.result.BatchSink;
 import java.util.function.Consumer;
 
@@ -14,13 +16,18 @@ import java.util.function.Consumer;
 public interface EngineGateway extends QueryGateway {
 
   /**
-   * Returns the statement kind, such as {@code SELECT} or {@code CREATE TABLE}. Only parses the
-   * text and resolves no names.
+   * Returns the statement's properties. Only parses the text and resolves no names.
    *
    * @throws dev.weir.contracts.error.WeirException SYNTAX_ERROR, or any other error with which the
    *     parser rejects the text
    */
-  String kind(QueryRequest request);
+  Descriptor descriptor(QueryRequest request);
+
+  /**
+   * Records a statement that was refused before it could run as failed, in the history and, if it
+   * is audited, in the audit log.
+   */
+  void recordRefusal(QueryRequest request, WeirException reason);
 
   /**
    * Returns whether the statement can run for a batch of parameter rows at once (see {@link

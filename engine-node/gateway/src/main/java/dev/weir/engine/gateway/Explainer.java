@@ -2,6 +2,7 @@ package dev.weir.engine.gateway;
 
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
+import dev.weir.contracts.query.StatementEffect;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -51,7 +52,12 @@ final class Explainer {
     return statement.mode() == Dialect.Mode.RUN
         ? query
         : new StatementDescription(
-            query.kind(), COLUMNS, query.parameterTypes(), query.tables(), query.tableColumns());
+            query.kind(),
+            COLUMNS,
+            query.parameterTypes(),
+            query.tables(),
+            query.tableColumns(),
+            StatementEffect.READ_ONLY);
   }
 
   /**

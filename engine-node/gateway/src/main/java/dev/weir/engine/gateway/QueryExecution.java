@@ -8,16 +8,14 @@ import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandRunner;
-import dev.weir.engine.analyzer.command.SessionCommand;
+import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.execution.duckdb.DuckSessions;
-import dev.weir.engine.execution.duckdb.SessionDescription;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.ResultSpool;
 import dev.weir.engine.result.SharedResultCache;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.task.ClusterLimits;
-import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
@@ -85,19 +83,19 @@ final class QueryExecution implements AutoCloseable {
     query.moveTo(QueryState.PLANNING);
     Caller caller = query.context().caller();
     switch (parse(query.context().request().sql(), query.limits().isTrino())) {
-      // ROLLBACK must also succeed for a transaction that has expired.
-      case StatementCache.CommandStatement(SessionCommand command) ->
+      case StatementCache.CommandStatement(Command command) -> {
+        Descriptor statement = command.descriptor();
+        query.parsed(statement);
+        // ROLLBACK must also succeed for a transaction that has expired.
+        boolean control = statement.transaction() == Descriptor.InTransaction.CONTROL;
+        try (CommandRunner.Activity activity = control ? () -> {} : commands.enter(caller)) {
           commandExecution.execute(query, command, sink);
-      case StatementCache.CommandStatement commandStatement -> {
-        query.kind(commandStatement.command().kind());
-        try (CommandRunner.Activity activity = commands.enter(caller)) {
-          commandExecution.execute(query, commandStatement.command(), sink);
         }
       }
       case StatementCache.QueryStatement select -> {
         try (CommandRunner.Activity activity = commands.enter(caller)) {
           if (caller.inTransaction()) {
-            commandExecution.applyBacklogs(query, null);
+            commandExecution.applyBacklogs(query, Descriptor.QUERY);
           }
           selects.execute(query, select.parsed(), sink);
         }
@@ -112,14 +110,23 @@ final class QueryExecution implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the statement kind (see {@link StatementDescription#kind()}) without resolving any
-   * names.
-   */
-  String kind(QueryRequest request) {
+  /** Fails a statement that was refused before it could run. */
+  void refuse(TrackedQuery query, WeirException reason) {
+    QueryRequest request = query.context().request();
+    try {
+      statements.checkSize(request.sql());
+      query.parsed(descriptor(request));
+    } catch (WeirException unparsed) {
+      // The statement has no kind, and is redacted as after any syntax error.
+    }
+    throw reason;
+  }
+
+  /** Implements {@link EngineGateway#descriptor}. */
+  Descriptor descriptor(QueryRequest request) {
     return switch (parse(request)) {
-      case StatementCache.CommandStatement commandStatement -> commandStatement.command().kind();
-      case StatementCache.QueryStatement select -> SessionDescription.KIND;
+      case StatementCache.CommandStatement(Command command) -> command.descriptor();
+      case StatementCache.QueryStatement _ -> Descriptor.QUERY;
     };
   }
 
@@ -137,7 +144,7 @@ final class QueryExecution implements AutoCloseable {
               ? describeOnTrino(context, limits, command)
               : commandExecution.describe(context, command);
       case StatementCache.QueryStatement(ParsedStatement query) -> {
-        commandExecution.beforeDescribe(context, null);
+        commandExecution.beforeDescribe(context, Descriptor.QUERY);
         yield limits.isTrino()
             ? new TrinoDescriber(sessions, clusters).describe(context, limits, query)
             : selects.describe(context, query);
@@ -147,15 +154,12 @@ final class QueryExecution implements AutoCloseable {
 
   private StatementDescription describeOnTrino(
       QueryContext context, ClusterLimits limits, Command command) {
-    return TrinoCommands.query(command, context, clusters.definitions())
+    return TrinoWrites.query(command, context, clusters.definitions())
         .map(
             sql ->
                 new TrinoDescriber(sessions, clusters)
                     .describe(context, limits, clusters.trino().client().parse(sql)))
-        .map(
-            query ->
-                new StatementDescription(
-                    command.kind(), List.of(), query.parameterTypes(), List.of(), null))
+        .map(query -> CommandExecution.describe(command.descriptor(), query.parameterTypes()))
         .orElseGet(() -> commandExecution.describe(context, command));
   }
 

@@ -8,7 +8,6 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.TableUseLog;
-import dev.weir.engine.analyzer.command.UseClusterCommand;
 import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.analyzer.lineage.TableUsageBuffer;
 import dev.weir.engine.result.BatchSink;
@@ -61,16 +60,25 @@ final class QueryLifecycle {
     this.timer = timer;
   }
 
-  /** Validates and registers a query, which the caller must then execute or discard. */
+  /** Validates and registers a query, which the caller must then execute or refuse. */
   TrackedQuery track(QueryRequest request) {
-    ClusterLimits limits = validate(request);
-    NamedParameters named = NamedParameters.of(request.sql());
-    named.requireValues(request);
+    try {
+      ClusterLimits limits = validate(request);
+      NamedParameters named = NamedParameters.of(request.sql());
+      named.requireValues(request);
+      return register(named.applyTo(request), request.sql(), limits);
+    } catch (WeirException refusal) {
+      recordRefusal(request, refusal);
+      throw refusal;
+    }
+  }
+
+  private TrackedQuery register(QueryRequest request, String shownSql, ClusterLimits limits) {
     StatementUsage use = new StatementUsage();
     TrackedQuery query =
         new TrackedQuery(
-            context(named.applyTo(request), limits),
-            request.sql(),
+            context(request, limits),
+            shownSql,
             limits,
             new QueryCanceller(timer),
             use,
@@ -79,17 +87,32 @@ final class QueryLifecycle {
     return query;
   }
 
-  /** Unregisters a query that will not be executed. */
-  void discard(TrackedQuery query) {
-    registry.remove(query);
-    query.canceller().end();
+  /** Implements {@link EngineGateway#recordRefusal}. */
+  void recordRefusal(QueryRequest request, WeirException reason) {
+    if (reason.code() == ErrorCode.UNAVAILABLE) {
+      // An outage is not a refusal, and the definitions of the clusters may be unavailable too.
+      return;
+    }
+    String cluster =
+        definitions.names().stream()
+            .filter(name -> name.equals(request.cluster()))
+            .findAny()
+            .orElseGet(() -> definitions.resolve(null));
+    // The registry retains the request, so it must not hold an oversized statement.
+    String sql =
+        reason.code() == ErrorCode.STATEMENT_TOO_LARGE
+            ? TrackedQuery.abbreviate(request.sql())
+            : request.sql();
+    refuse(register(request.withSql(sql), sql, definitions.limits(cluster)), reason);
+  }
+
+  /** Fails a registered query without running it. */
+  void refuse(TrackedQuery query, WeirException reason) {
+    executeInSpan(query, () -> execution.refuse(query, reason));
   }
 
   private void recordFinished(
       Caller caller, String cluster, QueryStatus finalStatus, StatementUsage use) {
-    if (QueryRegistry.isPoll(finalStatus)) {
-      return;
-    }
     try {
       finished.accept(new FinishedQuery(caller, cluster, finalStatus, use.auditObject()));
       uses.add(caller, finalStatus, use);
@@ -130,7 +153,7 @@ final class QueryLifecycle {
     } catch (WeirException unknown) {
       // Accept USE CLUSTER even if the request's current cluster was deleted, so that the client
       // can select another cluster.
-      if (UseClusterCommand.KIND.equals(execution.kind(request))) {
+      if (QueryStatus.USE_CLUSTER_KIND.equals(execution.descriptor(request).kind())) {
         return definitions.limits(definitions.resolve(null));
       }
       throw unknown;

@@ -4,7 +4,6 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ClusterQuery;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
-import dev.weir.engine.analyzer.command.StreamCommand;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,14 +51,6 @@ final class QueryRegistry {
     this.retentionNanos = retentionMillis * NANOS_PER_MILLI;
   }
 
-  /**
-   * Returns whether reconcilers repeat the statement every few seconds. It is left out of the
-   * history, where every idle Stream would otherwise cause writes.
-   */
-  static boolean isPoll(QueryStatus status) {
-    return status.error() == null && StreamCommand.ShowStreams.KIND.equals(status.statementKind());
-  }
-
   void add(TrackedQuery query) {
     running.put(query.id(), query);
   }
@@ -69,8 +60,7 @@ final class QueryRegistry {
     ended.put(query.id(), query);
     running.remove(query.id());
     synchronized (byEnd) {
-      Deque<Ended> queue =
-          query.isSingleRead() ? singleReads : isPoll(query.status()) ? polls : byEnd;
+      Deque<Ended> queue = query.isSingleRead() ? singleReads : query.isPoll() ? polls : byEnd;
       queue.addLast(new Ended(query, System.nanoTime()));
     }
     sweep();
@@ -104,11 +94,6 @@ final class QueryRegistry {
             && (age > RETENTION_NANOS_MIN || oldest.query().isDelivered()));
   }
 
-  /** Removes a query that was rejected before it started. */
-  void remove(TrackedQuery query) {
-    running.remove(query.id());
-  }
-
   Iterable<TrackedQuery> running() {
     return running.values();
   }
@@ -131,10 +116,9 @@ final class QueryRegistry {
     Set<TrackedQuery> all = new HashSet<>(running.values());
     all.addAll(ended.values());
     return all.stream()
-        .filter(query -> isVisibleTo(query, caller))
+        .filter(query -> isVisibleTo(query, caller) && !query.isPoll())
         .sorted(Comparator.comparing(TrackedQuery::id).reversed())
         .map(TrackedQuery::status)
-        .filter(status -> !isPoll(status))
         .limit(limit)
         .toList();
   }
@@ -142,10 +126,10 @@ final class QueryRegistry {
   /** Lists the unfinished queries that the caller may see, oldest first. */
   List<ClusterQuery> listActive(Caller caller, int limit) {
     return running.values().stream()
-        .filter(query -> isVisibleTo(query, caller))
+        .filter(query -> isVisibleTo(query, caller) && !query.isPoll())
         .sorted(Comparator.comparing(TrackedQuery::id))
         .map(query -> new ClusterQuery(query.limits().name(), query.status()))
-        .filter(query -> !query.status().state().isFinal() && !isPoll(query.status()))
+        .filter(query -> !query.status().state().isFinal())
         .limit(limit)
         .toList();
   }

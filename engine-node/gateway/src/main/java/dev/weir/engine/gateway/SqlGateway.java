@@ -14,6 +14,7 @@ import dev.weir.contracts.query.TableUseLog;
 import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.contracts.tracing.Tracing;
 import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.result.BatchSink;
@@ -125,12 +126,14 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
       workers.execute(Tracing.wrap(() -> lifecycle.execute(query, null)));
       return query;
     } catch (RejectedExecutionException e) {
-      lifecycle.discard(query);
-      throw new WeirException(
-          ErrorCode.QUEUE_FULL,
-          "the limit on running and queued queries has been reached",
-          "Try again later, or add nodes to the cluster.",
-          e);
+      WeirException full =
+          new WeirException(
+              ErrorCode.QUEUE_FULL,
+              "the limit on running and queued queries has been reached",
+              "Try again later, or add nodes to the cluster.",
+              e);
+      lifecycle.refuse(query, full);
+      throw full;
     }
   }
 
@@ -175,9 +178,14 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   }
 
   @Override
-  public String kind(QueryRequest request) {
+  public void recordRefusal(QueryRequest request, WeirException reason) {
+    lifecycle.recordRefusal(request, reason);
+  }
+
+  @Override
+  public Descriptor descriptor(QueryRequest request) {
     statements.checkSize(request.sql());
-    return execution.kind(numbered(request));
+    return execution.descriptor(numbered(request));
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStats;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.result.StoredResult;
@@ -52,6 +53,7 @@ final class TrackedQuery implements QueryHandle {
   private volatile boolean singleRead;
   private volatile boolean read;
   private volatile @Nullable String kind;
+  private volatile Descriptor.History history = Descriptor.History.FULL;
   private volatile List<ResultColumn> columns = List.of();
   private volatile @Nullable WeirException failure;
   private volatile @Nullable StoredResult result;
@@ -93,7 +95,11 @@ final class TrackedQuery implements QueryHandle {
     this.canceller = canceller;
     this.onFinished = onFinished;
     this.access = OutputAccess.personal(context.caller());
-    this.shownSql = sql.length() <= SQL_CHARS_MAX ? sql : sql.substring(0, SQL_CHARS_MAX);
+    this.shownSql = abbreviate(sql);
+  }
+
+  static String abbreviate(String sql) {
+    return sql.length() <= SQL_CHARS_MAX ? sql : sql.substring(0, SQL_CHARS_MAX);
   }
 
   QueryContext context() {
@@ -140,6 +146,18 @@ final class TrackedQuery implements QueryHandle {
   /** Returns whether a client that reads the result only once has received its rows or error. */
   boolean isDelivered() {
     return singleRead && (read || failure != null);
+  }
+
+  /** Adopts the statement's kind and its rules for the history and the audit log. */
+  void parsed(Descriptor statement) {
+    history = statement.history();
+    kind = statement.kind();
+    use.auditAs(statement.audit().object(context));
+  }
+
+  /** Returns whether the history omits the query, or every idle Stream would cause writes. */
+  boolean isPoll() {
+    return history == Descriptor.History.POLLED && failure == null;
   }
 
   void kind(String statementKind) {
@@ -189,7 +207,9 @@ final class TrackedQuery implements QueryHandle {
 
   private void finish(QueryState finalState) {
     meter.ended();
-    onFinished.accept(CredentialRedactor.redactError(status(finalState), shownSql));
+    if (!isPoll()) {
+      onFinished.accept(CredentialRedactor.redactError(status(finalState), shownSql));
+    }
     state = finalState;
     notifyListeners();
     listeners.clear();
@@ -240,7 +260,7 @@ final class TrackedQuery implements QueryHandle {
     QueryStats stats = meter.stats();
     return new QueryStatus(
         id(),
-        CredentialRedactor.redact(shownSql, kind, now),
+        CredentialRedactor.redact(shownSql, kind == null ? null : history, now),
         context.caller().actor().principal(),
         context.origin(),
         now,

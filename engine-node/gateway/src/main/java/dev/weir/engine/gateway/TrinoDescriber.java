@@ -6,6 +6,7 @@ import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.StatementDescription;
+import dev.weir.contracts.query.StatementEffect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.execution.duckdb.SessionDescription;
@@ -96,6 +97,7 @@ final class TrinoDescriber {
         List.of(),
         Collections.nCopies(parameters, "UNKNOWN"),
         resolution.pinned().stream().map(PinnedTable::name).toList(),
-        null);
+        null,
+        StatementEffect.READ_ONLY);
   }
 }

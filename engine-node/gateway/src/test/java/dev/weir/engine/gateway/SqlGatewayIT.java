@@ -470,7 +470,7 @@ class SqlGatewayIT {
     assertThat(cancelled.await().state()).isEqualTo(QueryState.CANCELLED);
     node.commands().release();
     QueryHandle done = node.run("WAIT");
-    assertThat(done.status().statementKind()).isEqualTo("WAIT");
+    assertThat(done.status().statementKind()).isEqualTo("DROP ROLE");
     assertThat(json(done)).isEqualTo("[[7,\"é\"],[8,null]]");
   }
 

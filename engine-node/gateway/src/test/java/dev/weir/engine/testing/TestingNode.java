@@ -8,13 +8,14 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.command.CommandDispatcher;
-import dev.weir.engine.command.DataStatementExecutor;
 import dev.weir.engine.command.WriteScheduler;
+import dev.weir.engine.command.WriteServices;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.write.TestingNoStreams;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.engine.write.table.TableAccess;
@@ -35,7 +36,7 @@ public final class TestingNode implements AutoCloseable {
   private final TestingCommands commands = new TestingCommands();
   private final CollectorRegistry metrics = new CollectorRegistry();
   private final EngineNode node;
-  private @Nullable DataStatementExecutor data;
+  private @Nullable WriteServices data;
   private @Nullable UploadDirectory uploads;
 
   public TestingNode(Path root) throws IOException {
@@ -82,7 +83,7 @@ public final class TestingNode implements AutoCloseable {
     try {
       uploads = UploadDirectory.open(root.resolve("uploads"), 1L << 30, 0);
       data =
-          DataStatementExecutor.open(
+          WriteServices.open(
               writes(root),
               warehouse.store(),
               catalogs,
@@ -101,7 +102,8 @@ public final class TestingNode implements AutoCloseable {
         List::of,
         caller -> List.of(),
         new ConnectionStore(warehouse.store()),
-        new ExternalDatabases(root.resolve("secrets")));
+        new ExternalDatabases(root.resolve("secrets")),
+        TestingNoStreams.handlers());
   }
 
   /** Returns a write configuration that allows importing files from {@code root}. */

@@ -9,6 +9,7 @@ import dev.weir.contracts.meta.v1.TrinoCluster;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
+import dev.weir.contracts.query.StatementEffect;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.Resolution;
@@ -139,7 +140,8 @@ public final class TrinoClient implements AutoCloseable {
         columns,
         types.stream().map(TrinoType::ofParameter).toList(),
         resolution.pinned().stream().map(PinnedTable::name).toList(),
-        null);
+        null,
+        StatementEffect.READ_ONLY);
   }
 
   /** Returns the Trino type of each parameter. */

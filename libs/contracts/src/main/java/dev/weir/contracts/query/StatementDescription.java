@@ -15,10 +15,17 @@ import org.jspecify.annotations.Nullable;
  *     base tables
  * @param tableColumns for each of those tables, the columns that the result may depend on; null if
  *     unknown
+ * @param effect not part of the REST API
  */
 public record StatementDescription(
     String kind,
     List<ResultColumn> columns,
     List<String> parameterTypes,
     List<String> tables,
-    @Nullable Map<String, List<String>> tableColumns) {}
+    @Nullable Map<String, List<String>> tableColumns,
+    StatementEffect effect) {
+  /** Accepts a null effect, because a gateway may still run an earlier release. */
+  public StatementDescription {
+    effect = effect == null ? StatementEffect.ofEarlierRelease(kind) : effect;
+  }
+}

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.StatementDescription;
 import io.quarkus.jackson.ObjectMapperCustomizer;
 import jakarta.inject.Singleton;
 
@@ -18,6 +19,7 @@ public class StrictJson implements ObjectMapperCustomizer {
     mapper.enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
     mapper.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     mapper.addMixIn(QueryStatus.class, WithoutAccess.class);
+    mapper.addMixIn(StatementDescription.class, WithoutEffect.class);
   }
 
   /**
@@ -26,4 +28,7 @@ public class StrictJson implements ObjectMapperCustomizer {
    */
   @JsonIgnoreProperties("access")
   private abstract static class WithoutAccess {}
+
+  @JsonIgnoreProperties("effect")
+  private abstract static class WithoutEffect {}
 }

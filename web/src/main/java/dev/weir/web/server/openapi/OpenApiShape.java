@@ -69,7 +69,7 @@ public class OpenApiShape implements OASFilter {
         applyNullness(type, schema);
       }
     }
-    removeAccess(document.getComponents());
+    removeInternal(document.getComponents());
     SchemaConstraints.addTo(schemas);
     ResourceSchemas.addTo(document.getComponents());
     document
@@ -84,13 +84,19 @@ public class OpenApiShape implements OASFilter {
                         + " cookie set at sign-in."));
   }
 
-  /** Removes the {@code access} field, which {@code StrictJson} omits from responses. */
-  private static void removeAccess(Components components) {
+  /** Removes the fields that {@code StrictJson} omits from responses. */
+  private static void removeInternal(Components components) {
     Schema status = components.getSchemas().get("QueryStatus");
     if (status != null) {
       status.removeProperty("access");
     }
-    List.of("OutputAccess", "Source", "Version", "Producer").forEach(components::removeSchema);
+    Schema description = components.getSchemas().get("StatementDescription");
+    if (description != null) {
+      description.removeProperty("effect");
+      description.removeRequired("effect");
+    }
+    List.of("StatementEffect", "OutputAccess", "Source", "Version", "Producer")
+        .forEach(components::removeSchema);
   }
 
   private static void removeForeignPaths(OpenAPI document) {

@@ -1,41 +1,43 @@
 package dev.weir.engine.analyzer.command;
 
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.owner.ManagedKind;
+import dev.weir.engine.analyzer.command.Descriptor.Retry;
 import java.util.List;
 import java.util.Set;
 
 /** Statements that manage users, roles and privileges. Administrators only. */
-public sealed interface AccessCommand extends Command {
+public sealed interface AccessCommand extends WarehouseCommand {
 
   /** A parsed {@code CREATE ROLE} statement. */
   record CreateRole(String role, boolean ifNotExists) implements AccessCommand {
     @Override
-    public String kind() {
-      return "CREATE ROLE";
+    public Descriptor descriptor() {
+      return Descriptor.immediateDdl("CREATE ROLE", Audit.TEXT, Target.NONE);
     }
   }
 
   /** A parsed {@code DROP ROLE} statement. */
   record DropRole(String role, boolean ifExists) implements AccessCommand {
     @Override
-    public String kind() {
-      return "DROP ROLE";
+    public Descriptor descriptor() {
+      return Descriptor.immediateDdl("DROP ROLE", Audit.TEXT, Target.named(ManagedKind.ROLE, role));
     }
   }
 
   /** A parsed {@code CREATE USER} statement; {@code admin} grants every privilege. */
   record CreateUser(String user, boolean ifNotExists, boolean admin) implements AccessCommand {
     @Override
-    public String kind() {
-      return "CREATE USER";
+    public Descriptor descriptor() {
+      return Descriptor.immediateDdl("CREATE USER", Audit.TEXT, Target.NONE);
     }
   }
 
   /** A parsed {@code DROP USER} statement. */
   record DropUser(String user, boolean ifExists) implements AccessCommand {
     @Override
-    public String kind() {
-      return "DROP USER";
+    public Descriptor descriptor() {
+      return Descriptor.immediateDdl("DROP USER", Audit.TEXT, Target.NONE);
     }
   }
 
@@ -55,16 +57,18 @@ public sealed interface AccessCommand extends Command {
       List<String> roles)
       implements AccessCommand {
     @Override
-    public String kind() {
-      return grant ? "GRANT" : "REVOKE";
+    public Descriptor descriptor() {
+      return Descriptor.transactionalDdl(
+          grant ? "GRANT" : "REVOKE", new Target.Named(ManagedKind.ROLE, roles), Retry.NEVER);
     }
   }
 
   /** A parsed {@code GRANT ROLE … TO USER} or {@code REVOKE ROLE … FROM USER} statement. */
   record ChangeMembership(boolean grant, String role, String user) implements AccessCommand {
     @Override
-    public String kind() {
-      return grant ? "GRANT ROLE" : "REVOKE ROLE";
+    public Descriptor descriptor() {
+      return Descriptor.immediateDdl(
+          grant ? "GRANT ROLE" : "REVOKE ROLE", Audit.TEXT, Target.named(ManagedKind.ROLE, role));
     }
   }
 }

@@ -47,11 +47,11 @@ final class AlterParser {
     reader.accept("TABLE");
     TableIdentifier table = NameParser.table(reader, "the name of the table");
     if (!reader.accept("TIER")) {
-      return new TableCommand.Optimize(table, null);
+      return new MaintenanceCommand.Optimize(table, null);
     }
     for (CompactionTier tier : CompactionTier.values()) {
       if (reader.accept(tier.name())) {
-        return new TableCommand.Optimize(table, tier);
+        return new MaintenanceCommand.Optimize(table, tier);
       }
     }
     throw reader.unexpected("SMALL, MEDIUM, LARGE or FINAL");
@@ -83,7 +83,7 @@ final class AlterParser {
               "the column name must include its table",
               "Write COMMENT ON COLUMN table.column IS '…'.");
         }
-        yield new TableCommand.CommentColumn(
+        yield new ColumnCommand.CommentColumn(
             TableIdentifier.of(column.namespace().levels()), column.name(), commentText(reader));
       }
       default ->
@@ -126,14 +126,14 @@ final class AlterParser {
         }
         changes.add(combinable(reader, reader.peek(), change(reader, name, view)));
       }
-      change = new TableCommand.AlterColumns(name, List.copyOf(changes));
+      change = new ColumnCommand.AlterColumns(name, List.copyOf(changes));
     }
     return ifExists ? new TableCommand.AlterIfExists(name, change) : change;
   }
 
   private static TableCommand combinable(TokenCursor reader, Token at, TableCommand change) {
-    if (change instanceof TableCommand.DropColumn
-        || (change instanceof TableCommand.AddColumn add
+    if (change instanceof ColumnCommand.DropColumn
+        || (change instanceof ColumnCommand.AddColumn add
             && !add.column().required()
             && add.column().defaultSql() == null)) {
       return change;
@@ -157,7 +157,7 @@ final class AlterParser {
       reader.accept("COLUMN");
       String column = reader.name("the name of a column");
       reader.expect("TO");
-      return new TableCommand.RenameColumn(name, column, reader.name("the new name"));
+      return new ColumnCommand.RenameColumn(name, column, reader.name("the new name"));
     }
     if (!view && reader.accept("ADD")) {
       if (CreateParser.acceptKeyConstraint(reader)) {
@@ -169,14 +169,14 @@ final class AlterParser {
       }
       reader.accept("COLUMN");
       boolean ifNotExists = reader.accept("IF", "NOT", "EXISTS");
-      return new TableCommand.AddColumn(name, CreateParser.column(reader, null), ifNotExists);
+      return new ColumnCommand.AddColumn(name, CreateParser.column(reader, null), ifNotExists);
     }
     if (!view && reader.accept("DROP")) {
       reader.accept("COLUMN");
       boolean ifExists = reader.accept("IF", "EXISTS");
       String column = reader.name("the name of a column");
       rejectCascade(reader);
-      return new TableCommand.DropColumn(name, column, ifExists);
+      return new ColumnCommand.DropColumn(name, column, ifExists);
     }
     if (!view && reader.accept("ALTER")) {
       reader.accept("COLUMN");
@@ -197,19 +197,19 @@ final class AlterParser {
   private static TableCommand alterColumn(
       TokenCursor reader, TableIdentifier table, String column) {
     if (reader.accept("COMMENT")) {
-      return new TableCommand.CommentColumn(table, column, reader.string("the comment"));
+      return new ColumnCommand.CommentColumn(table, column, reader.string("the comment"));
     }
     if (reader.accept("SET", "DEFAULT")) {
-      return new TableCommand.SetDefault(table, column, DefaultParser.read(reader));
+      return new ColumnCommand.SetDefault(table, column, DefaultParser.read(reader));
     }
     if (reader.accept("DROP", "DEFAULT")) {
-      return new TableCommand.SetDefault(table, column, null);
+      return new ColumnCommand.SetDefault(table, column, null);
     }
     if (reader.accept("SET", "NOT", "NULL")) {
-      return new TableCommand.SetRequired(table, column, true);
+      return new ColumnCommand.SetRequired(table, column, true);
     }
     if (reader.accept("DROP", "NOT", "NULL")) {
-      return new TableCommand.SetRequired(table, column, false);
+      return new ColumnCommand.SetRequired(table, column, false);
     }
     if (!reader.accept("TYPE")
         && !reader.accept("SET", "DATA", "TYPE")
@@ -225,7 +225,7 @@ final class AlterParser {
           "USING is not supported: a type change does not rewrite values",
           "Omit USING to widen the type. To convert values, add a column, fill it with UPDATE, then drop the old column.");
     }
-    return new TableCommand.SetType(table, column, type);
+    return new ColumnCommand.SetType(table, column, type);
   }
 
   // Parses the target of RENAME TO. An unqualified new name stays in the namespace of the old name.

@@ -1,14 +1,15 @@
 package dev.weir.engine.analyzer.command;
 
 /**
- * A parsed statement that is not a query. Immutable. There is one record for each kind of
- * statement.
+ * A parsed statement that is not a query. Immutable. Each kind of statement is one record in a
+ * sealed family, whose handler switches over all of its records.
  */
-public interface Command {
+public sealed interface Command permits SettingCommand, WarehouseCommand {
+  /** Returns the statement's properties. */
+  Descriptor descriptor();
 
-  /**
-   * Returns the statement kind shown to clients and in the query history, such as {@code INSERT},
-   * {@code CREATE TABLE} or {@code SHOW TABLES}.
-   */
-  String kind();
+  /** Returns {@link Descriptor#kind}. */
+  default String kind() {
+    return descriptor().kind();
+  }
 }

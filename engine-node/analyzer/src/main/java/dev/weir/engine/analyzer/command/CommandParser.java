@@ -165,7 +165,7 @@ public final class CommandParser {
     Token name = reader.next();
     boolean quoted = name.kind() == Token.Kind.STRING || name.kind() == Token.Kind.QUOTED_NAME;
     if (quoted && !name.value().isEmpty()) {
-      return new UseClusterCommand(name.value());
+      return new SettingCommand.UseCluster(name.value());
     }
     if (name.kind() != Token.Kind.WORD || reader.accept('-') || reader.accept('.')) {
       throw reader.error(
@@ -173,7 +173,7 @@ public final class CommandParser {
           "expected the name of a cluster",
           "Quote a name that contains dashes or dots: USE CLUSTER 'ad-hoc'.");
     }
-    return new UseClusterCommand(name.value().toLowerCase(Locale.ROOT));
+    return new SettingCommand.UseCluster(name.value().toLowerCase(Locale.ROOT));
   }
 
   private static Command set(TokenCursor reader) {
@@ -205,13 +205,13 @@ public final class CommandParser {
     Token value = reader.next();
     if (!value.value().matches("[0-9]{1,4}")
         || Integer.parseInt(value.value()) < 1
-        || Integer.parseInt(value.value()) > SetCommand.MAX_THREADS_LIMIT) {
+        || Integer.parseInt(value.value()) > SettingCommand.MaxThreads.MAX_THREADS_LIMIT) {
       throw reader.error(
           value,
-          "max_threads must be a number from 1 to " + SetCommand.MAX_THREADS_LIMIT,
+          "max_threads must be a number from 1 to " + SettingCommand.MaxThreads.MAX_THREADS_LIMIT,
           "Example: SET max_threads = 16");
     }
-    return new SetCommand(Integer.parseInt(value.value()));
+    return new SettingCommand.MaxThreads(Integer.parseInt(value.value()));
   }
 
   static WeirException notSupported(

@@ -8,7 +8,6 @@ import dev.weir.engine.session.QueryContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Parses and runs every statement that is not a query. Thread-safe.
@@ -46,11 +45,10 @@ public interface CommandRunner {
    * Applies the streamed rows that a statement must follow. Call it before the statement is
    * admitted, because applying them needs a slot too.
    *
-   * @param command null for a query
    * @throws dev.weir.contracts.error.WeirException UNAVAILABLE or DEADLINE_EXCEEDED if the
    *     statement must not run
    */
-  void applyBacklogs(@Nullable Command command, QueryContext context, Consumer<String> warnings)
+  void applyBacklogs(Descriptor statement, QueryContext context, Consumer<String> warnings)
       throws InterruptedException;
 
   /**
@@ -60,7 +58,7 @@ public interface CommandRunner {
    * @param progress notified as rows are written; may be called from any thread
    * @throws InterruptedException if the command was cancelled; nothing was committed
    */
-  CommandResult run(Command command, QueryContext context, Progress progress)
+  CommandResult run(WarehouseCommand command, QueryContext context, Progress progress)
       throws InterruptedException;
 
   /**

@@ -1,9 +1,10 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.contracts.owner.ManagedKind;
 import org.jspecify.annotations.Nullable;
 
 /** Statements that manage connections to external databases. Administrators only. */
-public sealed interface ConnectionCommand extends Command {
+public sealed interface ConnectionCommand extends WarehouseCommand {
 
   /** The source of the credentials that are stored with a connection. */
   enum CredentialSource {
@@ -27,16 +28,23 @@ public sealed interface ConnectionCommand extends Command {
       String name, String settings, boolean orReplace, CredentialSource credentials)
       implements ConnectionCommand {
     @Override
-    public String kind() {
-      return "CREATE CONNECTION";
+    public Descriptor descriptor() {
+      return Descriptor.external(
+          "CREATE CONNECTION",
+          ResultShape.summary("CREATE CONNECTION", "server, tables BIGINT"),
+          Audit.named("Connection", name),
+          Target.named(ManagedKind.CONNECTION, name));
     }
   }
 
   /** A parsed {@code DROP CONNECTION} statement. */
   record DropConnection(String name, boolean ifExists) implements ConnectionCommand {
     @Override
-    public String kind() {
-      return "DROP CONNECTION";
+    public Descriptor descriptor() {
+      return Descriptor.immediateDdl(
+          "DROP CONNECTION",
+          Audit.named("Connection", name),
+          Target.named(ManagedKind.CONNECTION, name));
     }
   }
 
@@ -50,16 +58,20 @@ public sealed interface ConnectionCommand extends Command {
   record TestConnection(String name, @Nullable String settings, CredentialSource credentials)
       implements ConnectionCommand {
     @Override
-    public String kind() {
-      return "TEST CONNECTION";
+    public Descriptor descriptor() {
+      return Descriptor.external(
+          "TEST CONNECTION", ResultShape.rows("server, tables BIGINT"), Audit.NONE, Target.NONE);
     }
   }
 
   /** A parsed {@code SHOW CONNECTIONS} statement. */
   record ShowConnections() implements ConnectionCommand {
     @Override
-    public String kind() {
-      return "SHOW CONNECTIONS";
+    public Descriptor descriptor() {
+      return Descriptor.listing(
+          "SHOW CONNECTIONS",
+          Target.NONE,
+          "name, type, host, database, secret, stored_credentials BOOLEAN, settings");
     }
   }
 }

@@ -1,15 +1,18 @@
 package dev.weir.engine.analyzer.command;
 
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.engine.analyzer.command.Target.Backlog;
+import dev.weir.engine.analyzer.command.Target.Change;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /** Statements that change the rows of a table. */
-public sealed interface DataCommand extends Command {
+public sealed interface DataCommand extends WarehouseCommand, WriteCommand {
 
   /** Returns the target table. */
   TableIdentifier table();
@@ -57,8 +60,23 @@ public sealed interface DataCommand extends Command {
     }
 
     @Override
-    public String kind() {
-      return "INSERT";
+    public Descriptor descriptor() {
+      Stream<SqlSlice> upsert =
+          conflict == null ? Stream.empty() : Sources.slices(conflict.assignments, conflict.where);
+      Sources sources = Sources.of(with, null, Stream.concat(Stream.of(query), upsert));
+      return Descriptor.dml(
+          "INSERT",
+          ResultShape.count("INSERT 0 #"),
+          Audit.NONE,
+          new Target.Table(table, Change.ROWS, Backlog.REQUIRED),
+          new Execution(Set.of(Privilege.INSERT), sources, true, trinoRefusal()));
+    }
+
+    private @Nullable String trinoRefusal() {
+      if (conflict != null) {
+        return "INSERT … ON CONFLICT";
+      }
+      return mapping == Mapping.BY_POSITION ? null : "INSERT with BY NAME or DEFAULT VALUES";
     }
   }
 
@@ -83,8 +101,13 @@ public sealed interface DataCommand extends Command {
       TableIdentifier table, List<String> columns, List<String> files, Map<String, String> options)
       implements DataCommand {
     @Override
-    public String kind() {
-      return "COPY";
+    public Descriptor descriptor() {
+      return Descriptor.dml(
+          "COPY",
+          ResultShape.count("COPY #").withDetails("rejected BIGINT, reject_report, notes"),
+          Audit.table(table),
+          new Target.Table(table, Change.ROWS, Backlog.REQUIRED),
+          Execution.nativeOnly("COPY", Execution.ANY_WRITE, Sources.NONE));
     }
   }
 
@@ -104,8 +127,16 @@ public sealed interface DataCommand extends Command {
       @Nullable With with)
       implements DataCommand {
     @Override
-    public String kind() {
-      return "DELETE";
+    public Descriptor descriptor() {
+      return Descriptor.dml(
+          "DELETE",
+          ResultShape.count("DELETE #"),
+          Audit.NONE,
+          new Target.Table(table, Change.MATCHING_ROWS, Backlog.REQUIRED),
+          Execution.nativeOnly(
+              "DELETE",
+              Set.of(Privilege.DELETE),
+              Sources.of(with, using, Stream.ofNullable(where))));
     }
   }
 
@@ -129,8 +160,14 @@ public sealed interface DataCommand extends Command {
       @Nullable With with)
       implements DataCommand {
     @Override
-    public String kind() {
-      return "UPDATE";
+    public Descriptor descriptor() {
+      Sources sources = Sources.of(with, from, Sources.slices(assignments, where));
+      return Descriptor.dml(
+          "UPDATE",
+          ResultShape.count("UPDATE #"),
+          Audit.NONE,
+          new Target.Table(table, Change.MATCHING_ROWS, Backlog.REQUIRED),
+          Execution.nativeOnly("UPDATE", Set.of(Privilege.UPDATE), sources));
     }
   }
 
@@ -153,8 +190,16 @@ public sealed interface DataCommand extends Command {
       @Nullable With with)
       implements DataCommand {
     @Override
-    public String kind() {
-      return "MERGE";
+    public Descriptor descriptor() {
+      Stream<SqlSlice> expressions =
+          Stream.concat(Stream.ofNullable(on), clauses.stream().flatMap(Sources::slices));
+      return Descriptor.dml(
+          "MERGE",
+          ResultShape.count("MERGE #"),
+          Audit.NONE,
+          new Target.Table(table, Change.MATCHING_ROWS, Backlog.REQUIRED),
+          Execution.nativeOnly(
+              "MERGE", Execution.ANY_WRITE, Sources.of(with, source, expressions)));
     }
 
     /** Returns the privileges that the actions require on the target table. */
@@ -176,8 +221,13 @@ public sealed interface DataCommand extends Command {
   /** A parsed {@code TRUNCATE} statement, which deletes all rows but not the table. */
   record Truncate(TableIdentifier table) implements DataCommand {
     @Override
-    public String kind() {
-      return "TRUNCATE";
+    public Descriptor descriptor() {
+      return Descriptor.dml(
+          "TRUNCATE",
+          ResultShape.count("TRUNCATE TABLE"),
+          Audit.table(table),
+          new Target.Table(table, Change.ROWS, Backlog.REQUIRED),
+          Execution.WRITE);
     }
   }
 }

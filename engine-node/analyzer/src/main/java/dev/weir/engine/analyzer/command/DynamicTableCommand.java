@@ -1,14 +1,18 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.contracts.query.StatementEffect;
+import dev.weir.engine.analyzer.command.Descriptor.History;
+import dev.weir.engine.analyzer.command.Descriptor.InTransaction;
+import dev.weir.engine.analyzer.command.Descriptor.Retry;
+import dev.weir.engine.analyzer.command.Target.Backlog;
+import dev.weir.engine.analyzer.command.Target.Change;
 import dev.weir.sql.SqlText;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /** Statements on dynamic tables. */
-public sealed interface DynamicTableCommand extends Command {
-  /** A statement that writes a dynamic table's data files. */
-  sealed interface Write extends DynamicTableCommand {}
+public sealed interface DynamicTableCommand extends WarehouseCommand {
 
   /**
    * A parsed {@code CREATE DYNAMIC TABLE} statement.
@@ -24,10 +28,19 @@ public sealed interface DynamicTableCommand extends Command {
       @Nullable String cluster,
       TableCommand.TableClauses clauses,
       SqlSlice query)
-      implements Write {
+      implements DynamicTableCommand {
     @Override
-    public String kind() {
-      return "CREATE DYNAMIC TABLE";
+    public Descriptor descriptor() {
+      return new Descriptor(
+          "CREATE DYNAMIC TABLE",
+          ResultShape.STATUS,
+          StatementEffect.UNREPEATABLE,
+          InTransaction.REFUSED,
+          Audit.table(table),
+          History.FULL,
+          Target.created(table, orReplace, Backlog.AS_READ),
+          Retry.NEVER,
+          Execution.nativeOnly("CREATE DYNAMIC TABLE", Execution.ANY_WRITE, Sources.of(query)));
     }
   }
 
@@ -44,24 +57,24 @@ public sealed interface DynamicTableCommand extends Command {
       @Nullable Boolean suspended)
       implements DynamicTableCommand {
     @Override
-    public String kind() {
-      return "ALTER DYNAMIC TABLE";
+    public Descriptor descriptor() {
+      return Descriptor.immediateDdl(
+          "ALTER DYNAMIC TABLE",
+          Audit.TEXT,
+          new Target.Table(table, Change.DEFINITION, Backlog.AS_READ));
     }
   }
 
   /** A parsed {@code ALTER DYNAMIC TABLE … REFRESH} statement. */
-  record Refresh(TableIdentifier table) implements Write {
+  record Refresh(TableIdentifier table) implements DynamicTableCommand {
     @Override
-    public String kind() {
-      return "ALTER DYNAMIC TABLE";
-    }
-  }
-
-  /** A parsed {@code DROP DYNAMIC TABLE} statement. */
-  record Drop(TableCommand.DropRelation drop) implements DynamicTableCommand {
-    @Override
-    public String kind() {
-      return drop.kind();
+    public Descriptor descriptor() {
+      return Descriptor.operation(
+          "ALTER DYNAMIC TABLE",
+          ResultShape.rows("refresh_mode, refresh_reason"),
+          StatementEffect.IDEMPOTENT,
+          Audit.NONE,
+          Execution.WRITE);
     }
   }
 
@@ -73,8 +86,13 @@ public sealed interface DynamicTableCommand extends Command {
    */
   record Show(@Nullable Namespace namespace, @Nullable String like) implements DynamicTableCommand {
     @Override
-    public String kind() {
-      return "SHOW DYNAMIC TABLES";
+    public Descriptor descriptor() {
+      return Descriptor.listing(
+          "SHOW DYNAMIC TABLES",
+          Target.NONE,
+          "namespace, name, state, target_lag, lag_seconds DOUBLE, last_refresh, "
+              + "refresh_mode, refresh_reason, refresh_millis BIGINT, error, cluster, author, "
+              + "query");
     }
   }
 
@@ -83,15 +101,20 @@ public sealed interface DynamicTableCommand extends Command {
    *
    * @param task the JSON of a {@code RefreshTask}
    */
-  record RunRefresh(String task) implements DynamicTableCommand {
+  record RunRefresh(String task) implements DynamicTableCommand, WriteCommand {
     /** Returns the text that parses to this command. */
     public String sql() {
       return "ALTER DYNAMIC REFRESH " + SqlText.string(task);
     }
 
     @Override
-    public String kind() {
-      return "DYNAMIC TABLE REFRESH";
+    public Descriptor descriptor() {
+      return Descriptor.operation(
+          "DYNAMIC TABLE REFRESH",
+          ResultShape.STATUS,
+          StatementEffect.UNREPEATABLE,
+          Audit.NONE,
+          Execution.WRITE);
     }
   }
 }

@@ -98,7 +98,7 @@ final class DynamicTableParser {
     expectDynamic(reader, "TABLE");
     boolean ifExists = reader.accept("IF", "EXISTS");
     TableIdentifier name = NameParser.table(reader, NAME);
-    return new DynamicTableCommand.Drop(
+    return new TableCommand.DropDynamic(
         new TableCommand.DropRelation(
             name, false, ifExists, TableCommand.Dependents.IGNORE, reader.accept("PURGE")));
   }

@@ -12,7 +12,7 @@ final class RecoveryParser {
     boolean undrop = reader.expectOneOf("UNDROP", "PURGE").equals("UNDROP");
     reader.expect("TABLE");
     TableIdentifier table = NameParser.table(reader, "the name of the dropped table");
-    return undrop ? new TableCommand.Undrop(table) : new TableCommand.Purge(table);
+    return undrop ? new MaintenanceCommand.Undrop(table) : new MaintenanceCommand.Purge(table);
   }
 
   /** Accepts {@code TO VERSION n}, {@code TO VERSION AS OF n} and {@code TO AS OF VERSION n}. */
@@ -40,7 +40,7 @@ final class RecoveryParser {
   }
 
   private static Command target(TokenCursor reader, TableIdentifier table, boolean byTime) {
-    return new TableCommand.Restore(table, byTime, snapshot(reader, byTime));
+    return new MaintenanceCommand.Restore(table, byTime, snapshot(reader, byTime));
   }
 
   /**

@@ -5,7 +5,7 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /** SHOW and DESCRIBE statements, which list or describe objects. */
-public sealed interface ShowCommand extends Command {
+public sealed interface ShowCommand extends WarehouseCommand {
 
   /**
    * A parsed {@code SHOW TABLES} statement.
@@ -16,40 +16,47 @@ public sealed interface ShowCommand extends Command {
   record ShowTables(@Nullable Namespace namespace, boolean all, @Nullable String like)
       implements ShowCommand {
     @Override
-    public String kind() {
-      return "SHOW TABLES";
+    public Descriptor descriptor() {
+      return Descriptor.listing("SHOW TABLES", Target.NONE, "namespace, name, kind");
     }
   }
 
   /** A parsed {@code SHOW COLUMNS FROM} or {@code DESCRIBE} of a table or view. */
   record ShowColumns(TableIdentifier relation) implements ShowCommand {
+    private static final String COLUMNS =
+        "name, type, nullable BOOLEAN, key BOOLEAN, comment, default";
+
     @Override
-    public String kind() {
-      return "SHOW COLUMNS";
+    public Descriptor descriptor() {
+      return Descriptor.listing("SHOW COLUMNS", Target.described(relation), COLUMNS);
     }
   }
 
   /** A parsed {@code DESCRIBE} of a query. */
   record DescribeQuery(SqlSlice query) implements ShowCommand {
     @Override
-    public String kind() {
-      return "DESCRIBE";
+    public Descriptor descriptor() {
+      return Descriptor.reading(
+          "DESCRIBE",
+          ResultShape.rows(ShowColumns.COLUMNS),
+          Target.NONE,
+          Execution.inGateway(Sources.of(query)));
     }
   }
 
   /** A parsed {@code SHOW CREATE TABLE} or {@code SHOW CREATE VIEW} statement. */
   record ShowCreate(TableIdentifier relation) implements ShowCommand {
     @Override
-    public String kind() {
-      return "SHOW CREATE TABLE";
+    public Descriptor descriptor() {
+      return Descriptor.listing("SHOW CREATE TABLE", Target.described(relation), "name, statement");
     }
   }
 
   /** A parsed {@code SHOW CREATE NAMESPACE} statement. */
   record ShowCreateNamespace(Namespace namespace) implements ShowCommand {
     @Override
-    public String kind() {
-      return "SHOW CREATE NAMESPACE";
+    public Descriptor descriptor() {
+      return Descriptor.listing("SHOW CREATE NAMESPACE", Target.NONE, "name, statement");
     }
   }
 
@@ -61,32 +68,46 @@ public sealed interface ShowCommand extends Command {
    */
   record ShowDropped(@Nullable Namespace namespace, @Nullable String like) implements ShowCommand {
     @Override
-    public String kind() {
-      return "SHOW DROPPED TABLES";
+    public Descriptor descriptor() {
+      return Descriptor.listing(
+          "SHOW DROPPED TABLES",
+          Target.NONE,
+          "namespace, name, dropped_at, dropped_by, retained_until");
     }
   }
 
   /** A parsed {@code SHOW REJECTED ROWS FROM} statement. */
   record ShowRejectedRows(TableIdentifier table, int limit, int offset) implements ShowCommand {
     @Override
-    public String kind() {
-      return "SHOW REJECTED ROWS";
+    public Descriptor descriptor() {
+      return Descriptor.listing(
+          "SHOW REJECTED ROWS",
+          Target.described(table),
+          "number BIGINT, rejected_at, position, reason, raw");
     }
   }
 
   /** A parsed {@code SHOW TAGS FROM} or {@code SHOW BRANCHES FROM} statement. */
   record ShowRefs(TableIdentifier table, boolean branches) implements ShowCommand {
     @Override
-    public String kind() {
-      return branches ? "SHOW BRANCHES" : "SHOW TAGS";
+    public Descriptor descriptor() {
+      return Descriptor.listing(
+          branches ? "SHOW BRANCHES" : "SHOW TAGS",
+          Target.described(table),
+          "name, snapshot_id BIGINT, committed_at, expires_at");
     }
   }
 
   /** A parsed {@code SHOW SNAPSHOTS FROM} statement. */
   record ShowSnapshots(TableIdentifier table) implements ShowCommand {
     @Override
-    public String kind() {
-      return "SHOW SNAPSHOTS";
+    public Descriptor descriptor() {
+      return Descriptor.listing(
+          "SHOW SNAPSHOTS",
+          Target.described(table),
+          "snapshot_id BIGINT, parent_id BIGINT, committed_at, operation, "
+              + "added_rows BIGINT, deleted_rows BIGINT, total_rows BIGINT, added_files BIGINT, "
+              + "total_files BIGINT, current BOOLEAN");
     }
   }
 
@@ -96,8 +117,12 @@ public sealed interface ShowCommand extends Command {
    */
   record ShowFiles(TableIdentifier table, boolean partitions) implements ShowCommand {
     @Override
-    public String kind() {
-      return partitions ? "SHOW PARTITIONS" : "SHOW FILES";
+    public Descriptor descriptor() {
+      return Descriptor.listing(
+          partitions ? "SHOW PARTITIONS" : "SHOW FILES",
+          Target.described(table),
+          "file, rows BIGINT, bytes BIGINT, row_groups BIGINT, key_min, key_max, partition"
+              + (partitions ? ", overlaps BIGINT, owners, preloaded BOOLEAN" : ""));
     }
   }
 
@@ -107,18 +132,27 @@ public sealed interface ShowCommand extends Command {
    */
   record ShowList(Subject subject) implements ShowCommand {
     @Override
-    public String kind() {
-      return "SHOW " + subject;
+    public Descriptor descriptor() {
+      return Descriptor.listing("SHOW " + subject, Target.NONE, subject.columns);
     }
   }
 
   /** The kind of object that {@link ShowList} lists. */
   enum Subject {
-    NAMESPACES,
-    USERS,
-    ROLES,
-    GRANTS,
-    USAGE,
-    CLUSTERS
+    NAMESPACES("namespace"),
+    USERS("name, display_name, admin BOOLEAN, roles"),
+    ROLES("name, members"),
+    GRANTS("role, object, privileges, row_filter, masked_columns"),
+    USAGE(
+        "user, queries BIGINT, failed_queries BIGINT, cache_hits BIGINT, "
+            + "rows_returned BIGINT, bytes_scanned BIGINT, cpu_millis BIGINT, "
+            + "cpu_seconds DOUBLE, unmeasured_queries BIGINT, origin, cluster, day DATE"),
+    CLUSTERS("name, nodes BIGINT, state, running BIGINT, queued BIGINT");
+
+    private final String columns;
+
+    Subject(String columns) {
+      this.columns = columns;
+    }
   }
 }

@@ -1,20 +1,28 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.contracts.owner.ManagedKind;
+import dev.weir.contracts.query.StatementEffect;
+import dev.weir.engine.analyzer.command.Descriptor.History;
+import dev.weir.engine.analyzer.command.Descriptor.InTransaction;
+import dev.weir.engine.analyzer.command.Descriptor.Retry;
 import org.jspecify.annotations.Nullable;
 
 /** Statements that manage Streams. Administrators only. */
-public sealed interface StreamCommand extends Command {
+public sealed interface StreamCommand extends WarehouseCommand {
   /**
    * A parsed {@code CREATE STREAM} statement.
    *
    * @param settings the settings as JSON
    */
   record CreateStream(String name, String settings, boolean orReplace) implements StreamCommand {
-    public static final String KIND = "CREATE STREAM";
 
     @Override
-    public String kind() {
-      return KIND;
+    public Descriptor descriptor() {
+      return Descriptor.external(
+          "CREATE STREAM",
+          ResultShape.STATUS,
+          Audit.named("Stream", name),
+          Target.named(ManagedKind.STREAM, name));
     }
   }
 
@@ -25,18 +33,30 @@ public sealed interface StreamCommand extends Command {
    */
   record DropStream(String name, boolean ifExists, boolean force) implements StreamCommand {
     @Override
-    public String kind() {
-      return "DROP STREAM";
+    public Descriptor descriptor() {
+      return Descriptor.immediateDdl(
+          "DROP STREAM", Audit.named("Stream", name), Target.named(ManagedKind.STREAM, name));
     }
   }
 
   /** A parsed {@code SHOW STREAMS} statement. */
   record ShowStreams(@Nullable String like) implements StreamCommand {
-    public static final String KIND = "SHOW STREAMS";
 
     @Override
-    public String kind() {
-      return KIND;
+    public Descriptor descriptor() {
+      return new Descriptor(
+          "SHOW STREAMS",
+          ResultShape.rows(
+              "name, source, phase, lag_seconds BIGINT, lag_records BIGINT, lag_bytes BIGINT, "
+                  + "applied_rows BIGINT, rejected_rows BIGINT, last_commit_time, last_rejection, "
+                  + "error_code, error, hint, warnings, offsets, id, owner, settings, tables"),
+          StatementEffect.READ_ONLY,
+          InTransaction.ALLOWED,
+          Audit.NONE,
+          History.POLLED,
+          Target.NONE,
+          Retry.NEVER,
+          Execution.GATEWAY);
     }
   }
 }

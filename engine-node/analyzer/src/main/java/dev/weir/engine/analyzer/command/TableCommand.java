@@ -1,9 +1,15 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.contracts.query.StatementEffect;
+import dev.weir.engine.analyzer.command.Descriptor.History;
+import dev.weir.engine.analyzer.command.Descriptor.InTransaction;
+import dev.weir.engine.analyzer.command.Descriptor.Retry;
+import dev.weir.engine.analyzer.command.Target.Backlog;
+import dev.weir.engine.analyzer.command.Target.Change;
 import dev.weir.sql.TypeName;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +18,17 @@ import org.jspecify.annotations.Nullable;
  * DDL statements for namespaces, tables and views. An unqualified table name refers to the
  * statement's default namespace.
  */
-public sealed interface TableCommand extends Command {
+public sealed interface TableCommand extends WarehouseCommand {
+  /** The statements that are declared in files of their own. */
+  sealed interface Family extends TableCommand permits ColumnCommand, MaintenanceCommand {}
 
   /** A parsed {@code CREATE NAMESPACE} statement. */
   record CreateNamespace(Namespace namespace, boolean ifNotExists, @Nullable String comment)
       implements TableCommand {
     @Override
-    public String kind() {
-      return "CREATE NAMESPACE";
+    public Descriptor descriptor() {
+      return Descriptor.transactionalDdl(
+          "CREATE NAMESPACE", new Target.Schema(namespace, false), Retry.ofCreate(ifNotExists));
     }
   }
 
@@ -27,8 +36,9 @@ public sealed interface TableCommand extends Command {
   record DropNamespace(Namespace namespace, boolean ifExists, boolean cascade)
       implements TableCommand {
     @Override
-    public String kind() {
-      return "DROP NAMESPACE";
+    public Descriptor descriptor() {
+      return Descriptor.transactionalDdl(
+          "DROP NAMESPACE", new Target.Schema(namespace, cascade), Retry.NEVER);
     }
   }
 
@@ -88,8 +98,21 @@ public sealed interface TableCommand extends Command {
       TableClauses clauses)
       implements TableCommand {
     @Override
-    public String kind() {
-      return "CREATE TABLE";
+    public Descriptor descriptor() {
+      return descriptor(Sources.NONE);
+    }
+
+    private Descriptor descriptor(Sources sources) {
+      return new Descriptor(
+          "CREATE TABLE",
+          ResultShape.STATUS,
+          StatementEffect.UNREPEATABLE,
+          InTransaction.ALLOWED,
+          Audit.table(table),
+          History.FULL,
+          Target.created(table, orReplace, orReplace ? Backlog.REQUIRED : Backlog.AS_READ),
+          Retry.ofCreate(ifNotExists || orReplace),
+          Execution.inGateway(sources));
     }
   }
 
@@ -103,10 +126,20 @@ public sealed interface TableCommand extends Command {
       TableClauses clauses,
       SqlSlice query,
       boolean withData)
-      implements TableCommand {
+      implements TableCommand, WriteCommand {
     @Override
-    public String kind() {
-      return "CREATE TABLE AS";
+    public Descriptor descriptor() {
+      String trinoRefusal = withData ? null : "CREATE TABLE … WITH NO DATA";
+      return new Descriptor(
+          "CREATE TABLE AS",
+          ResultShape.count("SELECT #"),
+          StatementEffect.DEDUPLICATED,
+          InTransaction.ALLOWED,
+          Audit.table(table),
+          History.FULL,
+          Target.created(table, orReplace, Backlog.REQUIRED),
+          Retry.ofCreate(ifNotExists || orReplace),
+          new Execution(Execution.ANY_WRITE, Sources.of(query), true, trinoRefusal));
     }
   }
 
@@ -119,8 +152,8 @@ public sealed interface TableCommand extends Command {
   record CreateTableLike(CreateTable declared, TableIdentifier source, int position)
       implements TableCommand {
     @Override
-    public String kind() {
-      return "CREATE TABLE";
+    public Descriptor descriptor() {
+      return declared.descriptor(new Sources(null, null, List.of(), List.of(source)));
     }
   }
 
@@ -140,8 +173,23 @@ public sealed interface TableCommand extends Command {
       TableIdentifier name, boolean view, boolean ifExists, Dependents dependents, boolean purge)
       implements TableCommand {
     @Override
-    public String kind() {
-      return view ? "DROP VIEW" : "DROP TABLE";
+    public Descriptor descriptor() {
+      String options =
+          (dependents == Dependents.CASCADE ? " CASCADE" : "") + (purge ? " PURGE" : "");
+      return Descriptor.ddl(
+          view ? "DROP VIEW" : "DROP TABLE",
+          InTransaction.ALLOWED,
+          new Audit.OfRelation(view ? "View" : "Table", name, options),
+          new Target.Table(name, Change.DROP, Backlog.OPTIONAL),
+          ifExists ? Retry.IF_CHANGED_OR_DROPPED : Retry.NEVER);
+    }
+  }
+
+  /** A parsed {@code DROP DYNAMIC TABLE} statement. */
+  record DropDynamic(DropRelation drop) implements TableCommand {
+    @Override
+    public Descriptor descriptor() {
+      return drop.descriptor();
     }
   }
 
@@ -155,59 +203,17 @@ public sealed interface TableCommand extends Command {
       SqlSlice query)
       implements TableCommand {
     @Override
-    public String kind() {
-      return "CREATE VIEW";
-    }
-  }
-
-  /** A parsed {@code ALTER TABLE … ADD COLUMN} statement. */
-  record AddColumn(TableIdentifier table, ColumnDefinition column, boolean ifNotExists)
-      implements TableCommand {
-    @Override
-    public String kind() {
-      return "ALTER TABLE";
-    }
-  }
-
-  /** A parsed {@code ALTER TABLE … DROP COLUMN} statement. */
-  record DropColumn(TableIdentifier table, String column, boolean ifExists)
-      implements TableCommand {
-    @Override
-    public String kind() {
-      return "ALTER TABLE";
-    }
-  }
-
-  /**
-   * A parsed {@code ALTER TABLE} statement with several changes.
-   *
-   * @param changes each is a {@link DropColumn}, or an {@link AddColumn} that needs no backfill
-   */
-  record AlterColumns(TableIdentifier table, List<TableCommand> changes) implements TableCommand {
-    @Override
-    public String kind() {
-      return "ALTER TABLE";
-    }
-  }
-
-  /** A parsed {@code ALTER TABLE … RENAME COLUMN … TO …} statement. */
-  record RenameColumn(TableIdentifier table, String column, String newName)
-      implements TableCommand {
-    @Override
-    public String kind() {
-      return "ALTER TABLE";
-    }
-  }
-
-  /**
-   * A parsed {@code ALTER TABLE … ALTER COLUMN … COMMENT} or {@code COMMENT ON COLUMN} statement.
-   * An empty string removes the comment.
-   */
-  record CommentColumn(TableIdentifier table, String column, String comment)
-      implements TableCommand {
-    @Override
-    public String kind() {
-      return "ALTER TABLE";
+    public Descriptor descriptor() {
+      return new Descriptor(
+          "CREATE VIEW",
+          ResultShape.STATUS,
+          StatementEffect.UNREPEATABLE,
+          InTransaction.ALLOWED,
+          new Audit.OfRelation("View", name, ""),
+          History.FULL,
+          new Target.Table(name, Change.CREATE, Backlog.AS_READ),
+          Retry.ofCreate(ifNotExists || orReplace),
+          Execution.nativeOnly("CREATE VIEW", Set.of(), Sources.of(query)));
     }
   }
 
@@ -218,44 +224,19 @@ public sealed interface TableCommand extends Command {
    */
   record SetOptions(TableIdentifier table, Map<String, String> options) implements TableCommand {
     @Override
-    public String kind() {
-      return "ALTER TABLE";
-    }
-  }
-
-  /**
-   * A parsed {@code ALTER COLUMN … SET DEFAULT}, or {@code DROP DEFAULT} if there is no expression.
-   */
-  record SetDefault(TableIdentifier table, String column, @Nullable String expression)
-      implements TableCommand {
-    @Override
-    public String kind() {
-      return "ALTER TABLE";
-    }
-  }
-
-  /** A parsed {@code ALTER TABLE … ALTER COLUMN … TYPE} statement. */
-  record SetType(TableIdentifier table, String column, TypeName type) implements TableCommand {
-    @Override
-    public String kind() {
-      return "ALTER TABLE";
-    }
-  }
-
-  /** A parsed {@code ALTER COLUMN … SET NOT NULL} or {@code DROP NOT NULL}. */
-  record SetRequired(TableIdentifier table, String column, boolean required)
-      implements TableCommand {
-    @Override
-    public String kind() {
-      return "ALTER TABLE";
+    public Descriptor descriptor() {
+      Backlog backlog =
+          options.containsKey("version_column") ? Backlog.UNLESS_FAILING : Backlog.OPTIONAL;
+      return Descriptor.transactionalDdl(
+          "ALTER TABLE", new Target.Table(table, Change.DEFINITION, backlog), Retry.NEVER);
     }
   }
 
   /** An ALTER statement with IF EXISTS, which does nothing if the relation does not exist. */
   record AlterIfExists(TableIdentifier name, TableCommand change) implements TableCommand {
     @Override
-    public String kind() {
-      return change.kind();
+    public Descriptor descriptor() {
+      return change.descriptor();
     }
   }
 
@@ -263,99 +244,20 @@ public sealed interface TableCommand extends Command {
   record CommentRelation(TableIdentifier name, boolean view, String comment)
       implements TableCommand {
     @Override
-    public String kind() {
-      return view ? "ALTER VIEW" : "ALTER TABLE";
+    public Descriptor descriptor() {
+      return Descriptor.transactionalDdl(
+          view ? "ALTER VIEW" : "ALTER TABLE",
+          new Target.Table(name, Change.DEFINITION, Backlog.OPTIONAL),
+          Retry.NEVER);
     }
   }
 
   /** A parsed {@code COMMENT ON NAMESPACE}. An empty string removes the comment. */
   record CommentNamespace(Namespace namespace, String comment) implements TableCommand {
     @Override
-    public String kind() {
-      return "ALTER NAMESPACE";
-    }
-  }
-
-  /**
-   * A parsed {@code RESTORE TABLE} statement.
-   *
-   * @param target a snapshot ID, a tag, a branch or, if {@code byTime}, a timestamp
-   */
-  record Restore(TableIdentifier table, boolean byTime, String target) implements TableCommand {
-    @Override
-    public String kind() {
-      return "RESTORE TABLE";
-    }
-  }
-
-  /**
-   * A parsed {@code ALTER TABLE … CREATE TAG} statement.
-   *
-   * @param target as in {@link Restore}; null for the current snapshot
-   * @param retention how long the tag lasts from now; null for no limit of its own
-   */
-  record CreateTag(
-      TableIdentifier table,
-      String tag,
-      boolean ifNotExists,
-      boolean orReplace,
-      boolean byTime,
-      @Nullable String target,
-      @Nullable Duration retention)
-      implements TableCommand {
-    @Override
-    public String kind() {
-      return "CREATE TAG";
-    }
-  }
-
-  /** A parsed {@code ALTER TABLE … DROP TAG} statement. */
-  record DropTag(TableIdentifier table, String tag, boolean ifExists) implements TableCommand {
-    @Override
-    public String kind() {
-      return "DROP TAG";
-    }
-  }
-
-  /** A parsed {@code UNDROP TABLE} statement. */
-  record Undrop(TableIdentifier table) implements TableCommand {
-    @Override
-    public String kind() {
-      return "UNDROP TABLE";
-    }
-  }
-
-  /** A parsed {@code PURGE TABLE} statement, which deletes the dropped tables of a name. */
-  record Purge(TableIdentifier table) implements TableCommand {
-    @Override
-    public String kind() {
-      return "PURGE TABLE";
-    }
-  }
-
-  /**
-   * A parsed {@code OPTIMIZE TABLE} statement, which compacts small data files into large ones.
-   *
-   * @param tier limits the statement to the merges that are due in one tier; null for all files
-   */
-  record Optimize(TableIdentifier table, @Nullable CompactionTier tier) implements TableCommand {
-    @Override
-    public String kind() {
-      return "OPTIMIZE TABLE";
-    }
-  }
-
-  /**
-   * A parsed {@code VACUUM} statement, which deletes orphan files.
-   *
-   * @param table null for the whole warehouse
-   * @param retention files younger than this are retained
-   */
-  record Vacuum(@Nullable TableIdentifier table, Duration retention, boolean dryRun)
-      implements TableCommand {
-    @Override
-    public String kind() {
-      return "VACUUM";
+    public Descriptor descriptor() {
+      return Descriptor.immediateDdl(
+          "ALTER NAMESPACE", Audit.TEXT, new Target.Schema(namespace, false));
     }
   }
 
@@ -363,8 +265,11 @@ public sealed interface TableCommand extends Command {
   record RenameRelation(TableIdentifier name, TableIdentifier newName, boolean view)
       implements TableCommand {
     @Override
-    public String kind() {
-      return view ? "ALTER VIEW" : "ALTER TABLE";
+    public Descriptor descriptor() {
+      return Descriptor.transactionalDdl(
+          view ? "ALTER VIEW" : "ALTER TABLE",
+          new Target.Table(name, Change.DEFINITION, Backlog.OPTIONAL),
+          Retry.NEVER);
     }
   }
 }

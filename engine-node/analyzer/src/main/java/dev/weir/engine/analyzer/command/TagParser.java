@@ -24,7 +24,7 @@ final class TagParser {
   static TableCommand parse(TokenCursor reader, TableIdentifier table) {
     if (reader.accept("DROP", "TAG")) {
       boolean ifExists = reader.accept("IF", "EXISTS");
-      return new TableCommand.DropTag(table, reader.name("the name of a tag"), ifExists);
+      return new MaintenanceCommand.DropTag(table, reader.name("the name of a tag"), ifExists);
     }
     reader.expect("CREATE");
     boolean orReplace = reader.accept("OR", "REPLACE");
@@ -45,7 +45,7 @@ final class TagParser {
       target = RecoveryParser.snapshot(reader, byTime);
     }
     Duration retention = reader.accept("RETAIN") ? retention(reader) : null;
-    return new TableCommand.CreateTag(
+    return new MaintenanceCommand.CreateTag(
         table, name, ifNotExists, orReplace, byTime, target, retention);
   }
 

@@ -32,7 +32,7 @@ final class VacuumParser {
       table = NameParser.table(reader, "the name of the table");
     }
     Duration retention = reader.accept("RETAIN") ? retention(reader) : RETENTION_DEFAULT;
-    return new TableCommand.Vacuum(table, retention, reader.accept("DRY", "RUN"));
+    return new MaintenanceCommand.Vacuum(table, retention, reader.accept("DRY", "RUN"));
   }
 
   private static Duration retention(TokenCursor reader) {

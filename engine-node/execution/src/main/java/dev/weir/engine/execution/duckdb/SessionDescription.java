@@ -3,6 +3,7 @@ package dev.weir.engine.execution.duckdb;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
+import dev.weir.contracts.query.StatementEffect;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -47,7 +48,8 @@ public final class SessionDescription {
           count > 0 && parameters.size() == count
               ? columns(session, parameters)
               : columns(session, statement, types);
-      return new StatementDescription(KIND, columns, types, tables, session.tableColumns());
+      return new StatementDescription(
+          KIND, columns, types, tables, session.tableColumns(), StatementEffect.READ_ONLY);
     } catch (SQLException e) {
       throw session.failure(e);
     }

@@ -3,6 +3,7 @@ package dev.weir.engine.protocol.flight;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.script.SqlScript;
+import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.protocol.driver.DriverTransaction;
 import dev.weir.engine.protocol.driver.SessionStatements;
 import java.util.Objects;
@@ -52,11 +53,11 @@ final class CallScope {
     return session().applyTo(user);
   }
 
-  /** Prepares the session for a statement that returns no rows. May begin the transaction. */
-  void beforeUpdate(String sql) {
+  /** Prepares the session for a statement that is not read-only. May begin the transaction. */
+  void beforeUpdate(Descriptor statement, String sql) {
     if (driverTransaction != null
         && driverTransaction.id() == null
-        && DriverTransaction.isNeededBy(sql)) {
+        && statement.needsTransaction()) {
       String unused = driverTransaction.begin(caller());
     }
     if (!client.sessionId().isEmpty() && SqlScript.createsTemporaryTable(sql)) {

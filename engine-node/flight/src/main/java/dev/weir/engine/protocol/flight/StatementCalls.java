@@ -7,20 +7,23 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
+import dev.weir.contracts.query.StatementEffect;
 import dev.weir.contracts.tracing.Tracing;
 import dev.weir.engine.analyzer.command.CommandParser;
-import dev.weir.engine.analyzer.command.UseClusterCommand;
+import dev.weir.engine.analyzer.command.Descriptor;
+import dev.weir.engine.analyzer.command.SettingCommand;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.load.upload.CopyStatement;
-import dev.weir.engine.protocol.driver.StatementKind;
 import dev.weir.engine.protocol.driver.UpdateCount;
 import dev.weir.engine.protocol.flight.PreparedStatementRegistry.PreparedStatement;
 import dev.weir.sql.SqlText;
 import dev.weir.types.ArrowTypeMapping;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.arrow.flight.FlightDescriptor;
 import org.apache.arrow.flight.FlightEndpoint;
@@ -90,15 +93,19 @@ final class StatementCalls {
     Caller caller = scope.caller();
     ClientSession session = scope.session();
     QueryRequest request = request(caller, sql, session, List.of());
-    String kind = gateway.kind(request);
-    if (!StatementKind.returnsRows(kind)) {
-      return updateInfo(execute(scope, sql, kind, () -> request(scope, sql)), descriptor);
+    Descriptor parsed = parse(request);
+    if (parsed.effect() != StatementEffect.READ_ONLY) {
+      return executedInfo(scope, sql, parsed, () -> request(scope, sql), descriptor);
     }
     StatementTicket ticket = StatementTicket.of(sql, session, new byte[0]);
     RunningStatements.Run eager = startEagerly(caller, ticket);
+    if (eager == null) {
+      return info(ticket, schema(scope, sql), descriptor);
+    }
+    // The eager run records a failure in the history.
     Supplier<Schema> described =
         () -> ArrowTypeMapping.schemaOf(gateway.describe(request).columns());
-    return info(ticket, eager == null ? described.get() : eager.awaitSchema(described), descriptor);
+    return info(ticket, eager.awaitSchema(described), descriptor);
   }
 
   /**
@@ -109,12 +116,10 @@ final class StatementCalls {
     PreparedStatement statement = prepared.find(handle, caller);
     CallScope scope = sessions.preparedScope(caller, client, statement.transactionHandle());
     StatementTicket ticket = statement.ticket(scope.session());
-    String kind = statement.description().kind();
-    if (!StatementKind.returnsRows(kind)) {
+    if (statement.description().effect() != StatementEffect.READ_ONLY) {
       List<@Nullable Object> parameters = FlightParameters.unpack(ticket.parameters(), allocator);
-      return updateInfo(
-          execute(scope, ticket.sql(), kind, () -> request(scope, statement, parameters)),
-          descriptor);
+      Supplier<QueryRequest> request = () -> request(scope, statement, parameters);
+      return executedInfo(scope, ticket.sql(), parse(request.get()), request, descriptor);
     }
     RunningStatements.Run eager = startEagerly(caller, ticket);
     if (eager != null) {
@@ -125,7 +130,7 @@ final class StatementCalls {
 
   /** Returns the schema of a statement's result. */
   Schema schema(CallScope scope, String sql) {
-    return ArrowTypeMapping.schemaOf(gateway.describe(request(scope, sql)).columns());
+    return ArrowTypeMapping.schemaOf(describe(request(scope, sql)).columns());
   }
 
   /** Returns the schema of a prepared statement's result. */
@@ -146,13 +151,10 @@ final class StatementCalls {
    */
   ActionCreatePreparedStatementResult prepare(
       CallScope scope, String sql, String transactionHandle) {
-    StatementDescription description = gateway.describe(request(scope, sql));
+    StatementDescription description = describe(request(scope, sql));
     ByteString handle =
         prepared.add(scope.caller(), sql, scope.session(), transactionHandle, description);
-    Schema result =
-        StatementKind.returnsRows(description.kind())
-            ? ArrowTypeMapping.schemaOf(description.columns())
-            : new Schema(List.of());
+    Schema result = ArrowTypeMapping.schemaOf(description.columns());
     return ActionCreatePreparedStatementResult.newBuilder()
         .setPreparedStatementHandle(handle)
         .setDatasetSchema(ByteString.copyFrom(result.serializeAsMessage()))
@@ -194,7 +196,7 @@ final class StatementCalls {
     return FlightParameters.matchesAdvertised(
             row.getSchema(), statement.description().parameterTypes())
         ? statement.description().columns()
-        : gateway.describe(request(scope, statement, FlightParameters.row(row, 0))).columns();
+        : describe(request(scope, statement, FlightParameters.row(row, 0))).columns();
   }
 
   private static void requireAllParameters(PreparedStatement statement, VectorSchemaRoot bound) {
@@ -210,7 +212,7 @@ final class StatementCalls {
 
   /** Runs a statement and returns the number of affected rows. */
   long update(CallScope scope, String sql) {
-    return execute(scope, sql, gateway.kind(request(scope, sql)), () -> request(scope, sql));
+    return execute(scope, sql, parse(request(scope, sql)), () -> request(scope, sql));
   }
 
   /**
@@ -227,18 +229,19 @@ final class StatementCalls {
    *
    * @param request called once the transaction of the statement is known
    */
-  private long execute(CallScope scope, String sql, String kind, Supplier<QueryRequest> request) {
-    if (scope.controlTransaction(kind)) {
+  private long execute(
+      CallScope scope, String sql, Descriptor parsed, Supplier<QueryRequest> request) {
+    if (scope.controlTransaction(parsed.kind())) {
       return 0;
     }
-    if (!kind.equals(UseClusterCommand.KIND)) {
-      scope.beforeUpdate(sql);
+    if (!parsed.kind().equals(QueryStatus.USE_CLUSTER_KIND)) {
+      scope.beforeUpdate(parsed, sql);
       return update(request.get());
     }
     SessionMiddleware client = scope.client();
     client.requireCookies();
     long rows = update(request.get());
-    if (CommandParser.parse(sql).orElseThrow() instanceof UseClusterCommand use) {
+    if (CommandParser.parse(sql).orElseThrow() instanceof SettingCommand.UseCluster use) {
       client.setCluster(use.cluster());
     }
     return rows;
@@ -252,11 +255,11 @@ final class StatementCalls {
       Caller caller, ByteString handle, SessionMiddleware client, FlightStream rows) {
     PreparedStatement statement = prepared.find(handle, caller);
     CallScope scope = sessions.preparedScope(caller, client, statement.transactionHandle());
-    String kind = statement.description().kind();
     String sql = statement.sql();
     Supplier<QueryRequest> request = () -> request(scope, statement, List.of());
+    Descriptor parsed = parse(request.get());
     if (!rows.next() || rows.getRoot().getFieldVectors().isEmpty()) {
-      return execute(scope, sql, kind, request);
+      return execute(scope, sql, parsed, request);
     }
     VectorSchemaRoot batch = rows.getRoot();
     requireAllParameters(statement, batch);
@@ -265,13 +268,13 @@ final class StatementCalls {
           caller,
           rows,
           true,
-          file -> execute(scope, sql, kind, () -> request.get().withParameterRows(file)));
+          file -> execute(scope, sql, parsed, () -> request.get().withParameterRows(file)));
     }
     long changed = 0;
     do {
       for (int row = 0; row < batch.getRowCount(); row++) {
         List<@Nullable Object> values = FlightParameters.row(batch, row);
-        changed += execute(scope, sql, kind, () -> request(scope, statement, values));
+        changed += execute(scope, sql, parsed, () -> request(scope, statement, values));
       }
     } while (rows.next());
     return changed;
@@ -338,9 +341,16 @@ final class StatementCalls {
     // the client.
     try (run) {
       try {
-        List<@Nullable Object> parameters = FlightParameters.unpack(ticket.parameters(), allocator);
-        gateway.stream(
-            request(run.caller(), ticket.sql(), ticket.session(), parameters), sink, run::started);
+        if (ticket.sql().isEmpty()) {
+          InlineResult.replay(ticket, allocator, sink);
+        } else {
+          List<@Nullable Object> parameters =
+              FlightParameters.unpack(ticket.parameters(), allocator);
+          gateway.stream(
+              request(run.caller(), ticket.sql(), ticket.session(), parameters),
+              sink,
+              run::started);
+        }
         sink.end();
       } catch (Exception | OutOfMemoryError failure) {
         sink.fail(failure);
@@ -356,11 +366,45 @@ final class StatementCalls {
 
   /**
    * Returns the FlightInfo for an update that was sent as a query, as ADBC's cursor does for every
-   * statement. The FlightInfo has no endpoints, because the update has already run. The update
-   * cannot wait for a fetch, since such clients never fetch.
+   * statement. It has an endpoint only if the update returns rows. The update cannot wait for a
+   * fetch, since such clients never fetch.
    */
-  private static FlightInfo updateInfo(long rows, FlightDescriptor descriptor) {
-    return new FlightInfo(new Schema(List.of()), descriptor, List.of(), -1, rows);
+  private FlightInfo executedInfo(
+      CallScope scope,
+      String sql,
+      Descriptor parsed,
+      Supplier<QueryRequest> request,
+      FlightDescriptor descriptor) {
+    if (!parsed.result().returnsRows()) {
+      long rows = execute(scope, sql, parsed, request);
+      return new FlightInfo(new Schema(List.of()), descriptor, List.of(), -1, rows);
+    }
+    scope.beforeUpdate(parsed, sql);
+    InlineResult result = new InlineResult();
+    List<ResultColumn> columns = gateway.stream(request.get(), result, query -> {}).columns();
+    return info(result.toTicket(scope.session()), ArrowTypeMapping.schemaOf(columns), descriptor);
+  }
+
+  private Descriptor parse(QueryRequest request) {
+    return recordingRefusal(request, gateway::descriptor);
+  }
+
+  /** Describes a statement for a driver, to which an update has no columns. */
+  private StatementDescription describe(QueryRequest request) {
+    StatementDescription full = recordingRefusal(request, gateway::describe);
+    return parse(request).result().returnsRows()
+        ? full
+        : new StatementDescription(
+            full.kind(), List.of(), full.parameterTypes(), List.of(), null, full.effect());
+  }
+
+  private <T> T recordingRefusal(QueryRequest request, Function<QueryRequest, T> step) {
+    try {
+      return step.apply(request);
+    } catch (WeirException refusal) {
+      gateway.recordRefusal(request, refusal);
+      throw refusal;
+    }
   }
 
   private static FlightInfo info(

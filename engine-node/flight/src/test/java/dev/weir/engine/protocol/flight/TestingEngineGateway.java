@@ -11,9 +11,11 @@ import dev.weir.contracts.query.QueryStats;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
+import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.analyzer.command.CommandParser;
+import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.gateway.LocalQuery;
-import dev.weir.engine.protocol.driver.StatementKind;
 import dev.weir.engine.result.ArrowDrain;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.types.ArrowTypeMapping;
@@ -105,7 +107,7 @@ final class TestingEngineGateway implements EngineGateway, AutoCloseable {
         statement.setObject(i + 1, request.parameters().get(i));
       }
       try {
-        if (StatementKind.returnsRows(kindOf(request))) {
+        if (descriptor(request).result().returnsRows()) {
           query(statement, sink);
         } else {
           update(statement, sink);
@@ -122,9 +124,12 @@ final class TestingEngineGateway implements EngineGateway, AutoCloseable {
   }
 
   @Override
-  public String kind(QueryRequest request) {
-    return kindOf(request);
+  public Descriptor descriptor(QueryRequest request) {
+    return CommandParser.parse(request.sql()).map(Command::descriptor).orElse(Descriptor.QUERY);
   }
+
+  @Override
+  public void recordRefusal(QueryRequest request, WeirException reason) {}
 
   @Override
   public boolean usesTrino(QueryRequest request) {
@@ -147,7 +152,12 @@ final class TestingEngineGateway implements EngineGateway, AutoCloseable {
         types.add(parameters.getParameterTypeName(i));
       }
       return new StatementDescription(
-          kindOf(request), columns(statement.getMetaData()), types, List.of(), null);
+          kindOf(request),
+          columns(statement.getMetaData()),
+          types,
+          List.of(),
+          null,
+          descriptor(request).effect());
     } catch (SQLException failure) {
       throw translate(failure);
     }

@@ -22,7 +22,6 @@ import dev.weir.engine.task.StatementRunner;
 import dev.weir.engine.task.StatementTask;
 import dev.weir.engine.task.wire.TaskMessages;
 import dev.weir.engine.task.wire.WriteMessages;
-import dev.weir.engine.write.apply.ChangeSet;
 import dev.weir.storage.iceberg.Replication;
 import io.grpc.Context;
 import io.grpc.Status;
@@ -117,7 +116,7 @@ final class RemoteRunner implements StatementRunner {
       if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
         throw failure(e, assignment, false);
       }
-      if (task.command() instanceof ChangeSet) {
+      if (task.changes() != null) {
         // A backlog can be larger than a gateway's memory, so it never runs there instead.
         throw new WeirException(
             ErrorCode.UNAVAILABLE,

@@ -12,7 +12,6 @@ import dev.weir.engine.task.wire.ApplyMessages;
 import dev.weir.engine.task.wire.TaskMessages;
 import dev.weir.engine.task.wire.WriteMessages;
 import dev.weir.engine.write.apply.AppliedChanges;
-import dev.weir.engine.write.apply.ChangeSet;
 import dev.weir.engine.write.file.WriteResult;
 import io.grpc.Context;
 import io.grpc.Status;
@@ -100,7 +99,7 @@ final class RemoteWrite {
     Context before = Context.ROOT.attach();
     try {
       return (ClientCallStreamObserver<WriteInput>)
-          (task.command() instanceof ChangeSet ? stub.apply(listener) : stub.write(listener));
+          (task.changes() != null ? stub.apply(listener) : stub.write(listener));
     } finally {
       Context.ROOT.detach(before);
     }

@@ -1,9 +1,6 @@
 package dev.weir.engine.protocol.driver;
 
 import dev.weir.contracts.query.Caller;
-import dev.weir.engine.analyzer.command.CommandParser;
-import dev.weir.engine.analyzer.command.SetCommand;
-import dev.weir.engine.transaction.ScopeRules;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,17 +14,6 @@ public final class DriverTransaction {
 
   public DriverTransaction(SessionStatements statements) {
     this.statements = statements;
-  }
-
-  /**
-   * Returns whether a statement that returns no rows belongs in a transaction. No transaction can
-   * contain some statements, such as VACUUM.
-   */
-  public static boolean isNeededBy(String sql) {
-    return CommandParser.parse(sql)
-        .filter(command -> !(command instanceof SetCommand))
-        .filter(ScopeRules::takesPart)
-        .isPresent();
   }
 
   /** Returns the ID of the warehouse's transaction, or null if it has not begun. */

@@ -8,7 +8,7 @@ import org.apache.arrow.vector.types.pojo.Field;
 import org.apache.arrow.vector.types.pojo.Schema;
 
 /**
- * Extracts the affected row count from a statement's result, whose single column is {@code count}.
+ * Extracts the affected row count from a statement's result, whose first column is {@code count}.
  */
 public final class UpdateCount implements BatchSink {
   private boolean counts;
@@ -21,9 +21,10 @@ public final class UpdateCount implements BatchSink {
 
   @Override
   public void start(Schema schema) {
-    if (schema.getFields().size() == 1) {
-      Field only = schema.getFields().getFirst();
-      counts = only.getName().equalsIgnoreCase("count") && only.getType() instanceof ArrowType.Int;
+    if (!schema.getFields().isEmpty()) {
+      Field first = schema.getFields().getFirst();
+      counts =
+          first.getName().equalsIgnoreCase("count") && first.getType() instanceof ArrowType.Int;
     }
   }
 

@@ -19,7 +19,6 @@ import dev.weir.engine.command.WriteOutcome;
 import dev.weir.engine.command.WriteTask;
 import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.write.apply.ChangeSet;
 import dev.weir.engine.write.file.WriteResult;
 import dev.weir.engine.write.table.CommitFailures;
 import java.io.UncheckedIOException;
@@ -51,8 +50,8 @@ public final class WriteMessages {
     if (request.parameterRows() != null) {
       start.setParameterRows(request.parameterRows());
     }
-    if (task.command() instanceof ChangeSet changes) {
-      start.setChanges(ApplyMessages.message(changes));
+    if (task.changes() != null) {
+      start.setChanges(ApplyMessages.message(task.changes()));
     }
     for (Upload upload : task.uploads()) {
       start.addUploads(

@@ -6,10 +6,9 @@ import dev.weir.contracts.dynamic.DynamicTableStatus;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.query.Caller;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.DynamicTableCommand;
 import dev.weir.engine.analyzer.parse.LikePattern;
-import dev.weir.engine.command.CommandResults;
 import dev.weir.engine.command.DdlFormatter;
 import dev.weir.engine.write.table.IntervalText;
 import dev.weir.engine.write.table.TableAccess;
@@ -44,35 +43,8 @@ final class DynamicTableListing {
     this.io = io;
   }
 
-  CommandResult list(DynamicTableCommand.Show show, Caller caller) {
-    CommandResults.Table result =
-        CommandResults.table(
-            "namespace",
-            "VARCHAR",
-            "name",
-            "VARCHAR",
-            "state",
-            "VARCHAR",
-            "target_lag",
-            "VARCHAR",
-            "lag_seconds",
-            "DOUBLE",
-            "last_refresh",
-            "VARCHAR",
-            "refresh_mode",
-            "VARCHAR",
-            "refresh_reason",
-            "VARCHAR",
-            "refresh_millis",
-            "BIGINT",
-            "error",
-            "VARCHAR",
-            "cluster",
-            "VARCHAR",
-            "author",
-            "VARCHAR",
-            "query",
-            "VARCHAR");
+  CommandOutput list(DynamicTableCommand.Show show, Caller caller) {
+    CommandOutput result = new CommandOutput();
     Predicate<String> like = show.like() == null ? name -> true : LikePattern.ofName(show.like());
     Map<String, DynamicTableDefinition> definitions =
         store.list().stream()
@@ -103,11 +75,10 @@ final class DynamicTableListing {
                       now))
           .ifPresent(info -> add(result, name, info));
     }
-    return result.result();
+    return result;
   }
 
-  private static void add(
-      CommandResults.Table result, TableIdentifier name, DynamicTableInfo info) {
+  private static void add(CommandOutput result, TableIdentifier name, DynamicTableInfo info) {
     Long refreshed = info.lastRefreshEpochMillis();
     result.add(
         name.namespace().toString(),
@@ -126,13 +97,13 @@ final class DynamicTableListing {
   }
 
   /** Returns the CREATE statement of a table; empty if it is not a dynamic table. */
-  Optional<CommandResult> createStatement(Relation relation) {
+  Optional<String> createStatement(Relation relation) {
     TableIdentifier name = TableAccess.identifier(relation);
     TableMetadata table = catalog.metadataOf(relation);
     return store.findOf(name, table).map(definition -> createStatement(name, table, definition));
   }
 
-  private CommandResult createStatement(
+  private String createStatement(
       TableIdentifier name, TableMetadata table, DynamicTableDefinition definition) {
     DynamicTableDefinition.Schedule schedule = definition.schedule();
     String clauses =
@@ -142,10 +113,6 @@ final class DynamicTableListing {
                 ? ""
                 : " CLUSTER = " + SqlText.string(schedule.cluster()));
     Table stored = new BaseTable(new StaticTableOperations(table, io), name.toString());
-    return CommandResults.table("name", "VARCHAR", "statement", "VARCHAR")
-        .add(
-            name.toString(),
-            DdlFormatter.dynamicTable(name, stored, clauses, definition.query().sql()))
-        .result();
+    return DdlFormatter.dynamicTable(name, stored, clauses, definition.query().sql());
   }
 }

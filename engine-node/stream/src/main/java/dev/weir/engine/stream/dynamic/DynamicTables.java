@@ -1,8 +1,8 @@
 package dev.weir.engine.stream.dynamic;
 
 import dev.weir.contracts.query.Caller;
-import dev.weir.engine.analyzer.command.CommandRunner;
-import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.command.DynamicTableHandler;
+import dev.weir.engine.command.WriteServices;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.stream.lease.LeasedWork;
 import dev.weir.engine.stream.meta.MetaRecords;
@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 public final class DynamicTables {
   private final DynamicTableStore store;
   private final CatalogReader catalog;
-  private final TableAccess access;
   private final DynamicTableStatements statements;
   private final DynamicTableListing listing;
   private final RefreshScheduler scheduler;
@@ -42,16 +41,17 @@ public final class DynamicTables {
       Caller service,
       FileIO io,
       SessionOpener sessions,
-      DataStatementExecutor writes,
+      WriteServices writes,
       CommitListener listener,
       CollectorRegistry registry) {
     this.store = new DynamicTableStore(records);
     this.catalog = new CatalogReader(meta, service, io);
-    this.access = new TableAccess(meta);
+    TableAccess access = new TableAccess(meta);
     DynamicTableMetrics metrics = new DynamicTableMetrics(registry);
     RefreshGraph graph = new RefreshGraph(store, catalog, sessions);
     FreshnessCheck freshness = new FreshnessCheck(io);
-    RefreshRunner runner = new RefreshRunner(store, catalog, access, writes, listener, metrics);
+    RefreshRunner runner =
+        new RefreshRunner(store, catalog, access, writes.scheduled(), listener, metrics);
     RefreshPass passes = new RefreshPass(store, catalog, graph, freshness, runner);
     this.statements =
         new DynamicTableStatements(store, catalog, access, sessions, graph, passes, runner);
@@ -62,9 +62,9 @@ public final class DynamicTables {
             new RefreshLoop(store, catalog, graph, freshness, passes, runner, metrics, service));
   }
 
-  /** Returns a runner for the statements on dynamic tables and for those of {@code others}. */
-  public CommandRunner around(CommandRunner others) {
-    return new DynamicTableCommands(others, statements, listing, store, catalog, access);
+  /** Returns the handler of the statements on dynamic tables. */
+  public DynamicTableHandler handler() {
+    return new DynamicTableDispatcher(statements, listing, store, catalog);
   }
 
   /** Returns the work that refreshes the tables. */

@@ -14,7 +14,7 @@ import dev.weir.contracts.query.OutputAccess;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.refresh.RefreshState;
 import dev.weir.engine.analyzer.refresh.RefreshTask;
-import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.command.ScheduledWrites;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.stream.dynamic.RefreshGraph.Node;
 import dev.weir.engine.write.file.RowPolicyCheck;
@@ -39,7 +39,7 @@ final class RefreshRunner {
   private final DynamicTableStore store;
   private final CatalogReader catalog;
   private final TableAccess access;
-  private final DataStatementExecutor writes;
+  private final ScheduledWrites writes;
   private final DynamicTables.CommitListener listener;
   private final DynamicTableMetrics metrics;
 
@@ -54,7 +54,7 @@ final class RefreshRunner {
       DynamicTableStore store,
       CatalogReader catalog,
       TableAccess access,
-      DataStatementExecutor writes,
+      ScheduledWrites writes,
       DynamicTables.CommitListener listener,
       DynamicTableMetrics metrics) {
     this.store = store;

@@ -4,8 +4,8 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.analyzer.command.CompactionTier;
-import dev.weir.engine.analyzer.command.TableCommand;
-import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.analyzer.command.MaintenanceCommand;
+import dev.weir.engine.command.WriteServices;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.maintenance.Compaction;
 import dev.weir.sql.SqlText;
@@ -36,12 +36,12 @@ final class Merges implements AutoCloseable {
 
   private record Lane(@Nullable String cluster, CompactionTier tier) {}
 
-  private final Supplier<DataStatementExecutor> writes;
+  private final Supplier<WriteServices> writes;
   private final Caller service;
   private final Map<Lane, ThreadPoolExecutor> lanes = new HashMap<>();
   private boolean closed;
 
-  Merges(Supplier<DataStatementExecutor> writes, Caller service) {
+  Merges(Supplier<WriteServices> writes, Caller service) {
     this.writes = writes;
     this.service = service;
   }
@@ -90,8 +90,9 @@ final class Merges implements AutoCloseable {
     Instant now = Instant.now();
     return writes
         .get()
+        .scheduled()
         .compact(
-            new TableCommand.Optimize(table, tier),
+            new MaintenanceCommand.Optimize(table, tier),
             new QueryContext("merge-" + UUID.randomUUID(), request, now, now.plus(TIMEOUT)),
             (rows, bytes, percent) -> {});
   }

@@ -3,7 +3,7 @@ package dev.weir.engine.stream.maintenance;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.task.Action;
 import dev.weir.contracts.task.PeriodicTask;
-import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.command.WriteServices;
 import dev.weir.engine.write.apply.AppliedChanges;
 import dev.weir.engine.write.apply.ChangeApplier;
 import dev.weir.engine.write.table.CatalogProvider;
@@ -55,7 +55,7 @@ public final class StreamMaintenance implements AutoCloseable {
    */
   public StreamMaintenance(
       MaintenanceConfig config,
-      Supplier<DataStatementExecutor> writes,
+      Supplier<WriteServices> writes,
       CatalogProvider catalogs,
       MetaServiceCalls meta,
       ObjectStore store,

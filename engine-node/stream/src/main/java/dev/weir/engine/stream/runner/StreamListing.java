@@ -2,9 +2,8 @@ package dev.weir.engine.stream.runner;
 
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.parse.LikePattern;
-import dev.weir.engine.command.CommandResults;
 import dev.weir.engine.stream.source.SourceProgress;
 import dev.weir.engine.stream.source.StreamSettings;
 import java.util.TreeMap;
@@ -13,42 +12,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the result of SHOW STREAMS. */
 final class StreamListing {
-  private static final String[] COLUMNS = {
-    "name", "VARCHAR",
-    "source", "VARCHAR",
-    "phase", "VARCHAR",
-    "lag_seconds", "BIGINT",
-    "lag_records", "BIGINT",
-    "lag_bytes", "BIGINT",
-    "applied_rows", "BIGINT",
-    "rejected_rows", "BIGINT",
-    "last_commit_time", "VARCHAR",
-    "last_rejection", "VARCHAR",
-    "error_code", "VARCHAR",
-    "error", "VARCHAR",
-    "hint", "VARCHAR",
-    "warnings", "VARCHAR",
-    "offsets", "VARCHAR",
-    "id", "VARCHAR",
-    "owner", "VARCHAR",
-    "settings", "VARCHAR",
-    "tables", "VARCHAR"
-  };
 
   private StreamListing() {}
 
-  static CommandResult list(StreamRecords records, Caller caller, @Nullable String like) {
+  static CommandOutput list(StreamRecords records, Caller caller, @Nullable String like) {
     Predicate<String> selected = like == null ? name -> true : LikePattern.ofName(like);
-    CommandResults.Table result = CommandResults.table(COLUMNS);
+    CommandOutput result = new CommandOutput();
     for (StreamDefinition stream : records.list()) {
       if (stream.tenant().equals(caller.tenant()) && selected.test(stream.name())) {
         add(result, stream, records.loadState(stream));
       }
     }
-    return result.result();
+    return result;
   }
 
-  private static void add(CommandResults.Table result, StreamDefinition stream, StreamState state) {
+  private static void add(CommandOutput result, StreamDefinition stream, StreamState state) {
     StreamSettings settings = stream.latest().settings();
     SourceProgress progress = state.progress();
     SourceProgress live = state.reading() ? progress : null;

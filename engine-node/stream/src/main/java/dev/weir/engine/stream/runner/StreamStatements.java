@@ -3,10 +3,9 @@ package dev.weir.engine.stream.runner;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
-import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.StreamCommand;
-import dev.weir.engine.command.CommandResults;
 import dev.weir.engine.command.StreamCommands;
 import dev.weir.engine.stream.bucket.BucketCopy;
 import dev.weir.engine.stream.meta.MetaRecords;
@@ -52,7 +51,7 @@ public final class StreamStatements implements StreamCommands {
   }
 
   @Override
-  public CommandResult run(StreamCommand command, Caller caller, Progress progress)
+  public CommandOutput run(StreamCommand command, Caller caller, Progress progress)
       throws InterruptedException {
     TableAccess.requireAdmin(caller, command.kind());
     return switch (command) {
@@ -76,7 +75,7 @@ public final class StreamStatements implements StreamCommands {
     return settings;
   }
 
-  private CommandResult create(
+  private CommandOutput create(
       StreamCommand.CreateStream create, Caller caller, Progress progress) {
     StreamSettings settings = parse(create);
     String installation = records.installationId();
@@ -85,10 +84,10 @@ public final class StreamStatements implements StreamCommands {
         create.name(),
         stored -> Optional.of(replace(stored, create, settings, caller, installation)))) {
       progress.unchanged();
-      return CommandResults.status("stream " + create.name() + " is unchanged");
+      return CommandOutput.status("stream " + create.name() + " is unchanged");
     }
     changed.run();
-    return CommandResults.status(
+    return CommandOutput.status(
         "stream " + create.name() + (before.isPresent() ? " replaced" : " created"));
   }
 
@@ -115,7 +114,7 @@ public final class StreamStatements implements StreamCommands {
     return before.replace(settings, caller, installation);
   }
 
-  private CommandResult drop(StreamCommand.DropStream drop, Caller caller, Progress progress)
+  private CommandOutput drop(StreamCommand.DropStream drop, Caller caller, Progress progress)
       throws InterruptedException {
     String name = drop.name();
     Optional<StreamDefinition> found =
@@ -123,7 +122,7 @@ public final class StreamStatements implements StreamCommands {
     if (found.isEmpty()) {
       if (drop.ifExists()) {
         progress.unchanged();
-        return CommandResults.status("stream " + name + " does not exist");
+        return CommandOutput.status("stream " + name + " does not exist");
       }
       throw new WeirException(
           ErrorCode.RESOURCE_NOT_FOUND,
@@ -148,9 +147,9 @@ public final class StreamStatements implements StreamCommands {
       progress.warn(
           "The stream has not released its source yet, and keeps trying. Run SHOW STREAMS for the"
               + " cause, or give up with DROP STREAM … FORCE.");
-      return CommandResults.status("stream " + name + " is being dropped");
+      return CommandOutput.status("stream " + name + " is being dropped");
     }
-    return CommandResults.status("stream " + name + " dropped");
+    return CommandOutput.status("stream " + name + " dropped");
   }
 
   private static void warnOfSlot(Epoch epoch, String cause, Progress progress) {

@@ -1,6 +1,5 @@
 package dev.weir.engine.write.apply;
 
-import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.write.segment.SegmentRef;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +9,7 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Segments and property updates to commit to a table together. It is an internal command: no SQL
- * statement is parsed to it. Immutable.
+ * Segments and property updates to commit to a table together. Immutable.
  *
  * @param tableUuid the UUID that the table must have
  * @param cluster the ComputeCluster that applies the segments; null for the default cluster
@@ -25,8 +23,7 @@ public record ChangeSet(
     @Nullable String cluster,
     List<SegmentRef> segments,
     Map<String, Optional<String>> expected,
-    Map<String, Optional<String>> updates)
-    implements Command {
+    Map<String, Optional<String>> updates) {
   /** Maximum number of segments, so that a set fits in one message to a compute node. */
   public static final int SEGMENTS_MAX = 10_000;
 
@@ -37,11 +34,6 @@ public record ChangeSet(
     segments = List.copyOf(segments);
     expected = Map.copyOf(expected);
     updates = Map.copyOf(updates);
-  }
-
-  @Override
-  public String kind() {
-    return "APPLY CHANGES";
   }
 
   /** Returns whether the properties have their expected values. */

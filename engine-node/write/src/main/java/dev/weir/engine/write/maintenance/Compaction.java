@@ -7,7 +7,7 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.CompactionTier;
-import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.command.MaintenanceCommand;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.VerifiedCommits;
 import dev.weir.engine.write.file.CancellableSqlRunner;
@@ -75,7 +75,7 @@ public final class Compaction {
   }
 
   /** Compacts a table, or runs the merges that are due in one tier. */
-  public Outcome run(TableCommand.Optimize command, QueryContext context, Progress progress)
+  public Outcome run(MaintenanceCommand.Optimize command, QueryContext context, Progress progress)
       throws InterruptedException {
     Relation relation =
         access.require(command.table(), RelationKind.TABLE, Privilege.INSERT, context);

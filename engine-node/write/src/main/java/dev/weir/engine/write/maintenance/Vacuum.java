@@ -8,7 +8,7 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.task.Retries;
-import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.command.MaintenanceCommand;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.TableAccess;
@@ -95,7 +95,7 @@ public final class Vacuum {
    *     CORRUPT_DATA_FILE if any table's references cannot be read, in which case nothing is
    *     deleted
    */
-  public List<Finding> run(TableCommand.Vacuum command, QueryContext context) {
+  public List<Finding> run(MaintenanceCommand.Vacuum command, QueryContext context) {
     Caller caller = context.caller();
     TableAccess.requireAdmin(caller, "VACUUM");
     TableIdentifier named = command.table();

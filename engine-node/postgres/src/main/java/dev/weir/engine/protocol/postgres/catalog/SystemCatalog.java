@@ -6,10 +6,10 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.execution.duckdb.DuckErrors;
-import dev.weir.engine.execution.duckdb.SessionDescription;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.protocol.postgres.session.PgDescription;
 import dev.weir.engine.protocol.postgres.session.PgRequest;
@@ -70,8 +70,8 @@ public final class SystemCatalog implements AutoCloseable {
   public StatementExecutor before(StatementExecutor next) {
     return new StatementExecutor() {
       @Override
-      public String kind(PgRequest request) {
-        return find(request).isPresent() ? SessionDescription.KIND : next.kind(request);
+      public Descriptor descriptor(PgRequest request) {
+        return find(request).isPresent() ? Descriptor.QUERY : next.descriptor(request);
       }
 
       @Override

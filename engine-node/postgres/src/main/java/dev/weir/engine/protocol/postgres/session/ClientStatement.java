@@ -1,6 +1,6 @@
 package dev.weir.engine.protocol.postgres.session;
 
-import dev.weir.engine.protocol.driver.StatementKind;
+import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.protocol.postgres.copy.CopyCommand;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,7 @@ sealed interface ClientStatement {
   record Empty() implements ClientStatement {}
 
   /** A statement for the {@link StatementExecutor}. */
-  record Sql(String kind) implements ClientStatement {}
+  record Sql(Descriptor descriptor) implements ClientStatement {}
 
   /** COPY FROM STDIN or COPY TO STDOUT. */
   record Copy(CopyCommand command) implements ClientStatement {}
@@ -52,7 +52,8 @@ sealed interface ClientStatement {
   }
 
   default boolean returnsRows() {
-    return this instanceof Show || (this instanceof Sql sql && StatementKind.returnsRows(sql.kind));
+    return this instanceof Show
+        || (this instanceof Sql sql && sql.descriptor.result().returnsRows());
   }
 
   /** Returns whether the statement is allowed in an aborted transaction. */

@@ -1,8 +1,9 @@
 package dev.weir.engine.protocol.postgres.session;
 
+import dev.weir.contracts.query.StatementEffect;
+import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.load.upload.CopyStatement;
 import dev.weir.engine.load.upload.Upload;
-import dev.weir.engine.protocol.driver.StatementKind;
 import dev.weir.engine.protocol.driver.UpdateCount;
 import dev.weir.engine.protocol.postgres.copy.CopyCommand;
 import dev.weir.engine.protocol.postgres.copy.CopyInput;
@@ -56,7 +57,9 @@ final class CopyRunner {
 
   private long copyOut(CopyCommand.Out copy) throws IOException {
     PgRequest query = requests.apply(copy.query());
-    if (!StatementKind.returnsRows(executor.kind(query))) {
+    Descriptor statement =
+        Refusals.recording(session, query.sql(), () -> executor.descriptor(query));
+    if (statement.effect() != StatementEffect.READ_ONLY) {
       throw new PgException(
           SqlState.FEATURE_NOT_SUPPORTED, "COPY TO needs a query", "Copy a table or a SELECT.");
     }

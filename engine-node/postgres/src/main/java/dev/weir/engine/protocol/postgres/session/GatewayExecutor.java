@@ -3,21 +3,22 @@ package dev.weir.engine.protocol.postgres.session;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.script.SqlScript;
 import dev.weir.engine.analyzer.command.CommandParser;
-import dev.weir.engine.analyzer.command.UseClusterCommand;
+import dev.weir.engine.analyzer.command.Descriptor;
+import dev.weir.engine.analyzer.command.SettingCommand;
 import dev.weir.engine.gateway.EngineGateway;
-import dev.weir.engine.protocol.driver.StatementKind;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
+import dev.weir.engine.protocol.postgres.type.PgType;
+import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.types.PgType;
 import java.util.Set;
 
 /** Runs statements on the gateway, in the transaction of their session. */
 public final class GatewayExecutor implements StatementExecutor {
-  /** The statements whose types and expressions are in DuckDB's dialect on a Trino cluster too. */
-  private static final Set<String> COLUMN_DEFINITIONS = Set.of("CREATE TABLE", "ALTER TABLE");
 
   private final EngineGateway gateway;
 
@@ -26,8 +27,8 @@ public final class GatewayExecutor implements StatementExecutor {
   }
 
   @Override
-  public String kind(PgRequest request) {
-    return gateway.kind(toGateway(request, translate(request).sql()));
+  public Descriptor descriptor(PgRequest request) {
+    return gateway.descriptor(toGateway(request, translate(request).sql()));
   }
 
   @Override
@@ -43,14 +44,18 @@ public final class GatewayExecutor implements StatementExecutor {
   public void execute(PgRequest request, BatchSink sink) {
     SessionState session = (SessionState) request.session();
     DriverValues.Translation translation = translate(request);
-    String kind = gateway.kind(toGateway(request, translation.sql()));
-    if (kind.equals(UseClusterCommand.KIND)) {
+    Descriptor statement = gateway.descriptor(toGateway(request, translation.sql()));
+    if (statement.kind().equals(QueryStatus.USE_CLUSTER_KIND)) {
       useCluster(request, sink);
       return;
     }
-    boolean writes = !StatementKind.returnsRows(kind) && !kind.equals("SET");
+    boolean writes = statement.effect().writes();
     if (writes) {
-      session.transaction().beforeWrite(session.caller(), kind, request.sql());
+      try {
+        session.transaction().beforeWrite(session.caller(), statement);
+      } catch (PgException refusal) {
+        throw Refusals.recorded(session, request.sql(), refusal);
+      }
       if (SqlScript.createsTemporaryTable(request.sql())) {
         session.mayHaveTemporaryTables();
       }
@@ -69,7 +74,7 @@ public final class GatewayExecutor implements StatementExecutor {
     PgSession session = request.session();
     Caller caller = session.caller().withTransaction(null);
     stream(QueryRequest.of(caller, request.sql(), Origin.POSTGRES), request, sink);
-    if (CommandParser.parse(request.sql()).orElseThrow() instanceof UseClusterCommand use) {
+    if (CommandParser.parse(request.sql()).orElseThrow() instanceof SettingCommand.UseCluster use) {
       String unused = session.set(Setting.CLUSTER, use.cluster(), false);
     }
   }
@@ -82,7 +87,7 @@ public final class GatewayExecutor implements StatementExecutor {
 
   private DriverValues.Translation translate(PgRequest request) {
     QueryRequest original = request.session().request(request.sql(), request.parameters());
-    if (gateway.usesTrino(original) && !COLUMN_DEFINITIONS.contains(gateway.kind(original))) {
+    if (gateway.usesTrino(original) && gateway.descriptor(original).execution().queryOnTrino()) {
       return new DriverValues.Translation(request.sql(), Set.of());
     }
     return DriverValues.translate(

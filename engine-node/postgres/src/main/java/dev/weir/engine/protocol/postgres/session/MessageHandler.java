@@ -133,7 +133,7 @@ public final class MessageHandler {
     source = sql;
     session.submitted(sql);
     sourceOffset = 0;
-    List<SqlScript.Statement> statements = split(sql);
+    List<SqlScript.Statement> statements = Refusals.recording(session, sql, () -> split(sql));
     if (statements.isEmpty()) {
       out.message('I');
     }
@@ -175,7 +175,8 @@ public final class MessageHandler {
     }
     source = parse.sql();
     sourceOffset = 0;
-    List<SqlScript.Statement> statements = split(parse.sql());
+    List<SqlScript.Statement> statements =
+        Refusals.recording(session, parse.sql(), () -> split(parse.sql()));
     if (statements.size() > 1) {
       throw new PgException(
           SqlState.SYNTAX_ERROR,

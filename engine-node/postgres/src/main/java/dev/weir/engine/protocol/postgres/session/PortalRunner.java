@@ -16,13 +16,11 @@ import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 
 /**
  * Describes and executes the statements of one session, and writes the responses. Not thread-safe.
  */
 final class PortalRunner {
-  private static final Set<String> COUNTED = Set.of("UPDATE", "DELETE", "MERGE", "COPY");
 
   private final SessionState session;
   private final StatementExecutor executor;
@@ -43,13 +41,15 @@ final class PortalRunner {
 
   /** Parses a single statement. */
   Prepared prepare(String sql, List<Integer> parameterOids) {
+    return Refusals.recording(session, sql, () -> new Prepared(sql, parse(sql), parameterOids));
+  }
+
+  private ClientStatement parse(String sql) {
     ClientStatement own = SessionStatementParser.parse(sql);
     if (own == null || !own.endsFailure()) {
       session.transaction().requireNotFailed();
     }
-    ClientStatement statement =
-        own != null ? own : new ClientStatement.Sql(executor.kind(request(sql)));
-    return new Prepared(sql, statement, parameterOids);
+    return own != null ? own : new ClientStatement.Sql(executor.descriptor(request(sql)));
   }
 
   /** Infers the unknown parameter types, and returns the columns of a statement that has rows. */
@@ -60,7 +60,8 @@ final class PortalRunner {
               new PgDescription(
                   List.of(), controls.show(show).columns().stream().map(PgColumn::of).toList());
           case ClientStatement.Sql sql when sql.returnsRows() || prepared.hasUnknownTypes() ->
-              executor.describe(request(prepared.typedSql()));
+              Refusals.recording(
+                  session, prepared.sql(), () -> executor.describe(request(prepared.typedSql())));
           default -> new PgDescription(List.of(), List.of());
         };
     prepared.infer(description.parameterTypes());
@@ -86,12 +87,18 @@ final class PortalRunner {
     portal.start();
     switch (statement) {
       case ClientStatement.Empty empty -> out.message('I');
-      case ClientStatement.Control control -> complete(controls.run(control));
+      case ClientStatement.Control control -> {
+        try {
+          complete(controls.run(control));
+        } catch (PgException refusal) {
+          throw Refusals.recorded(session, portal.sql(), refusal);
+        }
+      }
       case ClientStatement.Copy copy -> complete("COPY " + copies.run(copy.command()));
       case ClientStatement.Sql sql when !sql.returnsRows() -> {
         UpdateCount count = new UpdateCount();
         executor.execute(request(portal, client.cancellation()), count);
-        complete(tag(sql.kind(), count.rows()));
+        complete(sql.descriptor().commandTag(count.rows()));
       }
       default -> query(portal, rowsMax, describe);
     }
@@ -205,16 +212,6 @@ final class PortalRunner {
     return portal.prepared().statement() instanceof ClientStatement.Show
         ? "SHOW"
         : "SELECT " + rows;
-  }
-
-  /** Returns the command tag, from which drivers read the number of changed rows. */
-  private static String tag(String kind, long rows) {
-    return switch (kind) {
-      case "INSERT" -> "INSERT 0 " + rows;
-      case "CREATE TABLE AS" -> "SELECT " + rows;
-      case "TRUNCATE" -> "TRUNCATE TABLE";
-      default -> COUNTED.contains(kind) ? kind + " " + rows : kind.replace("NAMESPACE", "SCHEMA");
-    };
   }
 
   private PgRequest request(String sql) {

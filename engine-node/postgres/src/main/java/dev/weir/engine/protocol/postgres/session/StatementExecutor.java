@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.session;
 
+import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.result.BatchSink;
 import java.io.IOException;
 
@@ -14,18 +15,16 @@ import java.io.IOException;
 public interface StatementExecutor {
 
   /**
-   * Returns the statement's kind, such as {@code SELECT} or {@code CREATE TABLE}, which decides
-   * whether the client receives rows and becomes the command tag. Called first for every statement,
-   * so it should only parse.
+   * Returns the statement's properties. Called first for every statement, so it should only parse.
    */
-  String kind(PgRequest request);
+  Descriptor descriptor(PgRequest request);
 
   /** Describes a statement whose parameter values are not known yet. */
   PgDescription describe(PgRequest request);
 
   /**
    * Runs a statement on the calling thread. A statement that returns no rows reports the number of
-   * changed rows, if any, in a single integer column named {@code count}.
+   * changed rows, if any, in a first integer column named {@code count}.
    *
    * @throws IOException if the sink fails
    */

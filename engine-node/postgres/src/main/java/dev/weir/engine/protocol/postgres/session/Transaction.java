@@ -1,6 +1,7 @@
 package dev.weir.engine.protocol.postgres.session;
 
 import dev.weir.contracts.query.Caller;
+import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.protocol.driver.DriverTransaction;
 import dev.weir.engine.protocol.driver.SessionStatements;
 import dev.weir.engine.protocol.postgres.wire.PgException;
@@ -78,20 +79,20 @@ final class Transaction {
   }
 
   /** Checks that a statement may change data now, and begins the warehouse's transaction for it. */
-  void beforeWrite(Caller caller, String kind, String sql) {
+  void beforeWrite(Caller caller, Descriptor statement) {
     if (settings.get(Setting.READ_ONLY).equals("on")) {
       throw new PgException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
-          "cannot execute " + kind + " in a read-only transaction",
+          "cannot execute " + statement.kind() + " in a read-only transaction",
           "Turn off the connection's read-only mode.");
     }
     if (!block && !moreFollow && id() == null) {
       return;
     }
-    if (DriverTransaction.isNeededBy(sql)) {
+    if (statement.needsTransaction()) {
       String unused = warehouse.begin(caller);
     } else if (block || id() != null) {
-      throw cannotContain(kind);
+      throw cannotContain(statement.kind());
     }
   }
 

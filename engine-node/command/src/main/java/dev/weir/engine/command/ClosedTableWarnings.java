@@ -1,0 +1,41 @@
+package dev.weir.engine.command;
+
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.Scopes;
+import dev.weir.contracts.meta.v1.ClosedTable;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.write.table.TableAccess;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reports the row filters and masks that DDL has invalidated. Thread-safe. */
+record ClosedTableWarnings(TableAccess access) {
+  private static final Logger LOG = LoggerFactory.getLogger(ClosedTableWarnings.class);
+
+  /**
+   * Warns of each role to which a changed table is closed. Never fails, because the change has been
+   * made.
+   */
+  void warnIfClosed(TableIdentifier name, QueryContext context, Progress progress) {
+    try {
+      access.find(name, context).ifPresent(table -> warn(table, context, progress));
+    } catch (WeirException failure) {
+      LOG.warn("cannot check the policies of a changed table: table={}", name, failure);
+    }
+  }
+
+  private void warn(Relation table, QueryContext context, Progress progress) {
+    if (Scopes.isTemporary(table.getName().getNamespaceList())) {
+      return;
+    }
+
+    for (ClosedTable closed : access.listClosed(table, context.caller())) {
+      progress.warn(
+          "%s is closed to the role %s: %s. Change the role's row filter or column masks to reopen it; if they are still right, add a SQL comment to them."
+              .formatted(closed.getTable(), closed.getRole(), closed.getReason()));
+    }
+  }
+}
