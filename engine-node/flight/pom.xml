@@ -15,6 +15,7 @@
     <dependency><groupId>org.apache.arrow</groupId><artifactId>flight-sql</artifactId></dependency>
     <dependency><groupId>org.apache.arrow</groupId><artifactId>flight-sql-jdbc-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-execution</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-command</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-gateway</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

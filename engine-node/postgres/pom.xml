@@ -12,6 +12,7 @@
     <dependency><groupId>dev.weir</groupId><artifactId>engine-write</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-gateway</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-execution</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-command</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-gateway</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

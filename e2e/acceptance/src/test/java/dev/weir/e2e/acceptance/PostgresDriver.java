@@ -3,6 +3,7 @@ package dev.weir.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.operator.runtime.Eventually;
 import java.io.StringReader;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -54,6 +55,7 @@ final class PostgresDriver {
       }
       assertThat(fetchInParts(connection)).isEqualTo(ROWS);
       connection.setAutoCommit(true);
+      verifyCommands(connection, suite.admin);
 
       // The driver enforces its timeout with a cancel request.
       statement.setQueryTimeout(1);
@@ -64,6 +66,24 @@ final class PostgresDriver {
       statement.execute("DROP TABLE wired");
     }
     interpolateValues(url, suite.cli("token").strip());
+  }
+
+  private static void verifyCommands(Connection connection, AcceptanceRestClient admin)
+      throws Exception {
+    try (PreparedStatement streams = connection.prepareStatement("SHOW STREAMS");
+        Statement statement = connection.createStatement()) {
+      assertThat(streams.getMetaData().getColumnLabel(1)).isEqualTo("name");
+      statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ");
+      assertThat(streams.execute()).isTrue();
+      statement.execute("ROLLBACK");
+      assertThat(statement.execute("VACUUM TABLE wired DRY RUN")).as("has rows").isTrue();
+      assertThatThrownBy(() -> statement.execute("CREATE USER wired PASSWORD 'tangerine'"))
+          .isInstanceOf(SQLException.class);
+    }
+    Eventually.holds(
+        () ->
+            assertThat(admin.call("GET", "/api/v1/queries", null).findValuesAsText("sql"))
+                .contains("CREATE USER wired PASSWORD <redacted>"));
   }
 
   /** In its simple mode, the driver writes parameters into the statement as PostgreSQL literals. */

@@ -51,9 +51,11 @@ class DescribedStatementsIT {
 
   @Test
   void shouldDetermineKindWithoutResolvingNames() {
-    assertThat(node.gateway().kind(request("SELECT * FROM nowhere"))).isEqualTo("SELECT");
-    assertThat(node.gateway().kind(request("DROP TABLE nowhere"))).isEqualTo("DROP TABLE");
-    assertThatThrownBy(() -> node.gateway().kind(request("SELEKT 1")))
+    assertThat(node.gateway().descriptor(request("SELECT * FROM nowhere")).kind())
+        .isEqualTo("SELECT");
+    assertThat(node.gateway().descriptor(request("DROP TABLE nowhere")).kind())
+        .isEqualTo("DROP TABLE");
+    assertThatThrownBy(() -> node.gateway().descriptor(request("SELEKT 1")).kind())
         .isInstanceOfSatisfying(
             WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.SYNTAX_ERROR));
   }

@@ -11,7 +11,6 @@ import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.SettingCommand;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
-import dev.weir.engine.protocol.postgres.type.PgType;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.types.PgType;
