@@ -14,6 +14,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +31,11 @@ public record SyntaxTree(
    * Maximum nesting depth of a syntax tree's JSON. DuckDB itself allows 1,000 nested expressions.
    */
   private static final int DEPTH_MAX = 10_000;
+
+  /** Four times the most that the densest chain, {@code FROM a,a,a}, was found to need. */
+  private static final long STACK_BYTES_PER_CHAR = 256;
+
+  private static final int CALLER_STACK_CHARS_MAX = 8_192;
 
   private static final String LOCATION = "\"query_location\":";
   private static final String LOCATION_LENGTH = ",\"query_location_length\":";
@@ -58,7 +66,7 @@ public record SyntaxTree(
    * @throws WeirException STATEMENT_NOT_SUPPORTED if the tree is too deep or has an unknown format
    */
   public static SyntaxTree parse(SyntaxConverter converter, String sql) {
-    String json = converter.convert("SELECT json_serialize_sql(?::VARCHAR)", sql);
+    String json = serialize(converter, sql);
     try {
       JsonNode parsed = JSON.readTree(json);
       List<Query> statements = new ArrayList<>();
@@ -67,6 +75,24 @@ public record SyntaxTree(
       return new SyntaxTree(List.copyOf(statements), failure, fingerprintOf(json), json.length());
     } catch (JsonProcessingException e) {
       throw nestedTooDeeply(e);
+    }
+  }
+
+  /**
+   * DuckDB does not limit chains of joins or set operations, and a native stack overflow ends the
+   * JVM. A long text is therefore parsed on a thread whose stack is proportional to its length.
+   */
+  private static String serialize(SyntaxConverter converter, String sql) {
+    Supplier<String> json = () -> converter.convert("SELECT json_serialize_sql(?::VARCHAR)", sql);
+    if (sql.length() <= CALLER_STACK_CHARS_MAX) {
+      return json.get();
+    }
+    Thread.Builder thread =
+        Thread.ofPlatform().name("weir-parser").stackSize(sql.length() * STACK_BYTES_PER_CHAR);
+    try {
+      return CompletableFuture.supplyAsync(json, thread::start).join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }
   }
 

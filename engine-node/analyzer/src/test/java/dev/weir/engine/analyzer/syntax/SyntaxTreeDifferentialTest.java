@@ -186,9 +186,7 @@ class SyntaxTreeDifferentialTest {
 
   @Test
   void shouldRefuseATreeBeyondTheNestingLimit() {
-    String json = "[".repeat(10_001) + "]".repeat(10_001);
-
-    assertThatThrownBy(() -> SyntaxTree.parse((query, input) -> json, ""))
+    assertThatThrownBy(() -> parse("FROM a" + ",a".repeat(30_000)))
         .hasMessageContaining("nested too deeply");
   }
 
