@@ -50,6 +50,31 @@ class DmlParametersIT {
   }
 
   @Test
+  void shouldNameEveryFormOfMergeSource() throws Exception {
+    db.run("CREATE TABLE s AS SELECT 1 AS id, 5 AS a");
+    List<String> sources =
+        List.of(
+            "s",
+            "default.s TABLESAMPLE 100 PERCENT (bernoulli)",
+            "s USING SAMPLE 5 ROWS",
+            "s: (SELECT 1 AS id)",
+            "s AS x UNPIVOT (v FOR k IN (a)) AS s",
+            "(PIVOT s ON a USING count(*) GROUP BY id) s",
+            "(s AS x JOIN s AS y USING (id)) s",
+            "((s JOIN range(1) ON true))");
+
+    for (String source : sources) {
+      db.run(
+          "MERGE INTO t USING "
+              + source
+              + " ON t.id = s.id WHEN MATCHED THEN UPDATE SET n = n + 1");
+    }
+
+    assertThat(db.rows("SELECT n - 10 FROM t WHERE id = 1"))
+        .containsExactly(String.valueOf(sources.size()));
+  }
+
+  @Test
   void shouldInferParameterTypes() {
     Map.of(
             "MERGE INTO t USING (VALUES (?, ?, ?)) s(k, d, m) ON id = k"
@@ -58,6 +83,12 @@ class DmlParametersIT {
             "MERGE INTO t USING (SELECT ? AS id) s USING (id) WHEN MATCHED AND day < ?"
                 + " THEN UPDATE SET n = ? WHEN NOT MATCHED THEN INSERT VALUES (id, ?, 1)",
             "[BIGINT, DATE, INTEGER, DATE]",
+            "INSERT INTO t VALUES (?, DEFAULT, ?)",
+            "[BIGINT, INTEGER]",
+            "INSERT INTO t (SELECT DISTINCT $3, $2 d, 1) UNION ALL VALUES (1, NULL, $1)",
+            "[INTEGER, DATE, BIGINT]",
+            "MERGE INTO t USING VALUES (?, ?) s(id, day) USING (id) WHEN MATCHED THEN DELETE",
+            "[BIGINT, DATE]",
             "INSERT INTO t BY NAME SELECT ? AS day, ? AS id",
             "[DATE, BIGINT]",
             "WITH w AS (FROM t WHERE n = ?) UPDATE t SET day = ? FROM w WHERE t.id = w.id",
@@ -75,6 +106,7 @@ class DmlParametersIT {
                 "UPDATE t SET n = ? FROM t AS u WHERE u.id = t.id",
                 "DELETE FROM t USING t AS u WHERE u.id = ?",
                 "WITH w AS (SELECT ?) DELETE FROM t WHERE id = ?",
+                "DELETE FROM t WHERE id = ? AND EXISTS (TABLE t OFFSET 1)",
                 "INSERT INTO t BY NAME SELECT ? AS id"))
         .noneMatch(sql -> ParameterRows.supports(CommandParser.parse(sql).orElseThrow()));
   }

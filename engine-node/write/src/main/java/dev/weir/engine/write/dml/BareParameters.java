@@ -1,26 +1,22 @@
 package dev.weir.engine.write.dml;
 
 import dev.weir.engine.analyzer.command.SqlSlice;
-import dev.weir.sql.Token;
-import dev.weir.sql.Token.Kind;
-import dev.weir.sql.TokenSpan;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Query;
+import dev.weir.engine.session.SessionOpener;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Finds the statement parameters that form an entire column value, as in {@code VALUES (?, ?)},
  * rather than part of an expression.
  */
 final class BareParameters {
-  /** Keywords that end a select list. */
-  private static final Set<String> LIST_ENDS =
-      Set.of("FROM", "WHERE", "GROUP", "HAVING", "ORDER", "LIMIT", "UNION", "EXCEPT", "INTERSECT");
-
   private BareParameters() {}
 
   /** Returns whether the value consists of only a parameter. */
@@ -33,51 +29,41 @@ final class BareParameters {
    * Returns the zero-based column index of each parameter that forms an entire column value, keyed
    * by parameter index.
    */
-  static Map<Integer, Integer> of(SqlSlice query) {
-    String sql = query.text();
-    Map<Integer, SqlSlice.Parameter> parameters =
-        query.parameters().stream()
-            .collect(Collectors.toMap(SqlSlice.Parameter::offset, Function.identity()));
-    TokenSpan tokens = TokenSpan.of(sql);
-    int level = tokens.getFirst().isWord("VALUES") ? 1 : 0;
+  static Map<Integer, Integer> of(SqlSlice query, SessionOpener sessions) {
+    ComposedSql sql = new ComposedSql().add(query);
+    return query.parameters().isEmpty() ? Map.of() : of(sql.parse(sessions), sql);
+  }
+
+  /** Like {@link #of(SqlSlice, SessionOpener)}, for a query in the syntax tree of {@code sql}. */
+  static Map<Integer, Integer> of(Query query, ComposedSql sql) {
+    List<Integer> indexes = sql.indexes();
     Map<Integer, Integer> columns = new HashMap<>();
-    boolean inList = level == 1;
-    boolean begins = false;
-    int depth = 0;
-    int column = 0;
-    for (Token token : tokens) {
-      SqlSlice.Parameter parameter = parameters.get(token.start());
-      if (parameter != null) {
-        int end = parameter.offset() + parameter.length();
-        if (inList && begins && depth == level && endsValue(sql, end)) {
-          columns.put(parameter.index(), column);
+    for (List<Expr> row : rows(query)) {
+      // The positions after a star are not known.
+      for (int i = 0; i < row.size() && !(row.get(i) instanceof Expr.Star); i++) {
+        if (row.get(i) instanceof Expr.Parameter parameter) {
+          columns.put(indexes.get(Integer.parseInt(parameter.identifier()) - 1), i);
         }
-        begins = false;
-      } else if (token.kind() == Kind.WORD && depth == 0 && level == 0) {
-        String word = sql.substring(token.start(), token.end()).toUpperCase(Locale.ROOT);
-        begins = word.equals("SELECT");
-        column = begins ? 0 : column;
-        inList = begins || (inList && !LIST_ENDS.contains(word));
-      } else {
-        char symbol = token.kind() == Kind.SYMBOL ? sql.charAt(token.start()) : ' ';
-        depth += "([{".indexOf(symbol) >= 0 ? 1 : ")]}".indexOf(symbol) >= 0 ? -1 : 0;
-        begins = depth == level && (symbol == ',' || (symbol == '(' && level == 1));
-        column = symbol == ',' && begins ? column + 1 : begins ? 0 : column;
       }
     }
     return columns;
   }
 
-  /** Returns whether the next token ends the value. */
-  private static boolean endsValue(String sql, int end) {
-    List<Token> next = TokenSpan.of(sql, end, 1);
-    if (next.isEmpty()) {
-      return true;
+  /** Returns the select lists and VALUES rows whose positions are those of the result columns. */
+  private static List<List<Expr>> rows(Query query) {
+    List<List<Expr>> rows = new ArrayList<>();
+    Deque<Query> pending = new ArrayDeque<>(List.of(query));
+    while (!pending.isEmpty()) {
+      Query next = pending.removeFirst();
+      if (next instanceof Query.SetOperation set) {
+        pending.addAll(set.byName() ? set.operands().subList(0, 1) : set.operands());
+      } else if (next instanceof Query.Select select) {
+        rows.addAll(
+            select.from() instanceof FromItem.Values values
+                ? values.rows()
+                : List.of(select.items()));
+      }
     }
-    Token token = next.getFirst();
-    return sql.charAt(token.start()) == ','
-        || sql.charAt(token.start()) == ')'
-        || token.isWord("AS")
-        || LIST_ENDS.stream().anyMatch(word -> token.isWord(word));
+    return rows;
   }
 }

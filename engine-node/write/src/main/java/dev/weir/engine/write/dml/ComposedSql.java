@@ -6,7 +6,9 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.script.StatementSource;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.table.TableLayout;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -126,6 +128,19 @@ public final class ComposedSql {
             slice.offset() + parameter.offset(),
             parameter.length()));
     return parameters.size();
+  }
+
+  /**
+   * Returns the query's syntax tree.
+   *
+   * @throws WeirException if the query is invalid, with the position in the user's statement
+   */
+  Query parse(SessionOpener sessions) {
+    try {
+      return sessions.parse(text()).root();
+    } catch (WeirException failure) {
+      throw mapPosition(failure);
+    }
   }
 
   public String text() {

@@ -5,10 +5,13 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.sql.SqlText;
-import dev.weir.sql.Token;
 import dev.weir.sql.TokenSpan;
 import java.util.List;
 import java.util.Map;
@@ -23,63 +26,63 @@ import org.jspecify.annotations.Nullable;
  * @param text the source as written
  * @param alias the name that qualifies the source's columns; null for a join, which has several
  * @param materialized false if the statement refers to names that materializing would hide
+ * @param bareParameters the {@link BareParameters} of a subquery or a VALUES list
  */
-record MergeSource(SqlSlice text, @Nullable String alias, boolean materialized) {
+record MergeSource(
+    SqlSlice text,
+    @Nullable String alias,
+    boolean materialized,
+    Map<Integer, Integer> bareParameters) {
   private static final String NAME = "weir_source";
 
   /** DuckDB's name for a subquery without an alias. */
   private static final String UNNAMED = "unnamed_subquery";
 
-  private static final List<String> NOT_ALIASES =
-      List.of("AT", "OF", "TABLESAMPLE", "USING", "WITH", "PIVOT", "UNPIVOT");
-
   /**
    * @throws WeirException STATEMENT_NOT_SUPPORTED for a join that may return other rows each time
    */
-  static MergeSource of(DataCommand.Merge merge) {
+  static MergeSource of(DataCommand.Merge merge, SessionOpener sessions) {
     SqlSlice text = merge.source();
-    if (isJoin(text)) {
-      requireRepeatable(text);
-      return new MergeSource(text, null, false);
+    ComposedSql sql = new ComposedSql().add("SELECT * FROM ").add(text);
+    // The command parser ends the source before a set operator.
+    Query.Select query = (Query.Select) sql.parse(sessions);
+    FromItem item = query.from();
+    if (item instanceof FromItem.Join) {
+      requireRepeatable(query, text);
+      return new MergeSource(text, null, false, Map.of());
     }
-    List<Token> tokens = text.outerTokens();
-    String alias = findAlias(tokens);
-    if (alias != null) {
-      return new MergeSource(text, alias, true);
+    String name = nameOf(item);
+    if (item instanceof FromItem.Subquery subquery) {
+      return new MergeSource(text, name, true, BareParameters.of(subquery.query(), sql));
     }
-    if (tokens.getFirst().isSymbol('(') || tokens.getFirst().isWord("VALUES")) {
-      return new MergeSource(text, UNNAMED, true);
-    }
-    int last = nameEnd(tokens) - 1;
-    String name = tokens.get(last).value();
-    boolean plain = last == tokens.size() - 1;
+    boolean plain =
+        item instanceof FromItem.Table table
+            && table.alias().isEmpty()
+            && table.at() == null
+            && !table.isSampled()
+            && !query.isSampled();
     boolean namesake = merge.alias() == null && merge.table().name().equalsIgnoreCase(name);
-    return new MergeSource(text, name, !plain || !(namesake || isQualified(name, text)));
+    return new MergeSource(text, name, !plain || !(namesake || isQualified(name, text)), Map.of());
   }
 
-  private static boolean isJoin(SqlSlice text) {
-    List<Token> tokens = text.outerTokens();
-    if (tokens.stream().anyMatch(token -> token.isWord("JOIN"))) {
-      return true;
+  private static String nameOf(FromItem source) {
+    FromItem item = source;
+    while (item.label().isEmpty() && item instanceof FromItem.Pivot pivot) {
+      item = pivot.source();
     }
-    if (tokens.size() > 1 || !tokens.getFirst().isSymbol('(')) {
-      return false;
+    if (!item.label().isEmpty()) {
+      return item.label();
     }
-    SqlSlice inner = text.subSlice(1, text.text().length() - 1);
-    return inner.outerTokens().stream()
-            .noneMatch(token -> token.isWord("FROM") || token.isWord("PIVOT"))
-        && inner.outerTokens().stream().anyMatch(token -> token.isWord("JOIN"));
+    return item instanceof FromItem.TableFunction function ? function.call().name() : UNNAMED;
   }
 
-  private static void requireRepeatable(SqlSlice text) {
-    TokenSpan tokens = TokenSpan.of(text.text());
-    for (int i = 0; i + 1 < tokens.size(); i++) {
-      Token token = tokens.get(i);
-      boolean call = token.isName() && tokens.get(i + 1).isSymbol('(');
-      if ((call && FunctionPolicy.standard().isVolatile(token.value()))
-          || token.isWord("TABLESAMPLE")
-          || (token.isWord("USING") && tokens.get(i + 1).isWord("SAMPLE"))) {
-        throw needsSubquery(text, "cannot use " + token.text());
+  private static void requireRepeatable(Query query, SqlSlice text) {
+    for (Node node : query.findAll(Node.class)) {
+      if (node.isSampled()) {
+        throw needsSubquery(text, "cannot use a sample");
+      }
+      if (node instanceof Expr.Call call && FunctionPolicy.standard().isVolatile(call.name())) {
+        throw needsSubquery(text, "cannot use " + call.name());
       }
     }
   }
@@ -94,42 +97,12 @@ record MergeSource(SqlSlice text, @Nullable String alias, boolean materialized) 
             "Put the join in a subquery: USING (SELECT … FROM a JOIN b ON …) AS s.");
   }
 
-  /** Returns the index after the leading dotted name; 1 if the source starts with a parenthesis. */
-  private static int nameEnd(List<Token> tokens) {
-    int at = 1;
-    while (at + 1 < tokens.size() && tokens.get(at).isSymbol('.')) {
-      at += 2;
-    }
-    return at;
-  }
-
-  private static @Nullable String findAlias(List<Token> tokens) {
-    for (int at = nameEnd(tokens); at < tokens.size(); at++) {
-      Token token = tokens.get(at);
-      boolean keyword =
-          NOT_ALIASES.stream().anyMatch(token::isWord)
-              || token.isWord("AS")
-              || token.isWord("ORDINALITY")
-              || (token.isWord("TIMESTAMP") && tokens.get(at - 1).isWord("OF"));
-      if (token.isWord("TABLESAMPLE") || token.isWord("USING")) {
-        break;
-      }
-      if (token.isName() && !keyword) {
-        return token.value();
-      }
-    }
-    return null;
-  }
-
   /** Returns whether the statement has a column such as {@code namespace.name.column}. */
   private static boolean isQualified(String name, SqlSlice text) {
     TokenSpan tokens = TokenSpan.of(text.statement().sql());
     return IntStream.range(1, tokens.size() - 1)
         .anyMatch(
-            i ->
-                tokens.get(i - 1).isSymbol('.')
-                    && tokens.get(i + 1).isSymbol('.')
-                    && tokens.get(i).value().equalsIgnoreCase(name));
+            i -> tokens.is(i - 1, ".") && tokens.is(i + 1, ".") && tokens.get(i).isNamed(name));
   }
 
   /** Starts a query with the statement's WITH clause and the definition of the source. */
@@ -157,19 +130,6 @@ record MergeSource(SqlSlice text, @Nullable String alias, boolean materialized) 
       throw needsSubquery(text, "must list the values of each INSERT and UPDATE");
     }
     return ResultNames.of(addTo(begin(with).add("SELECT * FROM ")), sessions, context);
-  }
-
-  /** Implements {@link BareParameters#of} for a source that is a subquery or a VALUES list. */
-  Map<Integer, Integer> bareParameters() {
-    if (alias == null || text.parameters().isEmpty()) {
-      return Map.of();
-    }
-    List<Token> tokens = text.outerTokens();
-    if (!tokens.getFirst().isSymbol('(')) {
-      return tokens.getFirst().isWord("VALUES") ? BareParameters.of(text) : Map.of();
-    }
-    return BareParameters.of(
-        text.subSlice(1, tokens.size() > 1 ? tokens.get(1).start() : text.text().length()));
   }
 
   /** Returns the SQL for one of the {@link #columns}. */

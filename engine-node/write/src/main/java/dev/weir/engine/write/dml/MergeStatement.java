@@ -54,7 +54,7 @@ final class MergeStatement implements RowChanges {
       QueryContext context) {
     this.merge = merge;
     this.layout = layout;
-    this.source = MergeSource.of(merge);
+    this.source = MergeSource.of(merge, sessions);
     this.target =
         TargetReference.of(name, merge.alias(), source.materialized() ? null : merge.source());
     boolean copies =

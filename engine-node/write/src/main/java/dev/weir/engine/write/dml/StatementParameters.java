@@ -66,7 +66,7 @@ public final class StatementParameters {
     TableLayout layout = target.layout();
     List<String> columns = InsertColumns.of(insert, layout);
     Map<Integer, String> known = new HashMap<>();
-    BareParameters.of(insert.query())
+    BareParameters.of(insert.query(), sessions)
         .forEach(
             (parameter, column) -> {
               if (column < columns.size()) {
