@@ -1,5 +1,9 @@
 package dev.weir.formats;
 
+import dev.weir.types.NumberValues;
+import dev.weir.types.ScalarValues;
+import dev.weir.types.SqlType;
+import dev.weir.types.TemporalValues;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
@@ -12,14 +16,13 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Describes how the values of one column are parsed.
  *
  * @param type the column's SQL type, such as {@code DECIMAL(12,2)}
+ * @param sqlType the declaration of {@code type}
  * @param decimal the decimal separator
  * @param order the order of day, month and year in dates
  * @param pattern the user-specified date and time format; null to accept the common formats
@@ -29,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ColumnFormat(
     String type,
+    SqlType sqlType,
     char decimal,
     DateOrder order,
     @Nullable DatePattern pattern,
@@ -36,17 +40,6 @@ public record ColumnFormat(
     boolean base64) {
   /** An integer with fewer characters than this fits every integer type. */
   private static final int SHORT_LENGTH = 10;
-
-  private static final Set<String> TRUE = Set.of("true", "t", "yes", "y", "1", "on");
-  private static final Set<String> FALSE = Set.of("false", "f", "no", "n", "0", "off");
-  private static final Set<String> SPECIAL =
-      Set.of("nan", "inf", "-inf", "+inf", "infinity", "-infinity", "+infinity");
-
-  /** Returns the type name without its parameters, or an empty string for a list type. */
-  String family() {
-    int bracket = type.indexOf('(');
-    return type.endsWith("]") ? "" : bracket < 0 ? type : type.substring(0, bracket);
-  }
 
   /** Returns whether whitespace around a value is significant. */
   boolean isText() {
@@ -65,20 +58,68 @@ public record ColumnFormat(
    * @return null if the value is invalid for the type
    */
   @Nullable String read(String text) {
-    return switch (family()) {
-      case "BOOLEAN" -> parseBoolean(text);
-      case "INTEGER" -> parseInteger(text, Integer.MIN_VALUE, Integer.MAX_VALUE);
-      case "BIGINT" -> parseInteger(text, Long.MIN_VALUE, Long.MAX_VALUE);
-      case "FLOAT", "DOUBLE" ->
-          isSpecialNumber(text) ? text : NumberParser.normalize(text, decimal);
-      case "DECIMAL" -> parseDecimal(text);
-      case "DATE" -> date(text);
-      case "TIME" -> time(text);
-      case "BLOB" -> base64 ? bytes(text) : text;
-      case "TIMESTAMP", "TIMESTAMP WITH TIME ZONE" -> timestamp(text);
-      case "", "STRUCT", "MAP" -> LongJsonNumbers.quote(text);
-      default -> text;
+    return switch (sqlType.family()) {
+      case BOOLEAN -> ScalarValues.findBoolean(text).map(String::valueOf).orElse(null);
+      case INTEGER -> parseInteger(text);
+      case FLOATING -> isSpecialNumber(text) ? text : NumberParser.normalize(text, decimal);
+      case DECIMAL -> parseDecimal(text);
+      case DATE -> date(text);
+      case TIME -> time(text);
+      case TIMESTAMP -> timestamp(text);
+      case BINARY -> base64 ? bytes(text) : text;
+      case LIST, MAP, STRUCT -> LongJsonNumbers.quote(text);
+      case STRING, BITS, INTERVAL, UNION, NULL -> text;
     };
+  }
+
+  /**
+   * Describes how a value loses precision, as a phrase that follows the value in a warning ("is
+   * rounded: …"). Returns null if nothing is lost.
+   *
+   * @param read the result of {@link #read} for {@code text}
+   */
+  @Nullable String describeLoss(String text, String read) {
+    return switch (sqlType) {
+      case DECIMAL -> isRescaled(text, read) ? rounded("column with a larger scale") : null;
+      case FLOAT -> NumberValues.isRounded(read, true) ? rounded("DOUBLE column") : null;
+      case DOUBLE -> NumberValues.isRounded(read, false) ? rounded("DECIMAL column") : null;
+      case TIME, TIMESTAMP, TIMESTAMPTZ ->
+          TemporalValues.hasNanos(text)
+              ? "is truncated to microseconds, the precision of " + type + "."
+              : describeZoneLoss(text);
+      default -> null;
+    };
+  }
+
+  private String rounded(String exactColumn) {
+    return "is rounded: the column is %s. To keep all digits, load the value into a %s."
+        .formatted(type, exactColumn);
+  }
+
+  private boolean isRescaled(String text, String read) {
+    String plain = text.equals(read) ? null : NumberParser.normalize(text, decimal);
+    return plain != null && new BigDecimal(plain).compareTo(new BigDecimal(read)) != 0;
+  }
+
+  private @Nullable String describeZoneLoss(String text) {
+    boolean zoned = zone != null && sqlType == SqlType.TIMESTAMPTZ;
+    ParsedDateTime dateTime = sqlType == SqlType.TIME || zoned ? parseDateTime(text) : null;
+    if (dateTime == null || dateTime.time() == null) {
+      return null;
+    }
+    if (!zoned) {
+      return dateTime.zone() == null ? null : "loses its UTC offset: the column is TIME.";
+    }
+    if (dateTime.zone() != null || dateTime.date() == null) {
+      return null;
+    }
+    LocalDateTime local = dateTime.date().atTime(LocalTime.parse(dateTime.time()));
+    return zone.getRules().getValidOffsets(local).size() == 1
+        ? null
+        : "falls into a clock change of the time zone "
+            + zone
+            + " and is read with the offset before the change."
+            + " Include the UTC offset in the timestamp, such as +01:00.";
   }
 
   /** Returns whether the string could be Base64. */
@@ -111,18 +152,10 @@ public record ColumnFormat(
 
   /** Returns whether the string denotes NaN or infinity. */
   static boolean isSpecialNumber(String text) {
-    return text.length() < 10 && SPECIAL.contains(text.toLowerCase(Locale.ROOT));
+    return text.length() < 10 && NumberValues.findNonFinite(text).isPresent();
   }
 
-  private static @Nullable String parseBoolean(String text) {
-    String word = text.toLowerCase(Locale.ROOT);
-    if (TRUE.contains(word)) {
-      return "true";
-    }
-    return FALSE.contains(word) ? "false" : null;
-  }
-
-  private @Nullable String parseInteger(String text, long min, long max) {
+  private @Nullable String parseInteger(String text) {
     if (text.length() < SHORT_LENGTH && CanonicalValues.isInteger(text)) {
       return text;
     }
@@ -135,7 +168,7 @@ public record ColumnFormat(
           plain.length() < 19 && plain.indexOf('.') < 0 && plain.indexOf('e') < 0
               ? Long.parseLong(plain)
               : new BigDecimal(plain).longValueExact();
-      return number >= min && number <= max ? Long.toString(number) : null;
+      return sqlType != SqlType.INTEGER || number == (int) number ? Long.toString(number) : null;
     } catch (ArithmeticException | NumberFormatException notWhole) {
       return null;
     }
@@ -156,7 +189,7 @@ public record ColumnFormat(
     return number.precision() <= precision ? number.toPlainString() : null;
   }
 
-  @Nullable ParsedDateTime parseDateTime(String text) {
+  private @Nullable ParsedDateTime parseDateTime(String text) {
     return pattern == null ? ParsedDateTime.parse(text, order) : pattern.parse(text);
   }
 
@@ -178,7 +211,7 @@ public record ColumnFormat(
   }
 
   private @Nullable String timestamp(String text) {
-    boolean instant = !type.equals("TIMESTAMP");
+    boolean instant = sqlType == SqlType.TIMESTAMPTZ;
     boolean local = zone == null || !instant;
     if (local
         && pattern == null
@@ -213,7 +246,7 @@ public record ColumnFormat(
   }
 
   private static @Nullable String infinity(String text) {
-    return text.equalsIgnoreCase("infinity") || text.equalsIgnoreCase("-infinity") ? text : null;
+    return TemporalValues.findInfinity(text) != null ? text : null;
   }
 
   private static String iso(LocalDate date) {

@@ -4,6 +4,7 @@ import dev.weir.contracts.query.FileOption;
 import dev.weir.contracts.query.FilePreview.FileNote;
 import dev.weir.formats.ColumnProfile.Interpretation;
 import dev.weir.formats.ColumnProfile.LocatedValue;
+import dev.weir.types.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -76,6 +77,7 @@ final class ColumnFormatResolver {
     }
     return new ColumnFormat(
         type,
+        SqlType.of(type),
         number ? decimal(name, column, interpretation) : '.',
         isTemporal(type) ? order(name, column, interpretation) : DateOrder.YMD,
         isTemporal(type) ? options.pattern() : null,
@@ -292,10 +294,10 @@ final class ColumnFormatResolver {
   }
 
   private static boolean isNumber(String type) {
-    return type.matches("INTEGER|BIGINT|FLOAT|DOUBLE|DECIMAL\\([^)]*\\)");
+    return SqlType.of(type).isNumber();
   }
 
   private static boolean isTemporal(String type) {
-    return type.matches("DATE|TIME|TIMESTAMP( WITH TIME ZONE)?");
+    return SqlType.of(type).hasDate() || SqlType.of(type) == SqlType.TIME;
   }
 }

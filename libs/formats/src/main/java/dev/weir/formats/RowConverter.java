@@ -50,7 +50,7 @@ final class RowConverter {
       if (read == null) {
         return new Fault(names.get(i), FileNotes.quoted(text) + " is not a valid " + format.type());
       }
-      String loss = losses.containsKey(i) ? null : PrecisionLoss.of(format, text, read);
+      String loss = losses.containsKey(i) ? null : format.describeLoss(text, read);
       if (loss != null) {
         String place = FileNotes.positionPrefix(rows.row().line(), names.get(i));
         losses.put(i, FileNotes.warning(place + FileNotes.quoted(text) + " " + loss, null));

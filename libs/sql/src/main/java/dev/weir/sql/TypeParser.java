@@ -51,7 +51,7 @@ final class TypeParser {
     TypeName type =
         switch (lenient && !tokens.peek().isSymbol('(') ? "" : word) {
           case "STRUCT", "ROW" -> fields(start, "STRUCT", depth);
-          case "UNION" -> fields(start, "UNION", depth);
+          case "UNION", "TUPLE" -> fields(start, word, depth);
           case "MAP" -> map(start, depth);
           case "ENUM" -> enumeration(start);
           default -> scalar(start, word);

@@ -1,20 +1,21 @@
 package dev.weir.types;
 
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.sql.SqlText;
 import dev.weir.sql.TypeName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.arrow.vector.types.DateUnit;
-import org.apache.arrow.vector.types.FloatingPointPrecision;
-import org.apache.arrow.vector.types.IntervalUnit;
-import org.apache.arrow.vector.types.TimeUnit;
-import org.apache.arrow.vector.types.UnionMode;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.apache.arrow.vector.types.pojo.Field;
 import org.apache.arrow.vector.types.pojo.FieldType;
 import org.apache.arrow.vector.types.pojo.Schema;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ public final class ArrowTypeMapping {
 
   private static final String EXTENSION_NAME = "ARROW:extension:name";
   private static final String EXTENSION_METADATA = "ARROW:extension:metadata";
+  private static final int DECIMAL_BITS = 128;
 
   private ArrowTypeMapping() {}
 
@@ -39,7 +41,50 @@ public final class ArrowTypeMapping {
    */
   public static String nameOf(Field field) {
     String declared = field.getMetadata().get(TYPE_NAME);
-    return declared != null ? declared : ArrowTypeNames.nameOf(field);
+    return declared != null ? declared : deriveName(field);
+  }
+
+  /** Returns the type of a result's field. A name that contradicts the Arrow type is ignored. */
+  public static SqlType typeOf(Field field) {
+    SqlType named = SqlType.of(field.getMetadata().getOrDefault(TYPE_NAME, SqlType.UNKNOWN.name()));
+    return named != SqlType.UNKNOWN && named.arrow().getTypeID() == field.getType().getTypeID()
+        ? named
+        : deriveType(field.getType());
+  }
+
+  private static SqlType deriveType(ArrowType arrow) {
+    if (TimeScale.isZoned(arrow)) {
+      return SqlType.TIMESTAMPTZ;
+    }
+    List<SqlType> similar =
+        Stream.of(SqlType.values())
+            .filter(type -> type.arrow().getTypeID() == arrow.getTypeID())
+            .toList();
+    return similar.stream()
+        .filter(type -> type == SqlType.DECIMAL || type.arrow().equals(arrow))
+        .findFirst()
+        .orElse(similar.isEmpty() ? SqlType.UNKNOWN : similar.getFirst());
+  }
+
+  private static String deriveName(Field field) {
+    String name = deriveType(field.getType()).sqlName();
+    List<Field> children = field.getChildren();
+    return switch (field.getType()) {
+      case ArrowType.Decimal decimal ->
+          name + "(" + decimal.getPrecision() + "," + decimal.getScale() + ")";
+      case ArrowType.List _ -> nameOf(children.getFirst()) + "[]";
+      case ArrowType.FixedSizeList array ->
+          nameOf(children.getFirst()) + "[" + array.getListSize() + "]";
+      case ArrowType.Map _ ->
+          children.getFirst().getChildren().stream()
+              .map(ArrowTypeMapping::nameOf)
+              .collect(Collectors.joining(", ", name + "(", ")"));
+      case ArrowType.Struct _, ArrowType.Union _ ->
+          children.stream()
+              .map(member -> SqlText.name(member.getName()) + " " + nameOf(member))
+              .collect(Collectors.joining(", ", name + "(", ")"));
+      default -> name;
+    };
   }
 
   /** Returns the result columns of a schema. */
@@ -124,11 +169,11 @@ public final class ArrowTypeMapping {
 
   private static Field field(String name, TypeName type, boolean nullable) {
     List<Field> children =
-        switch (type.kind()) {
-          case "LIST", "ARRAY" -> List.of(field(LIST_ELEMENT, type.member(0), true));
-          case "MAP" -> List.of(entries(type));
-          case "STRUCT", "UNION" -> members(type);
-          default -> List.of();
+        switch (SqlType.of(type).family()) {
+          case LIST -> List.of(field(LIST_ELEMENT, type.member(0), true));
+          case MAP -> List.of(entries(type));
+          default ->
+              type.members().stream().map(each -> field(each.name(), each.type(), true)).toList();
         };
     return new Field(
         name,
@@ -143,58 +188,22 @@ public final class ArrowTypeMapping {
         List.of(field("key", map.member(0), false), field("value", map.member(1), true)));
   }
 
-  private static List<Field> members(TypeName type) {
-    List<Field> fields = new ArrayList<>();
-    for (TypeName.Member member : type.members()) {
-      fields.add(field(member.name(), member.type(), true));
-    }
-    return fields;
+  /** Returns the Arrow type in which the values of a table column are read. */
+  public static ArrowType arrowType(Type type) {
+    return type instanceof Types.DecimalType decimal
+        ? new ArrowType.Decimal(decimal.precision(), decimal.scale(), DECIMAL_BITS)
+        : SqlType.of(type).arrow();
   }
 
   private static ArrowType arrowType(TypeName type) {
-    return switch (type.kind()) {
-      case "TINYINT" -> new ArrowType.Int(8, true);
-      case "SMALLINT" -> new ArrowType.Int(16, true);
-      case "INTEGER" -> new ArrowType.Int(32, true);
-      case "BIGINT" -> new ArrowType.Int(64, true);
-      case "UTINYINT" -> new ArrowType.Int(8, false);
-      case "USMALLINT" -> new ArrowType.Int(16, false);
-      case "UINTEGER" -> new ArrowType.Int(32, false);
-      case "UBIGINT" -> new ArrowType.Int(64, false);
-      case "HUGEINT", "UHUGEINT" -> new ArrowType.Decimal(38, 0, 128);
-      case "DECIMAL" ->
-          type.numbers().size() == 2
-              ? new ArrowType.Decimal(type.numbers().get(0), type.numbers().get(1), 128)
-              : new ArrowType.Decimal(18, 3, 128);
-      case "FLOAT" -> new ArrowType.FloatingPoint(FloatingPointPrecision.SINGLE);
-      case "DOUBLE" -> new ArrowType.FloatingPoint(FloatingPointPrecision.DOUBLE);
-      case "BOOLEAN" -> ArrowType.Bool.INSTANCE;
-      case "DATE" -> new ArrowType.Date(DateUnit.DAY);
-      case "TIME", "TIME WITH TIME ZONE" -> new ArrowType.Time(TimeUnit.MICROSECOND, 64);
-      case "TIME_NS" -> new ArrowType.Time(TimeUnit.NANOSECOND, 64);
-      case "TIMESTAMP" -> new ArrowType.Timestamp(TimeUnit.MICROSECOND, null);
-      case "TIMESTAMP_S" -> new ArrowType.Timestamp(TimeUnit.SECOND, null);
-      case "TIMESTAMP_MS" -> new ArrowType.Timestamp(TimeUnit.MILLISECOND, null);
-      case "TIMESTAMP_NS" -> new ArrowType.Timestamp(TimeUnit.NANOSECOND, null);
-      case "TIMESTAMP WITH TIME ZONE", "TIMESTAMPTZ" ->
-          new ArrowType.Timestamp(TimeUnit.MICROSECOND, "UTC");
-      case "INTERVAL" -> new ArrowType.Interval(IntervalUnit.MONTH_DAY_NANO);
-      case "BLOB", "BIT", "BIGNUM", "GEOMETRY" -> ArrowType.Binary.INSTANCE;
-      case "NULL" -> ArrowType.Null.INSTANCE;
-      case "LIST" -> ArrowType.List.INSTANCE;
-      case "ARRAY" -> new ArrowType.FixedSizeList(type.numbers().getFirst());
-      case "MAP" -> new ArrowType.Map(false);
-      case "STRUCT" -> ArrowType.Struct.INSTANCE;
-      case "UNION" -> new ArrowType.Union(UnionMode.Sparse, unionTypeIds(type));
-      default -> ArrowType.Utf8.INSTANCE;
+    List<Integer> numbers = type.numbers();
+    return switch (SqlType.of(type).arrow()) {
+      case ArrowType.Decimal _ when numbers.size() == 2 ->
+          new ArrowType.Decimal(numbers.get(0), numbers.get(1), DECIMAL_BITS);
+      case ArrowType.FixedSizeList _ -> new ArrowType.FixedSizeList(numbers.getFirst());
+      case ArrowType.Union union ->
+          new ArrowType.Union(union.getMode(), IntStream.range(0, type.members().size()).toArray());
+      case ArrowType withoutArguments -> withoutArguments;
     };
-  }
-
-  private static int[] unionTypeIds(TypeName type) {
-    int[] ids = new int[type.members().size()];
-    for (int i = 0; i < ids.length; i++) {
-      ids[i] = i;
-    }
-    return ids;
   }
 }

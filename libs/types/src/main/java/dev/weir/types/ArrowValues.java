@@ -2,16 +2,13 @@ package dev.weir.types;
 
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
-import java.time.Duration;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntToLongFunction;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import org.apache.arrow.vector.BaseIntVector;
 import org.apache.arrow.vector.BitVector;
 import org.apache.arrow.vector.DateDayVector;
@@ -41,8 +38,6 @@ import org.apache.arrow.vector.complex.ListVector;
 import org.apache.arrow.vector.complex.MapVector;
 import org.apache.arrow.vector.complex.StructVector;
 import org.apache.arrow.vector.dictionary.DictionaryProvider;
-import org.apache.arrow.vector.types.TimeUnit;
-import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.apache.arrow.vector.types.pojo.DictionaryEncoding;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +50,6 @@ import org.jspecify.annotations.Nullable;
 public final class ArrowValues {
   /** The charge for one element of a list or map, which becomes at least one Java object. */
   private static final int ELEMENT_BYTES = 16;
-
-  private static final long NANOS_PER_SECOND = 1_000_000_000;
 
   /** Returns the value at an index of one vector, or null. */
   public interface Reader {
@@ -111,17 +104,11 @@ public final class ArrowValues {
       case VarCharVector _, LargeVarCharVector _, ViewVarCharVector _ ->
           index -> text(bytes((VariableWidthFieldVector) source, index));
       case VariableWidthFieldVector vector -> index -> bytes(vector, index);
-      case DateDayVector vector -> index -> date(vector.get(index));
-      case DateMilliVector vector ->
-          index -> timestamp(vector.get(index), TimeUnit.MILLISECOND, false);
-      case TimeSecVector vector -> index -> time(vector.get(index), TimeUnit.SECOND);
-      case TimeMilliVector vector -> index -> time(vector.get(index), TimeUnit.MILLISECOND);
-      case TimeMicroVector vector -> index -> time(vector.get(index), TimeUnit.MICROSECOND);
-      case TimeNanoVector vector -> index -> time(vector.get(index), TimeUnit.NANOSECOND);
-      case TimeStampVector vector -> {
-        ArrowType.Timestamp type = (ArrowType.Timestamp) vector.getField().getType();
-        yield index -> timestamp(vector.get(index), type.getUnit(), type.getTimezone() != null);
-      }
+      case DateDayVector vector -> index -> TimeScale.date(vector.get(index));
+      case DateMilliVector _ -> temporal(source, TimeScale.MILLIS::timestamp);
+      case TimeSecVector _, TimeMilliVector _, TimeMicroVector _, TimeNanoVector _ ->
+          temporal(source, TimeScale.of(source)::time);
+      case TimeStampVector _ -> temporal(source, TimeScale.of(source)::timestamp);
       default -> nested(source);
     };
   }
@@ -197,51 +184,19 @@ public final class ArrowValues {
   }
 
   private static Object text(byte[] utf8) {
-    return ValueConverter.isUtf8(utf8, 0, utf8.length)
+    return ScalarValues.isUtf8(utf8, 0, utf8.length)
         ? new String(utf8, StandardCharsets.UTF_8)
         : new Unsupported("the invalid UTF-8 string \\x" + HexFormat.of().formatHex(utf8));
   }
 
-  private static Object date(int days) {
-    if (Math.abs(days) == Integer.MAX_VALUE) {
-      return days > 0 ? TemporalValues.Infinity.POSITIVE : TemporalValues.Infinity.NEGATIVE;
-    }
-    return LocalDate.ofEpochDay(days);
-  }
-
-  private static Object time(long value, TimeUnit unit) {
-    long perDay = perSecond(unit) * Duration.ofDays(1).toSeconds();
-    if (value < 0 || value > perDay) {
-      return new Unsupported("the time " + value);
-    }
-    return value == perDay
-        ? "24:00:00"
-        : LocalTime.ofNanoOfDay(value * (NANOS_PER_SECOND / perSecond(unit)));
-  }
-
-  private static Object timestamp(long value, TimeUnit unit, boolean zoned) {
-    if (Math.abs(value) == Long.MAX_VALUE) {
-      return value > 0 ? TemporalValues.Infinity.POSITIVE : TemporalValues.Infinity.NEGATIVE;
-    }
-    long perSecond = perSecond(unit);
-    try {
-      LocalDateTime local =
-          LocalDateTime.ofEpochSecond(
-              Math.floorDiv(value, perSecond),
-              (int) (Math.floorMod(value, perSecond) * (NANOS_PER_SECOND / perSecond)),
-              ZoneOffset.UTC);
-      return zoned ? local.toInstant(ZoneOffset.UTC) : local;
-    } catch (DateTimeException overflow) {
-      return new Unsupported("the timestamp " + value);
-    }
-  }
-
-  private static long perSecond(TimeUnit unit) {
-    return switch (unit) {
-      case SECOND -> 1;
-      case MILLISECOND -> 1_000;
-      case MICROSECOND -> 1_000_000;
-      case NANOSECOND -> NANOS_PER_SECOND;
+  private static Reader temporal(ValueVector vector, LongFunction<Object> value) {
+    IntToLongFunction counts = TimeScale.counts(vector);
+    return index -> {
+      try {
+        return value.apply(counts.applyAsLong(index));
+      } catch (DateTimeException overflow) {
+        return new Unsupported("the time " + counts.applyAsLong(index));
+      }
     };
   }
 }

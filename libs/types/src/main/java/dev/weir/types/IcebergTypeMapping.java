@@ -9,16 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Maps DuckDB SQL types to Iceberg types. Stateless.
- *
- * <p>Iceberg has no small or unsigned integers, so these map to the next larger type that holds
- * every value.
- */
+/** Maps DuckDB SQL types to Iceberg types. Stateless. */
 public final class IcebergTypeMapping {
   private static final int DECIMAL_PRECISION_MAX = 38;
 
@@ -52,18 +47,46 @@ public final class IcebergTypeMapping {
     }
   }
 
-  private static Type toIceberg(String column, TypeName type, AtomicInteger ids, boolean lenient) {
-    return switch (type.isList() ? "[]" : type.kind()) {
-      case "[]" ->
+  private static Type toIceberg(String column, TypeName name, AtomicInteger ids, boolean lenient) {
+    SqlType type = SqlType.of(name);
+    return switch (type.storage()) {
+      case Storage.Native _ when !name.numbers().isEmpty() && type == SqlType.DECIMAL ->
+          decimal(column, name.numbers());
+      case Storage.Native _ when !name.numbers().isEmpty() && type == SqlType.FLOAT ->
+          floating(column, name.numbers());
+      case Storage.Native stored -> stored.type();
+      case Storage.Widened stored -> stored.type();
+      case Storage.Approximated stored when lenient -> stored.type();
+      case Storage.Approximated stored ->
+          throw unsupportedType(
+              column,
+              name.kind(),
+              "Use " + SqlTypeNames.of(stored.type()) + ", which is the nearest type.");
+      case Storage.Nested _ -> nested(column, name, ids, lenient);
+      case Storage.Unsupported _ -> throw unsupportedType(column, name.kind(), supportedTypes());
+    };
+  }
+
+  private static String supportedTypes() {
+    return Stream.of(SqlType.values())
+        .filter(type -> type.storage() instanceof Storage.Native)
+        .map(SqlType::name)
+        .collect(
+            Collectors.joining(", ", "Supported types are ", ", T[], STRUCT(…) and MAP(k, v)."));
+  }
+
+  private static Type nested(String column, TypeName type, AtomicInteger ids, boolean lenient) {
+    return switch (SqlType.of(type).family()) {
+      case LIST ->
           Types.ListType.ofOptional(
               ids.incrementAndGet(), toIceberg(column, type.member(0), ids, lenient));
-      case "MAP" ->
+      case MAP ->
           Types.MapType.ofOptional(
               ids.incrementAndGet(),
               ids.incrementAndGet(),
               toIceberg(column, type.member(0), ids, lenient),
               toIceberg(column, type.member(1), ids, lenient));
-      case "STRUCT" -> {
+      case STRUCT -> {
         List<Types.NestedField> fields = new ArrayList<>();
         for (TypeName.Member field : type.members()) {
           fields.add(
@@ -74,80 +97,13 @@ public final class IcebergTypeMapping {
         }
         yield Types.StructType.of(fields);
       }
-      default -> scalar(column, type, lenient);
-    };
-  }
-
-  private static Type scalar(String column, TypeName type, boolean lenient) {
-    Type simple = simple(type.kind());
-    if (simple != null) {
-      return simple;
-    }
-    return switch (type.kind()) {
-      case "FLOAT" -> floating(column, type.numbers());
-      case "DECIMAL", "NUMERIC", "DEC" -> decimal(column, type.numbers());
-      case "UBIGINT", "UINT64" -> Types.DecimalType.of(20, 0);
-      case "ENUM", "JSON", "NULL" -> Types.StringType.get();
-      case "HUGEINT", "INT128", "UHUGEINT", "BIGNUM" -> {
-        if (lenient) {
-          yield Types.DecimalType.of(DECIMAL_PRECISION_MAX, 0);
-        }
-        throw unsupportedType(column, type.kind(), "Use DECIMAL(38,0), which holds 38 digits.");
-      }
-      case "TIMESTAMP_NS", "TIMESTAMP_MS", "TIMESTAMP_S" -> {
-        if (lenient) {
-          yield Types.TimestampType.withoutZone();
-        }
-        throw unsupportedType(
-            column, type.kind(), "Use TIMESTAMP, which has microsecond precision.");
-      }
-      default ->
-          throw unsupportedType(
-              column,
-              type.kind(),
-              "Supported types are BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT, FLOAT, "
-                  + "DOUBLE, DECIMAL(p,s), VARCHAR, DATE, TIME, TIMESTAMP, TIMESTAMPTZ, UUID,"
-                  + " BLOB, T[], STRUCT(…) and MAP(k, v).");
-    };
-  }
-
-  private static @Nullable Type simple(String name) {
-    return switch (name) {
-      case "BOOLEAN", "BOOL", "LOGICAL" -> Types.BooleanType.get();
-      case "TINYINT",
-          "SMALLINT",
-          "INTEGER",
-          "INT",
-          "INT1",
-          "INT2",
-          "INT4",
-          "INT8_T",
-          "SHORT",
-          "SIGNED",
-          "UTINYINT",
-          "USMALLINT",
-          "INT16",
-          "INT32" ->
-          Types.IntegerType.get();
-      case "BIGINT", "INT8", "LONG", "INT64", "UINTEGER" -> Types.LongType.get();
-      case "REAL", "FLOAT4" -> Types.FloatType.get();
-      case "DOUBLE", "DOUBLE PRECISION", "FLOAT8" -> Types.DoubleType.get();
-      case "VARCHAR", "TEXT", "STRING", "CHAR", "BPCHAR", "CHARACTER", "CHARACTER VARYING" ->
-          Types.StringType.get();
-      case "DATE" -> Types.DateType.get();
-      case "TIME", "TIME WITHOUT TIME ZONE" -> Types.TimeType.get();
-      case "TIMESTAMP", "DATETIME", "TIMESTAMP_US", "TIMESTAMP WITHOUT TIME ZONE" ->
-          Types.TimestampType.withoutZone();
-      case "TIMESTAMPTZ", "TIMESTAMP WITH TIME ZONE" -> Types.TimestampType.withZone();
-      case "UUID" -> Types.UUIDType.get();
-      case "BLOB", "BYTEA", "BINARY", "VARBINARY" -> Types.BinaryType.get();
-      default -> null;
+      default -> throw new IllegalArgumentException("Iceberg cannot nest " + type.name());
     };
   }
 
   /** The argument of {@code FLOAT(p)} is the number of bits in the significand. */
   private static Type floating(String column, List<Integer> arguments) {
-    int bits = arguments.isEmpty() ? Float.PRECISION : arguments.getFirst();
+    int bits = arguments.getFirst();
     if (arguments.size() > 1 || bits < 1 || bits > Double.PRECISION) {
       throw unsupportedType(
           column,
@@ -158,8 +114,8 @@ public final class IcebergTypeMapping {
   }
 
   private static Type decimal(String column, List<Integer> arguments) {
-    int precision = arguments.isEmpty() ? 18 : arguments.getFirst();
-    int scale = arguments.isEmpty() ? 3 : arguments.size() > 1 ? arguments.get(1) : 0;
+    int precision = arguments.getFirst();
+    int scale = arguments.size() > 1 ? arguments.get(1) : 0;
     if (precision < 1 || precision > DECIMAL_PRECISION_MAX || scale > precision) {
       throw unsupportedType(
           column,

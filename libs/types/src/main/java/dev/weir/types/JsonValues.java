@@ -41,7 +41,7 @@ public final class JsonValues {
   /** Opens a parser over bytes, which must be UTF-8. */
   public static JsonParser open(byte[] json, int offset, int length) throws IOException {
     // Jackson decodes overlong sequences and surrogates without an error.
-    if (!ValueConverter.isUtf8(json, offset, length)) {
+    if (!ScalarValues.isUtf8(json, offset, length)) {
       throw new InvalidValueException(ErrorCode.BAD_REQUEST, "the row is not valid UTF-8");
     }
     return FACTORY.createParser(json, offset, length);

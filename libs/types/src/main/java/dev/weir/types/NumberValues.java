@@ -1,17 +1,29 @@
 package dev.weir.types;
 
+import dev.weir.types.Conversion.Cast;
+import dev.weir.types.SqlType.Family;
 import java.math.BigDecimal;
-import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
+import java.util.OptionalDouble;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Converts input values to numeric types without loss. Every method throws {@link
- * InvalidValueException} instead of rounding.
- */
-final class NumberValues {
+/** The {@link Conversion} rules of the numeric types. */
+public final class NumberValues {
+  static final Conversion INTEGER =
+      new Conversion(NumberValues::toInt, NumberValues::losesFraction, Conversion.NEVER);
+  static final Conversion BIGINT =
+      new Conversion(NumberValues::toLong, NumberValues::losesFraction, Conversion.NEVER);
+  static final Conversion DECIMAL =
+      new Conversion(
+          NumberValues::toDecimal, NumberValues::losesFraction, NumberValues::exceedsScale);
+  static final Conversion FLOAT =
+      new Conversion(NumberValues::toFloat, NumberValues::overflows, NumberValues::exceedsFloat);
+  static final Conversion DOUBLE =
+      new Conversion(NumberValues::toDouble, NumberValues::overflows, NumberValues::exceedsFloat);
+
   /** Limits the time to parse a number, which is quadratic in its length. */
   private static final int CHARACTERS_MAX = 1_100;
 
@@ -22,10 +34,11 @@ final class NumberValues {
   private static final int FLOAT_DIGITS = 6;
 
   private static final int LONG_DIGITS = 19;
+  private static final int PRINTED_DIGITS_MAX = 100;
 
   private NumberValues() {}
 
-  static int toInt(Object value, Type type) {
+  private static int toInt(Object value, Type type) {
     long number = toLong(value, type);
     if (number != (int) number) {
       throw InvalidValueException.outOfRange(value, type);
@@ -33,7 +46,7 @@ final class NumberValues {
     return (int) number;
   }
 
-  static long toLong(Object value, Type type) {
+  private static long toLong(Object value, Type type) {
     if (isSmallInteger(value)) {
       return ((Number) value).longValue();
     }
@@ -49,79 +62,80 @@ final class NumberValues {
   }
 
   /** A floating-point number is taken by its shortest string form, so 0.1 has one digit. */
-  static BigDecimal toDecimal(Object value, Types.DecimalType type) {
-    return rescale(decimal(value, type), type.precision(), type.scale(), value, type);
+  private static BigDecimal toDecimal(Object value, Type type) {
+    Types.DecimalType digits = (Types.DecimalType) type;
+    return rescale(decimal(value, type), digits.precision(), digits.scale(), value, type);
   }
 
-  /** Accepts a number that is stored exactly or reads back with the same digits. */
-  static double toDouble(Object value, Type type) {
-    if (isBinaryFraction(value)) {
-      return ((Number) value).doubleValue();
-    }
+  private static double toDouble(Object value, Type type) {
+    return isBinaryFraction(value) ? ((Number) value).doubleValue() : parse(value, type, false);
+  }
+
+  private static float toFloat(Object value, Type type) {
+    return isBinaryFraction(value)
+            && value instanceof Number wide
+            && wide.floatValue() == wide.doubleValue()
+        ? wide.floatValue()
+        : (float) parse(value, type, true);
+  }
+
+  private static double parse(Object value, Type type, boolean single) {
     String text = text(value, type);
     int digits = countDigits(text);
     if (digits < 0) {
-      return nonFinite(text, value, type);
+      return findNonFinite(text).orElseThrow(() -> InvalidValueException.mismatch(value, type));
     }
-    double number = Double.parseDouble(text);
-    if (Double.isInfinite(number)) {
+    double stored = single ? Float.parseFloat(text) : Double.parseDouble(text);
+    if (Double.isInfinite(stored)) {
       throw InvalidValueException.outOfRange(value, type);
     }
-    if (digits > DOUBLE_DIGITS || (digits > 0 && Math.abs(number) < Double.MIN_NORMAL)) {
-      requireSameDigits(text, number, Double.toString(number), value, type);
+    if (isRounded(text, digits, stored, single)) {
+      throw InvalidValueException.lossy(value, type);
     }
-    return number;
-  }
-
-  /** Accepts a number that is stored exactly or reads back with the same digits. */
-  static float toFloat(Object value, Type type) {
-    if (isBinaryFraction(value)) {
-      double wide = ((Number) value).doubleValue();
-      if ((float) wide == wide) {
-        return (float) wide;
-      }
-    }
-    String text = text(value, type);
-    int digits = countDigits(text);
-    if (digits < 0) {
-      return (float) nonFinite(text, value, type);
-    }
-    float number = Float.parseFloat(text);
-    if (Float.isInfinite(number)) {
-      throw InvalidValueException.outOfRange(value, type);
-    }
-    if (digits > FLOAT_DIGITS || (digits > 0 && Math.abs(number) < Float.MIN_NORMAL)) {
-      requireSameDigits(text, number, Float.toString(number), value, type);
-    }
-    return number;
+    return stored;
   }
 
   /**
-   * Both the shortest form of a number (0.1) and a longer printed form (0.10000000000000001) count
-   * as unchanged.
+   * Returns whether a number reads back with other digits from a FLOAT, if {@code single}, or a
+   * DOUBLE. Both the shortest form of a number (0.1) and a longer printed form
+   * (0.10000000000000001) count as unchanged.
    */
-  private static void requireSameDigits(
-      String text, double stored, String shortest, Object value, Type type) {
-    if (text.equals(shortest)) {
-      return;
+  public static boolean isRounded(String text, boolean single) {
+    int digits = countDigits(text);
+    boolean exponent = text.indexOf('e') >= 0 || text.indexOf('E') >= 0;
+    if (digits <= 0 || (!exponent && text.length() <= (single ? FLOAT_DIGITS : DOUBLE_DIGITS))) {
+      return false;
     }
-    if (stored != 0) {
-      BigDecimal written = new BigDecimal(text).stripTrailingZeros();
-      if (written.compareTo(new BigDecimal(shortest)) == 0
-          || written.compareTo(BigDecimal.valueOf(stored)) == 0
-          || written.compareTo(new BigDecimal(stored, new MathContext(written.precision()))) == 0) {
-        return;
-      }
-    }
-    throw InvalidValueException.lossy(value, type);
+    double stored = single ? Float.parseFloat(text) : Double.parseDouble(text);
+    return Double.isFinite(stored) && isRounded(text, digits, stored, single);
   }
 
-  private static double nonFinite(String text, Object value, Type type) {
+  private static boolean isRounded(String text, int digits, double stored, boolean single) {
+    if (stored == 0) {
+      return digits > 0;
+    }
+    boolean normal = Math.abs(stored) >= (single ? Float.MIN_NORMAL : Double.MIN_NORMAL);
+    if (normal && digits <= (single ? FLOAT_DIGITS : DOUBLE_DIGITS)) {
+      return false;
+    }
+    String shortest = single ? Float.toString((float) stored) : Double.toString(stored);
+    if (text.equals(shortest)) {
+      return false;
+    }
+    BigDecimal written = new BigDecimal(text).stripTrailingZeros();
+    BigDecimal error = written.subtract(new BigDecimal(stored)).abs();
+    return written.compareTo(new BigDecimal(shortest)) != 0
+        && written.compareTo(BigDecimal.valueOf(stored)) != 0
+        && error.multiply(BigDecimal.TWO).compareTo(written.ulp()) > 0;
+  }
+
+  /** Returns the NaN or infinity that a string denotes, in any case. */
+  public static OptionalDouble findNonFinite(String text) {
     return switch (text.toLowerCase(Locale.ROOT)) {
-      case "nan" -> Double.NaN;
-      case "inf", "+inf", "infinity", "+infinity" -> Double.POSITIVE_INFINITY;
-      case "-inf", "-infinity" -> Double.NEGATIVE_INFINITY;
-      default -> throw InvalidValueException.mismatch(value, type);
+      case "nan" -> OptionalDouble.of(Double.NaN);
+      case "inf", "+inf", "infinity", "+infinity" -> OptionalDouble.of(Double.POSITIVE_INFINITY);
+      case "-inf", "-infinity" -> OptionalDouble.of(Double.NEGATIVE_INFINITY);
+      default -> OptionalDouble.empty();
     };
   }
 
@@ -219,5 +233,84 @@ final class NumberValues {
 
   private static boolean isBinaryFraction(Object value) {
     return value instanceof Double || value instanceof Float;
+  }
+
+  private static @Nullable String losesFraction(Cast cast) {
+    if (cast.target() instanceof Types.DecimalType decimal && decimal.scale() > 0) {
+      return null;
+    }
+    if (cast.isFromText()) {
+      return cast.differsAs("DECIMAL(38,18)");
+    }
+    return isFractional(cast.source()) ? "%1$s <> trunc(%1$s)".formatted(cast.value()) : null;
+  }
+
+  private static boolean isFractional(SqlType type) {
+    return type.family() == Family.DECIMAL || type.family() == Family.FLOATING;
+  }
+
+  private static @Nullable String overflows(Cast cast) {
+    return cast.isFromText()
+        ? "isinf(%s) AND %s NOT ILIKE '%%inf%%'".formatted(cast.result(), cast.value())
+        : null;
+  }
+
+  /**
+   * Returns a SQL condition that is true if the value has more than the column's fractional digits.
+   * A floating-point number is measured by its shortest string form, so 0.1 has one fractional
+   * digit.
+   */
+  private static @Nullable String exceedsScale(Cast cast) {
+    if (!cast.isFromText() && !isFractional(cast.source())) {
+      return null;
+    }
+    return ("length(rtrim(regexp_extract(%1$s, '\\.(\\d*)', 1), '0'))"
+            + " - coalesce(TRY_CAST(regexp_extract(%1$s, '[eE]([-+]?\\d+)', 1) AS BIGINT), 0) > %2$s"
+            + " AND TRY_CAST(%1$s AS DOUBLE) <> 0")
+        .formatted(Cast.text(cast.value()), ((Types.DecimalType) cast.target()).scale());
+  }
+
+  /**
+   * Returns a SQL condition that is true if the value loses digits as a FLOAT or DOUBLE. Nothing is
+   * lost if the value is stored exactly or reads back with the same digits.
+   */
+  private static @Nullable String exceedsFloat(Cast cast) {
+    String value = cast.value();
+    String result = cast.result();
+    String integer = cast.differsAs("HUGEINT");
+    if (cast.source().family() == Family.INTEGER) {
+      return integer;
+    }
+    if (cast.source() == SqlType.DECIMAL) {
+      return "TRY_CAST(%s AS %s) IS DISTINCT FROM %s"
+          .formatted(Cast.text(result), cast.sourceName().name(), value);
+    }
+    if (SqlType.of(cast.target()) == SqlType.FLOAT
+        && (cast.source() == SqlType.DOUBLE || cast.isFromText())) {
+      return "TRY_CAST(%s AS DOUBLE) NOT IN (CAST(%s AS DOUBLE), CAST(%s AS DOUBLE))"
+          .formatted(value, result, Cast.text(result));
+    }
+    return cast.isFromText()
+        ? "CASE WHEN %s THEN coalesce(%s, %3$s) ELSE %3$s END"
+            .formatted(cast.matches("^-?\\d+$"), integer, changesDigits(value, result))
+        : null;
+  }
+
+  /**
+   * Returns a SQL condition that is true if converting the string to a double changes its digits.
+   * Both the shortest form of a double (0.1) and a longer printed form (0.10000000000000001) count
+   * as unchanged.
+   */
+  private static String changesDigits(String text, String cast) {
+    String written = digits(text);
+    String printed =
+        "printf('%%.' || least(length(%s) - 1, %d) || 'e', %s)"
+            .formatted(written, PRINTED_DIGITS_MAX, cast);
+    return "CASE WHEN length(%1$s) > %2$d THEN %1$s NOT IN (%3$s, %4$s) ELSE %5$s = 0 AND %1$s <> '' END"
+        .formatted(written, DOUBLE_DIGITS, digits(Cast.text(cast)), digits(printed), cast);
+  }
+
+  private static String digits(String text) {
+    return "trim(regexp_replace(" + text + ", '[eE].*|\\D', '', 'g'), '0')";
   }
 }

@@ -115,24 +115,7 @@ public enum PgType {
       TypeName element = type.member(0);
       return element.members().isEmpty() ? of(element).array() : JSON;
     }
-    return switch (type.kind()) {
-      case "BOOLEAN" -> BOOL;
-      case "TINYINT", "UTINYINT", "SMALLINT" -> INT2;
-      case "USMALLINT", "INTEGER" -> INT4;
-      case "UINTEGER", "BIGINT" -> INT8;
-      case "UBIGINT", "HUGEINT", "UHUGEINT", "BIGNUM", "DECIMAL" -> NUMERIC;
-      case "FLOAT" -> FLOAT4;
-      case "DOUBLE" -> FLOAT8;
-      case "BLOB", "GEOMETRY" -> BYTEA;
-      case "DATE" -> DATE;
-      case "TIME", "TIME_NS" -> TIME;
-      case "TIMESTAMP", "TIMESTAMP_S", "TIMESTAMP_MS", "TIMESTAMP_NS" -> TIMESTAMP;
-      case "TIMESTAMP WITH TIME ZONE", "TIMESTAMPTZ" -> TIMESTAMPTZ;
-      case "INTERVAL" -> INTERVAL;
-      case "UUID" -> UUID;
-      case "JSON", "STRUCT", "TUPLE", "MAP", "UNION" -> JSON;
-      default -> TEXT;
-    };
+    return SqlType.of(type).postgres();
   }
 
   /** Like {@link #of(TypeName)}, for a type name as DESCRIBE prints it. */

@@ -3,6 +3,8 @@ package dev.weir.types;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.sql.SqlText;
+import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
@@ -17,44 +19,34 @@ public final class SqlTypeNames {
    * @throws WeirException STATEMENT_NOT_SUPPORTED for a type that DuckDB cannot read from Parquet
    */
   public static String of(Type type) {
-    return switch (type.typeId()) {
-      case BOOLEAN -> "BOOLEAN";
-      case INTEGER -> "INTEGER";
-      case LONG -> "BIGINT";
-      case FLOAT -> "FLOAT";
-      case DOUBLE -> "DOUBLE";
-      case DATE -> "DATE";
-      case TIME -> "TIME";
-      case TIMESTAMP ->
-          ((Types.TimestampType) type).shouldAdjustToUTC()
-              ? "TIMESTAMP WITH TIME ZONE"
-              : "TIMESTAMP";
-      // Truncated to microseconds, the precision used everywhere downstream of DuckDB.
-      case TIMESTAMP_NANO ->
-          ((Types.TimestampNanoType) type).shouldAdjustToUTC()
-              ? "TIMESTAMP WITH TIME ZONE"
-              : "TIMESTAMP";
-      case STRING -> "VARCHAR";
-      case UUID -> "UUID";
-      case FIXED, BINARY -> "BLOB";
-      case DECIMAL ->
-          "DECIMAL("
-              + ((Types.DecimalType) type).precision()
-              + ","
-              + ((Types.DecimalType) type).scale()
-              + ")";
-      case LIST -> of(type.asListType().elementType()) + "[]";
-      case MAP ->
-          "MAP(" + of(type.asMapType().keyType()) + ", " + of(type.asMapType().valueType()) + ")";
-      case STRUCT ->
-          type.asStructType().fields().stream()
-              .map(field -> SqlText.name(field.name()) + " " + of(field.type()))
-              .collect(Collectors.joining(", ", "STRUCT(", ")"));
-      default ->
+    return format(
+        type,
+        unknown -> {
           throw new WeirException(
               ErrorCode.STATEMENT_NOT_SUPPORTED,
               "columns of type " + type + " cannot be read",
               "Remove the table from the query, or change the column's type.");
+        });
+  }
+
+  /** Like {@link #of}, but names a type that cannot be read as Iceberg does. */
+  public static String forDisplay(Type type) {
+    return format(type, unknown -> unknown.toString().toUpperCase(Locale.ROOT));
+  }
+
+  private static String format(Type type, Function<Type, String> unknown) {
+    return switch (type) {
+      case Types.DecimalType decimal ->
+          "DECIMAL(" + decimal.precision() + "," + decimal.scale() + ")";
+      case Types.ListType list -> format(list.elementType(), unknown) + "[]";
+      case Types.MapType map ->
+          "MAP(" + format(map.keyType(), unknown) + ", " + format(map.valueType(), unknown) + ")";
+      case Types.StructType struct ->
+          struct.fields().stream()
+              .map(field -> SqlText.name(field.name()) + " " + format(field.type(), unknown))
+              .collect(Collectors.joining(", ", "STRUCT(", ")"));
+      default ->
+          SqlType.of(type) == SqlType.UNKNOWN ? unknown.apply(type) : SqlType.of(type).sqlName();
     };
   }
 }

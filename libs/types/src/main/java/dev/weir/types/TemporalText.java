@@ -1,91 +1,104 @@
 package dev.weir.types;
 
 import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
-import org.apache.iceberg.types.Type;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Parses dates and times in the forms of ISO 8601 and of PostgreSQL's output. A {@code
- * DateTimeFormatter} with these options costs more than the rest of a row. Not thread-safe.
+ * Parses dates and times in the forms of ISO 8601 and as DuckDB, PostgreSQL, its drivers and Trino
+ * print them. A {@code DateTimeFormatter} with these options costs more than the rest of a row.
  */
-final class TemporalText {
+public final class TemporalText {
   private static final int YEAR_DIGITS_MIN = 4;
   private static final int YEAR_DIGITS_MAX = 7;
   private static final int NANO_DIGITS = 9;
-  private static final String BEFORE_CHRIST = " BC";
+  private static final long NANOS_PER_DAY = Duration.ofDays(1).toNanos();
 
   private final String text;
-  private final Type type;
   private int position;
+  private boolean wellFormed = true;
 
-  private TemporalText(String text, Type type) {
+  /** A date with its time, which defaults to midnight, and its offset if it has one. */
+  public record DateTime(LocalDateTime local, @Nullable ZoneOffset offset) {
+    /** Returns the value with its offset, which defaults to UTC. */
+    public OffsetDateTime withOffset() {
+      return local.atOffset(offset == null ? ZoneOffset.UTC : offset);
+    }
+
+    /** Returns the instant. As in DuckDB, a local time that occurs twice is the later instant. */
+    public Instant toInstant(ZoneId defaultZone) {
+      return local
+          .atZone(offset == null ? defaultZone : offset)
+          .withLaterOffsetAtOverlap()
+          .toInstant();
+    }
+  }
+
+  private TemporalText(String text) {
     this.text = text;
-    this.type = type;
   }
 
   /**
-   * Parses a date with an optional time and offset, which default to midnight and UTC.
+   * Parses a date or timestamp; empty if the string has another form.
    *
-   * @param type the column's type, for error messages
+   * @throws DateTimeException if the date or offset does not exist
    */
-  static OffsetDateTime parseDateTime(String text, Type type) {
-    try {
-      return new TemporalText(text, type).dateTime();
-    } catch (DateTimeException invalid) {
-      throw InvalidValueException.mismatch(text, type);
-    }
+  public static Optional<DateTime> find(String text) {
+    return new TemporalText(text).dateTime();
   }
 
-  /** Parses a time of day. {@code 24:00:00} is not a {@link LocalTime}, and is not accepted. */
-  static LocalTime parseTime(String text, Type type) {
-    try {
-      TemporalText parser = new TemporalText(text, type);
-      LocalTime time = parser.time();
-      parser.require(parser.position == text.length());
-      return time;
-    } catch (DateTimeException invalid) {
-      throw InvalidValueException.mismatch(text, type);
-    }
+  /** Like {@link #find}, but also throws if the string has another form. */
+  public static DateTime parse(String text) {
+    return find(text).orElseThrow(() -> new DateTimeException("not a date or timestamp"));
   }
 
-  private OffsetDateTime dateTime() {
-    boolean beforeChrist = text.endsWith(BEFORE_CHRIST);
-    int end = text.length() - (beforeChrist ? BEFORE_CHRIST.length() : 0);
-    LocalDate date = date(beforeChrist);
-    LocalTime time = LocalTime.MIDNIGHT;
-    ZoneOffset offset = ZoneOffset.UTC;
-    if (position < end) {
-      require(accept('T') || accept(' '));
-      time = time();
-      if (position < end && !accept('Z')) {
-        offset = offset();
-      }
-    }
-    require(position == end);
-    return OffsetDateTime.of(date, time, offset);
+  /** Parses a time of day up to {@code 24:00:00}; empty if the string is not one. */
+  public static OptionalLong findNanoOfDay(String text) {
+    TemporalText parser = new TemporalText(text);
+    long nanos = parser.time();
+    return parser.isComplete() && nanos <= NANOS_PER_DAY
+        ? OptionalLong.of(nanos)
+        : OptionalLong.empty();
   }
 
-  private LocalDate date(boolean beforeChrist) {
+  private Optional<DateTime> dateTime() {
     int sign = accept('+') || !accept('-') ? 1 : -1;
     int year = sign * number(YEAR_DIGITS_MIN, YEAR_DIGITS_MAX);
-    require(accept('-') && (!beforeChrist || year > 0));
-    int month = number(2, 2);
     require(accept('-'));
-    return LocalDate.of(beforeChrist ? 1 - year : year, month, number(2, 2));
+    int month = number(1, 2);
+    require(accept('-'));
+    int day = number(1, 2);
+    // DuckDB writes the era after the date, pgjdbc before the offset, and PostgreSQL at the end.
+    boolean beforeChrist = accept(" (BC)");
+    long nanos = isDigit(position + 1) && (accept('T') || accept(' ')) ? time() : 0;
+    beforeChrist = beforeChrist || accept(" BC");
+    ZoneOffset offset = offset();
+    beforeChrist = beforeChrist || accept(" BC");
+    if (!isComplete() || nanos >= NANOS_PER_DAY || (beforeChrist && year <= 0)) {
+      return Optional.empty();
+    }
+    LocalDate date = LocalDate.of(beforeChrist ? 1 - year : year, month, day);
+    return Optional.of(new DateTime(date.atTime(LocalTime.ofNanoOfDay(nanos)), offset));
   }
 
-  private LocalTime time() {
+  private long time() {
     int hour = number(2, 2);
     require(accept(':'));
     int minute = number(2, 2);
-    if (!accept(':')) {
-      return LocalTime.of(hour, minute);
-    }
-    int second = number(2, 2);
-    return LocalTime.of(hour, minute, second, accept('.') ? nanos() : 0);
+    boolean hasSecond = accept(':');
+    int second = hasSecond ? number(2, 2) : 0;
+    require(minute < 60 && second < 60);
+    long seconds = hour * 3_600L + minute * 60L + second;
+    return seconds * TimeScale.NANOS_PER_SECOND + (hasSecond && accept('.') ? nanos() : 0);
   }
 
   private int nanos() {
@@ -94,30 +107,41 @@ final class TemporalText {
     for (int digits = position - start; digits < NANO_DIGITS; digits++) {
       nanos *= 10;
     }
+    // Trino prints picoseconds.
+    require(number(0, 3) == 0);
     return nanos;
   }
 
-  private ZoneOffset offset() {
-    int sign = accept('-') ? -1 : 1;
-    require(sign < 0 || accept('+'));
+  private @Nullable ZoneOffset offset() {
+    if (accept('Z') || accept(" Z") || accept(" UTC")) {
+      return ZoneOffset.UTC;
+    }
+    // In 2026-01-31-10, the last number is more probably an hour than an offset.
+    boolean hasTime = text.lastIndexOf(':', position) >= 0;
+    int sign = (hasTime && accept('-')) || accept(" -") ? -1 : 1;
+    if (sign > 0 && !accept('+') && !accept(" +")) {
+      return null;
+    }
     int hours = number(2, 2);
-    int minutes = accept(':') || atDigit() ? number(2, 2) : 0;
+    int minutes = accept(':') || isDigit(position) ? number(2, 2) : 0;
     int seconds = accept(':') ? number(2, 2) : 0;
-    return ZoneOffset.ofHoursMinutesSeconds(sign * hours, sign * minutes, sign * seconds);
+    return wellFormed
+        ? ZoneOffset.ofHoursMinutesSeconds(sign * hours, sign * minutes, sign * seconds)
+        : null;
   }
 
   private int number(int digitsMin, int digitsMax) {
     int start = position;
     int value = 0;
-    while (position - start < digitsMax && atDigit()) {
+    while (position - start < digitsMax && isDigit(position)) {
       value = value * 10 + text.charAt(position++) - '0';
     }
     require(position - start >= digitsMin);
     return value;
   }
 
-  private boolean atDigit() {
-    return position < text.length() && text.charAt(position) >= '0' && text.charAt(position) <= '9';
+  private boolean isDigit(int index) {
+    return index < text.length() && text.charAt(index) >= '0' && text.charAt(index) <= '9';
   }
 
   private boolean accept(char expected) {
@@ -126,9 +150,17 @@ final class TemporalText {
     return found;
   }
 
-  private void require(boolean valid) {
-    if (!valid) {
-      throw InvalidValueException.mismatch(text, type);
-    }
+  private boolean accept(String expected) {
+    boolean found = text.startsWith(expected, position);
+    position += found ? expected.length() : 0;
+    return found;
+  }
+
+  private void require(boolean condition) {
+    wellFormed &= condition;
+  }
+
+  private boolean isComplete() {
+    return wellFormed && position == text.length();
   }
 }

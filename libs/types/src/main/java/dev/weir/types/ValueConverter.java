@@ -1,40 +1,26 @@
 package dev.weir.types;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.protobuf.UnsafeByteOperations;
 import dev.weir.contracts.error.ErrorCode;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.time.temporal.TemporalAccessor;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
-import java.util.regex.Pattern;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
-import org.apache.iceberg.util.ByteBuffers;
-import org.apache.iceberg.util.UUIDUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts an input value to the form that {@link SegmentBatch} stores for a type: a boxed
- * primitive, a {@link BigDecimal} with the type's scale, bytes for strings, UUIDs and binary
- * values, or an {@code Object[]} for nested types, where a map's keys and values alternate. {@link
- * ChangeRow#set} lists the input values.
+ * Converts an input value to the form that the Arrow vector of a column stores: a boxed primitive,
+ * a {@link BigDecimal} with the type's scale, bytes for strings, UUIDs and binary values, or an
+ * {@code Object[]} for nested types, where a map's keys and values alternate. The input is a Java
+ * or JSON value, or a string with the text form of the type.
  */
 public final class ValueConverter {
-  private static final Pattern UUID_TEXT =
-      Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-  private static final int UUID_BYTES = 16;
-  private static final String HEX_PREFIX = "\\x";
 
   private ValueConverter() {}
 
@@ -51,23 +37,14 @@ public final class ValueConverter {
     if (value == null) {
       return null;
     }
-    return switch (type.typeId()) {
-      case BOOLEAN -> toBoolean(value, type);
-      case INTEGER -> NumberValues.toInt(value, type);
-      case LONG -> NumberValues.toLong(value, type);
-      case FLOAT -> NumberValues.toFloat(value, type);
-      case DOUBLE -> NumberValues.toDouble(value, type);
-      case DECIMAL -> NumberValues.toDecimal(value, (Types.DecimalType) type);
-      case DATE -> TemporalValues.toDate(value, type);
-      case TIME -> TemporalValues.toTime(value, type);
-      case TIMESTAMP -> TemporalValues.toTimestamp(value, (Types.TimestampType) type);
-      case STRING -> toUtf8(value, type);
-      case UUID -> toUuid(value, type).getBytes(StandardCharsets.US_ASCII);
-      case BINARY, FIXED -> toBinary(value, type);
-      case LIST -> toList(value, type.asListType());
-      case MAP -> toMap(entries(value, type), type.asMapType());
-      case STRUCT -> toStruct(entries(value, type), type.asStructType());
-      default -> throw new IllegalArgumentException("segments cannot store " + type);
+    if (SqlType.of(type).storage() instanceof Storage.Native(_, Conversion rules)) {
+      return rules.convert().apply(value, type);
+    }
+    return switch (type) {
+      case Types.ListType list -> toList(value, list);
+      case Types.MapType map -> toMap(entries(value, type), map);
+      case Types.StructType struct -> toStruct(entries(value, type), struct);
+      default -> throw InvalidValueException.mismatch(value, type);
     };
   }
 
@@ -79,91 +56,6 @@ public final class ValueConverter {
       case NUMBER -> node.numberValue();
       default -> JsonValues.parse(node.toString());
     };
-  }
-
-  private static boolean toBoolean(Object value, Type type) {
-    if (value instanceof Boolean flag) {
-      return flag;
-    }
-    String text = value instanceof String || value instanceof Number ? value.toString() : "";
-    return switch (text.toLowerCase(Locale.ROOT)) {
-      case "true", "t", "1" -> true;
-      case "false", "f", "0" -> false;
-      default -> throw InvalidValueException.mismatch(value, type);
-    };
-  }
-
-  private static byte[] toUtf8(Object value, Type type) {
-    String text =
-        switch (value) {
-          case String string -> string;
-          case List<?> _, Map<?, ?> _, MapEntries _ -> JsonValues.format(value);
-          case Boolean _, Number _, NumberLiteral _, UUID _, TemporalAccessor _ -> value.toString();
-          default -> throw InvalidValueException.mismatch(value, type);
-        };
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    // The encoder replaces an unpaired surrogate with a question mark.
-    boolean suspect = bytes.length != text.length() || contains(bytes, '?');
-    if (suspect && text.codePoints().anyMatch(ValueConverter::isSurrogate)) {
-      throw new InvalidValueException(
-          ErrorCode.VALUE_ERROR,
-          "the string has an unpaired surrogate, which is not valid Unicode");
-    }
-    return bytes;
-  }
-
-  private static boolean contains(byte[] bytes, char character) {
-    for (byte each : bytes) {
-      if (each == character) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean isSurrogate(int codePoint) {
-    return codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE;
-  }
-
-  public static boolean isUtf8(byte[] bytes, int offset, int length) {
-    return UnsafeByteOperations.unsafeWrap(bytes, offset, length).isValidUtf8();
-  }
-
-  private static String toUuid(Object value, Type type) {
-    return switch (value) {
-      case UUID uuid -> uuid.toString();
-      case String text when UUID_TEXT.matcher(text).matches() -> text.toLowerCase(Locale.ROOT);
-      case byte[] bytes when bytes.length == UUID_BYTES -> UUIDUtil.convert(bytes).toString();
-      default -> throw InvalidValueException.mismatch(value, type);
-    };
-  }
-
-  private static byte[] toBinary(Object value, Type type) {
-    byte[] bytes =
-        switch (value) {
-          case byte[] array -> array;
-          case ByteBuffer buffer -> ByteBuffers.toByteArray(buffer);
-          case String text -> decode(text);
-          default -> throw InvalidValueException.mismatch(value, type);
-        };
-    if (type instanceof Types.FixedType fixed && bytes.length != fixed.length()) {
-      throw new InvalidValueException(
-          ErrorCode.VALUE_ERROR, "the value has " + bytes.length + " bytes, not " + fixed.length());
-    }
-    return bytes;
-  }
-
-  private static byte[] decode(String text) {
-    try {
-      return text.startsWith(HEX_PREFIX)
-          ? HexFormat.of().parseHex(text, HEX_PREFIX.length(), text.length())
-          : Base64.getDecoder().decode(text);
-    } catch (IllegalArgumentException malformed) {
-      throw new InvalidValueException(
-          ErrorCode.TYPE_MISMATCH,
-          InvalidValueException.describe(text)
-              + " is neither Base64 nor \\x and hexadecimal digits");
-    }
   }
 
   private static @Nullable Object[] toList(Object value, Types.ListType type) {

@@ -1,16 +1,11 @@
 package dev.weir.web.catalog;
 
+import dev.weir.types.SqlType;
+import dev.weir.types.TimeScale;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import org.apache.iceberg.types.Type;
-import org.apache.iceberg.types.Types;
 import org.apache.iceberg.util.ByteBuffers;
 
 /** Formats a column's lower or upper bound for display. */
@@ -22,26 +17,19 @@ final class BoundFormatter {
 
   /** Formats {@code value}, which is in Iceberg's internal representation of {@code type}. */
   static String of(Type type, Object value) {
+    boolean zoned = SqlType.of(type) == SqlType.TIMESTAMPTZ;
     return switch (type.typeId()) {
-      case DATE -> LocalDate.ofEpochDay((Integer) value).toString();
-      case TIME -> LocalTime.ofNanoOfDay((Long) value * 1000).toString();
+      case DATE -> TimeScale.date((Integer) value).toString();
+      case TIME -> TimeScale.MICROS.time((Long) value).toString();
       case TIMESTAMP ->
-          time(
-              Instant.EPOCH.plus((Long) value, ChronoUnit.MICROS),
-              ((Types.TimestampType) type).shouldAdjustToUTC());
+          new TimeScale(TimeScale.MICROS.perSecond(), zoned).timestamp((Long) value).toString();
       case TIMESTAMP_NANO ->
-          time(
-              Instant.EPOCH.plusNanos((Long) value),
-              ((Types.TimestampNanoType) type).shouldAdjustToUTC());
+          new TimeScale(TimeScale.NANOS_PER_SECOND, zoned).timestamp((Long) value).toString();
       case DECIMAL -> ((BigDecimal) value).toPlainString();
       case FIXED, BINARY ->
           truncate(HexFormat.of().formatHex(ByteBuffers.toByteArray((ByteBuffer) value)));
       default -> truncate(value.toString());
     };
-  }
-
-  private static String time(Instant instant, boolean zoned) {
-    return zoned ? instant.toString() : LocalDateTime.ofInstant(instant, ZoneOffset.UTC).toString();
   }
 
   private static String truncate(String text) {

@@ -1,5 +1,6 @@
 package dev.weir.web.catalog;
 
+import dev.weir.types.SqlType;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -26,16 +27,14 @@ record HistogramScale(BigDecimal width) {
     TIMESTAMP;
 
     static Optional<Axis> of(String type) {
-      if (type.matches("U?(TINY|SMALL|BIG|HUGE)?INT(EGER)?|DECIMAL\\(\\d+, ?0\\)")) {
-        return Optional.of(INTEGER);
-      }
-      if (type.matches("FLOAT|REAL|DOUBLE|DECIMAL\\([\\d, ]+\\)")) {
-        return Optional.of(REAL);
-      }
-      if (type.matches("TIMESTAMP[\\w ]*")) {
-        return Optional.of(TIMESTAMP);
-      }
-      return type.equals("DATE") ? Optional.of(DATE) : Optional.empty();
+      return switch (SqlType.of(type).family()) {
+        case INTEGER -> Optional.of(INTEGER);
+        case DECIMAL -> Optional.of(type.matches(".*, ?0\\)") ? INTEGER : REAL);
+        case FLOATING -> Optional.of(REAL);
+        case DATE -> Optional.of(DATE);
+        case TIMESTAMP -> Optional.of(TIMESTAMP);
+        default -> Optional.empty();
+      };
     }
 
     /** Returns SQL for a value's position on the axis, which is NULL unless the value is finite. */

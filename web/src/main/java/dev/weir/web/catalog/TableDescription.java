@@ -2,6 +2,7 @@ package dev.weir.web.catalog;
 
 import dev.weir.contracts.dynamic.DynamicTableInfo;
 import dev.weir.storage.iceberg.LiveRows;
+import dev.weir.types.SqlTypeNames;
 import dev.weir.web.api.catalog.TableColumn;
 import dev.weir.web.api.catalog.TableResponse;
 import dev.weir.web.api.content.UsedBy;
@@ -128,7 +129,7 @@ final class TableDescription {
     return new TableColumn(
         column.fieldId(),
         column.name(),
-        IcebergTypeFormatter.of(column.type()),
+        SqlTypeNames.forDisplay(column.type()),
         column.isOptional(),
         key.contains(column.name()),
         column.doc(),

@@ -8,6 +8,7 @@ import dev.weir.crds.chart.Encoding;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Suggestion;
+import dev.weir.types.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,14 +109,14 @@ public final class EncodingChecks {
 
   private void requireNumeric(String field, @Nullable String name) {
     String type = name == null ? null : types.get(name);
-    if (type != null && !ColumnTypes.isNumber(type)) {
+    if (type != null && !SqlType.of(type).isNumber()) {
       problems.add(wrongType(field, name, type, "specify a numeric column"));
     }
   }
 
   private void requireTemporal(String field, @Nullable String name) {
     String type = name == null ? null : types.get(name);
-    if (type != null && !ColumnTypes.isTime(type)) {
+    if (type != null && !SqlType.of(type).hasDate()) {
       problems.add(wrongType(field, name, type, "specify a date or timestamp column"));
     }
   }

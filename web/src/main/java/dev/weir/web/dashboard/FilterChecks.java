@@ -12,10 +12,10 @@ import dev.weir.crds.dashboard.FilterTarget;
 import dev.weir.crds.dashboard.FilterType;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Suggestion;
+import dev.weir.types.SqlType;
 import dev.weir.web.api.catalog.CatalogColumn;
 import dev.weir.web.api.model.SourceField;
 import dev.weir.web.catalog.CatalogService;
-import dev.weir.web.chart.ColumnTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -184,8 +184,8 @@ final class FilterChecks {
   private static boolean isCompatible(FilterType type, String columnType) {
     return switch (type) {
       case VALUES -> true;
-      case RANGE -> ColumnTypes.isNumber(columnType);
-      case DATE_RANGE -> ColumnTypes.isTime(columnType);
+      case RANGE -> SqlType.of(columnType).isNumber();
+      case DATE_RANGE -> SqlType.of(columnType).hasDate();
     };
   }
 }

@@ -19,6 +19,7 @@ import dev.weir.crds.model.ModelJoin;
 import dev.weir.crds.model.ModelMeasure;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Suggestion;
+import dev.weir.types.SqlType;
 import dev.weir.web.api.catalog.CatalogColumn;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.chart.QueryChecks;
@@ -29,7 +30,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,8 +38,6 @@ import java.util.stream.Stream;
  * Not thread-safe.
  */
 final class ModelChecks {
-  private static final Pattern EXACT_NUMBER =
-      Pattern.compile("U?(TINYINT|SMALLINT|INTEGER|BIGINT|HUGEINT)|DECIMAL.*");
 
   private final QueryGateway gateway;
   private final CatalogService catalog;
@@ -203,7 +201,7 @@ final class ModelChecks {
 
   private static boolean isComparable(String first, String second) {
     return first.equals(second)
-        || (EXACT_NUMBER.matcher(first).matches() && EXACT_NUMBER.matcher(second).matches());
+        || (SqlType.of(first).isExactNumber() && SqlType.of(second).isExactNumber());
   }
 
   private boolean coversPrimaryKey(ModelJoin join) {

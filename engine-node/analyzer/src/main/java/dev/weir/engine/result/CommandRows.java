@@ -4,6 +4,7 @@ import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.sql.TypeName;
 import dev.weir.types.ArrowTypeMapping;
+import dev.weir.types.SqlType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -17,9 +18,6 @@ import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.Float8Vector;
 import org.apache.arrow.vector.VarCharVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
-import org.apache.arrow.vector.types.DateUnit;
-import org.apache.arrow.vector.types.FloatingPointPrecision;
-import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.apache.arrow.vector.types.pojo.Field;
 import org.apache.arrow.vector.types.pojo.FieldType;
 import org.apache.arrow.vector.types.pojo.Schema;
@@ -27,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts the result of a command to a single Arrow batch. Stateless. */
 public final class CommandRows {
-  private static final int INTEGER_BITS = 64;
 
   private CommandRows() {}
 
@@ -43,7 +40,7 @@ public final class CommandRows {
       Field plain =
           new Field(
               column.name(),
-              new FieldType(column.nullable(), arrowType(column.type()), null),
+              new FieldType(column.nullable(), SqlType.of(column.type()).arrow(), null),
               null);
       fields.add(ArrowTypeMapping.published(plain, TypeName.parseLenient(column.type())));
     }
@@ -62,16 +59,6 @@ public final class CommandRows {
       }
     }
     sink.end();
-  }
-
-  private static ArrowType arrowType(String sqlType) {
-    return switch (sqlType) {
-      case "BIGINT" -> new ArrowType.Int(INTEGER_BITS, true);
-      case "DOUBLE" -> new ArrowType.FloatingPoint(FloatingPointPrecision.DOUBLE);
-      case "DATE" -> new ArrowType.Date(DateUnit.DAY);
-      case "BOOLEAN" -> ArrowType.Bool.INSTANCE;
-      default -> ArrowType.Utf8.INSTANCE;
-    };
   }
 
   private static void set(FieldVector vector, int row, @Nullable Object value) {

@@ -1,34 +1,20 @@
 package dev.weir.engine.result;
 
-import dev.weir.types.ArrowTypeMapping;
 import java.math.BigInteger;
 import java.util.Arrays;
-import java.util.function.IntFunction;
-import org.apache.arrow.vector.types.pojo.Field;
 
-/**
- * Writes binary values as JSON, including the DuckDB types that are exported as binary (BIT and
- * BIGNUM).
- */
+/** Decodes the types that DuckDB exports in its own binary format. */
 final class JsonBinary {
   /** Size of the BIGNUM header, which holds the sign and length. */
   private static final int BIGNUM_HEADER_BYTES = 3;
 
   private JsonBinary() {}
 
-  static JsonColumn of(Field field, IntFunction<byte[]> values) {
-    return switch (ArrowTypeMapping.nameOf(field)) {
-      case "BIT" -> (row, out) -> out.quotedAscii(bits(values.apply(row)));
-      case "BIGNUM" -> (row, out) -> out.integer(bignum(values.apply(row)));
-      default -> (row, out) -> out.base64(values.apply(row));
-    };
-  }
-
   /**
    * Formats a BIT value as a string of zeros and ones. The first byte of the value holds the number
    * of padding bits at the start of the second byte.
    */
-  private static String bits(byte[] value) {
+  static String bits(byte[] value) {
     int padding = value[0];
     StringBuilder text = new StringBuilder();
     for (int i = Byte.SIZE + padding; i < value.length * Byte.SIZE; i++) {
@@ -42,7 +28,7 @@ final class JsonBinary {
    * Decodes a BIGNUM: a header whose first bit is the sign, followed by the big-endian magnitude,
    * which is inverted for negative values.
    */
-  private static BigInteger bignum(byte[] value) {
+  static BigInteger bignum(byte[] value) {
     boolean negative = (value[0] & 0x80) == 0;
     byte[] magnitude = Arrays.copyOfRange(value, BIGNUM_HEADER_BYTES, value.length);
     if (!negative) {

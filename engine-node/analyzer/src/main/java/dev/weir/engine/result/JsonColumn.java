@@ -1,20 +1,17 @@
 package dev.weir.engine.result;
 
-import java.nio.charset.StandardCharsets;
+import dev.weir.types.ArrowTypeMapping;
+import dev.weir.types.SqlType;
 import org.apache.arrow.memory.util.ArrowBufPointer;
 import org.apache.arrow.vector.BigIntVector;
 import org.apache.arrow.vector.BitVector;
-import org.apache.arrow.vector.Decimal256Vector;
+import org.apache.arrow.vector.DateDayVector;
 import org.apache.arrow.vector.DecimalVector;
 import org.apache.arrow.vector.ElementAddressableVector;
 import org.apache.arrow.vector.FieldVector;
-import org.apache.arrow.vector.FixedSizeBinaryVector;
 import org.apache.arrow.vector.Float4Vector;
 import org.apache.arrow.vector.Float8Vector;
 import org.apache.arrow.vector.IntVector;
-import org.apache.arrow.vector.LargeVarBinaryVector;
-import org.apache.arrow.vector.LargeVarCharVector;
-import org.apache.arrow.vector.NullVector;
 import org.apache.arrow.vector.SmallIntVector;
 import org.apache.arrow.vector.TinyIntVector;
 import org.apache.arrow.vector.UInt1Vector;
@@ -23,9 +20,8 @@ import org.apache.arrow.vector.UInt4Vector;
 import org.apache.arrow.vector.UInt8Vector;
 import org.apache.arrow.vector.VarBinaryVector;
 import org.apache.arrow.vector.VarCharVector;
-import org.apache.arrow.vector.ViewVarBinaryVector;
-import org.apache.arrow.vector.ViewVarCharVector;
-import org.apache.arrow.vector.complex.DenseUnionVector;
+import org.apache.arrow.vector.complex.BaseListVector;
+import org.apache.arrow.vector.complex.MapVector;
 import org.apache.arrow.vector.complex.StructVector;
 import org.apache.arrow.vector.complex.UnionVector;
 
@@ -36,30 +32,44 @@ interface JsonColumn {
   /** Writes the value of {@code row}, or null. */
   void write(int row, JsonOutput out);
 
-  /**
-   * Returns the writer for {@code vector}, chosen by its Arrow type and the SQL type name in its
-   * metadata.
-   */
+  /** Returns the writer for a result's vector, chosen by the family of its SQL type. */
   static JsonColumn of(FieldVector vector) {
-    return switch (vector) {
-      case NullVector ignored -> (row, out) -> out.writeNull();
-      // A union has no validity buffer; nullness comes from the selected member.
-      case UnionVector union -> JsonNested.union(union);
-      case DenseUnionVector union -> JsonNested.union(union);
-      default -> {
-        JsonColumn values = valuesOf(vector);
-        yield (row, out) -> {
-          if (vector.isNull(row)) {
-            out.writeNull();
-          } else {
-            values.write(row, out);
-          }
+    SqlType type = ArrowTypeMapping.typeOf(vector.getField());
+    JsonColumn values =
+        switch (type.family()) {
+          case NULL -> (row, out) -> out.writeNull();
+          case BOOLEAN -> (row, out) -> out.bool(((BitVector) vector).get(row) != 0);
+          case INTEGER, DECIMAL, FLOATING -> number(vector, type);
+          case STRING ->
+              vector instanceof VarCharVector strings
+                  ? text(strings)
+                  : (row, out) -> out.text(String.valueOf(vector.getObject(row)));
+          case BINARY -> (row, out) -> out.base64(((VarBinaryVector) vector).get(row));
+          case BITS ->
+              (row, out) -> out.quotedAscii(JsonBinary.bits(((VarBinaryVector) vector).get(row)));
+          case DATE -> (row, out) -> JsonTemporal.day(((DateDayVector) vector).get(row), out);
+          case TIME -> JsonTemporal.time(vector);
+          case TIMESTAMP -> JsonTemporal.timestamp(vector);
+          case INTERVAL -> (row, out) -> JsonTemporal.interval(vector.getDataBuffer(), row, out);
+          case LIST -> JsonNested.list((BaseListVector) vector);
+          case MAP -> JsonNested.map((MapVector) vector);
+          case STRUCT -> JsonNested.struct((StructVector) vector);
+          case UNION -> JsonNested.union((UnionVector) vector);
         };
+    // A union has no validity buffer; nullness comes from the selected member.
+    if (type == SqlType.UNION) {
+      return values;
+    }
+    return (row, out) -> {
+      if (vector.isNull(row)) {
+        out.writeNull();
+      } else {
+        values.write(row, out);
       }
     };
   }
 
-  private static JsonColumn valuesOf(FieldVector vector) {
+  private static JsonColumn number(FieldVector vector, SqlType type) {
     return switch (vector) {
       case TinyIntVector v -> (row, out) -> out.digits(v.get(row));
       case SmallIntVector v -> (row, out) -> out.digits(v.get(row));
@@ -71,23 +81,9 @@ interface JsonColumn {
       case UInt8Vector v -> (row, out) -> unsigned(v.get(row), out);
       case Float4Vector v -> (row, out) -> out.real(v.get(row));
       case Float8Vector v -> (row, out) -> out.real(v.get(row));
-      case BitVector v -> (row, out) -> out.bool(v.get(row) != 0);
-      case DecimalVector v -> JsonDecimal.of(v);
-      case Decimal256Vector v ->
-          (row, out) -> out.quotedAscii(v.getObjectNotNull(row).toPlainString());
-      case VarCharVector v -> text(v);
-      case LargeVarCharVector v -> text(v);
-      case ViewVarCharVector v ->
-          (row, out) -> out.text(new String(v.get(row), StandardCharsets.UTF_8));
-      case VarBinaryVector v -> JsonBinary.of(v.getField(), v::get);
-      case LargeVarBinaryVector v -> JsonBinary.of(v.getField(), v::get);
-      case ViewVarBinaryVector v -> JsonBinary.of(v.getField(), v::get);
-      case FixedSizeBinaryVector v -> JsonBinary.of(v.getField(), v::get);
-      case StructVector v -> JsonNested.struct(v);
-      default -> {
-        JsonColumn nested = JsonNested.listOf(vector);
-        yield nested != null ? nested : JsonTemporal.of(vector);
-      }
+      case DecimalVector v -> JsonDecimal.of(v, type);
+      case VarBinaryVector v -> (row, out) -> out.integer(JsonBinary.bignum(v.get(row)));
+      default -> throw new IllegalArgumentException("not a number: " + vector.getField());
     };
   }
 

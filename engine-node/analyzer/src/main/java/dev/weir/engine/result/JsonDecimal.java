@@ -1,6 +1,6 @@
 package dev.weir.engine.result;
 
-import dev.weir.types.ArrowTypeMapping;
+import dev.weir.types.SqlType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import org.apache.arrow.memory.ArrowBuf;
@@ -12,8 +12,8 @@ final class JsonDecimal {
 
   private JsonDecimal() {}
 
-  static JsonColumn of(DecimalVector vector) {
-    boolean isInteger = ArrowTypeMapping.nameOf(vector.getField()).endsWith("HUGEINT");
+  static JsonColumn of(DecimalVector vector, SqlType type) {
+    boolean isInteger = type.family() == SqlType.Family.INTEGER;
     int scale = vector.getScale();
     return (row, out) -> {
       ArrowBuf data = vector.getDataBuffer();
@@ -21,7 +21,9 @@ final class JsonDecimal {
       long high = data.getLong(row * BYTES + Long.BYTES);
       boolean isLong = high == low >> 63;
       if (isInteger) {
-        if (isLong) {
+        if (high < 0 && type == SqlType.UHUGEINT) {
+          out.integer(integer(high, low).add(BigInteger.TWO.pow(2 * Long.SIZE)));
+        } else if (isLong) {
           out.integer(low);
         } else {
           out.integer(integer(high, low));

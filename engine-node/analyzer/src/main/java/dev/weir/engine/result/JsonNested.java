@@ -10,50 +10,19 @@ import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.LargeVarCharVector;
 import org.apache.arrow.vector.VarCharVector;
 import org.apache.arrow.vector.ViewVarCharVector;
-import org.apache.arrow.vector.complex.DenseUnionVector;
-import org.apache.arrow.vector.complex.FixedSizeListVector;
-import org.apache.arrow.vector.complex.LargeListVector;
-import org.apache.arrow.vector.complex.ListVector;
-import org.apache.arrow.vector.complex.ListViewVector;
+import org.apache.arrow.vector.complex.BaseListVector;
 import org.apache.arrow.vector.complex.MapVector;
 import org.apache.arrow.vector.complex.StructVector;
 import org.apache.arrow.vector.complex.UnionVector;
-import org.jspecify.annotations.Nullable;
 
 /** Writes lists, structs, maps and unions as JSON. */
 final class JsonNested {
   private JsonNested() {}
 
-  /** Returns the writer for a list or map vector, or null for any other vector. */
-  static @Nullable JsonColumn listOf(FieldVector vector) {
-    return switch (vector) {
-      case MapVector map -> map(map);
-      case ListVector list -> {
-        JsonColumn element = JsonColumn.of(list.getDataVector());
-        yield (row, out) ->
-            elements(element, list.getElementStartIndex(row), list.getElementEndIndex(row), out);
-      }
-      case LargeListVector list -> {
-        JsonColumn element = JsonColumn.of(list.getDataVector());
-        yield (row, out) ->
-            elements(
-                element,
-                (int) list.getElementStartIndex(row),
-                (int) list.getElementEndIndex(row),
-                out);
-      }
-      case ListViewVector list -> {
-        JsonColumn element = JsonColumn.of(list.getDataVector());
-        yield (row, out) ->
-            elements(element, list.getElementStartIndex(row), list.getElementEndIndex(row), out);
-      }
-      case FixedSizeListVector list -> {
-        JsonColumn element = JsonColumn.of(list.getDataVector());
-        int length = list.getListSize();
-        yield (row, out) -> elements(element, row * length, (row + 1) * length, out);
-      }
-      default -> null;
-    };
+  static JsonColumn list(BaseListVector list) {
+    JsonColumn element = JsonColumn.of(list.getChildrenFromFields().getFirst());
+    return (row, out) ->
+        elements(element, list.getElementStartIndex(row), list.getElementEndIndex(row), out);
   }
 
   static JsonColumn struct(StructVector vector) {
@@ -82,12 +51,6 @@ final class JsonNested {
     return (row, out) -> member(columns, vector.getTypeValue(row), row, out);
   }
 
-  static JsonColumn union(DenseUnionVector vector) {
-    List<FieldVector> members = vector.getChildrenFromFields();
-    List<JsonColumn> columns = members.stream().map(JsonColumn::of).toList();
-    return (row, out) -> member(columns, vector.getTypeId(row), vector.getOffset(row), out);
-  }
-
   private static void member(List<JsonColumn> columns, int type, int row, JsonOutput out) {
     if (type < 0 || type >= columns.size()) {
       out.writeNull();
@@ -96,7 +59,7 @@ final class JsonNested {
     }
   }
 
-  private static JsonColumn map(MapVector vector) {
+  static JsonColumn map(MapVector vector) {
     StructVector entries = (StructVector) vector.getDataVector();
     FieldVector keys = entries.getChildrenFromFields().get(0);
     JsonColumn key = JsonColumn.of(keys);

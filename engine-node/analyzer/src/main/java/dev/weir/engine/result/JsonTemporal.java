@@ -1,106 +1,53 @@
 package dev.weir.engine.result;
 
-import org.apache.arrow.vector.DateDayVector;
-import org.apache.arrow.vector.DateMilliVector;
-import org.apache.arrow.vector.DurationVector;
+import static dev.weir.types.TimeScale.NANOS_PER_SECOND;
+import static dev.weir.types.TimeScale.SECONDS_PER_DAY;
+
+import dev.weir.types.TimeScale;
+import java.util.function.IntToLongFunction;
+import org.apache.arrow.memory.ArrowBuf;
 import org.apache.arrow.vector.FieldVector;
-import org.apache.arrow.vector.IntervalDayVector;
 import org.apache.arrow.vector.IntervalMonthDayNanoVector;
-import org.apache.arrow.vector.IntervalYearVector;
-import org.apache.arrow.vector.TimeMicroVector;
-import org.apache.arrow.vector.TimeMilliVector;
-import org.apache.arrow.vector.TimeNanoVector;
-import org.apache.arrow.vector.TimeSecVector;
-import org.apache.arrow.vector.TimeStampVector;
-import org.apache.arrow.vector.types.TimeUnit;
-import org.apache.arrow.vector.types.pojo.ArrowType;
 
 /**
  * Writes dates, times, timestamps and intervals as ISO 8601 strings. Years outside 0 to 9999 have a
  * sign. DuckDB's infinite dates are written as "Infinity" and "-Infinity", like infinite numbers.
  */
 final class JsonTemporal {
-  private static final long MILLIS_PER_DAY = 86_400_000L;
-  private static final long NANOS_PER_SECOND = 1_000_000_000L;
-  private static final long SECONDS_PER_DAY = 86_400L;
 
   private JsonTemporal() {}
 
-  static JsonColumn of(FieldVector vector) {
-    return switch (vector) {
-      case DateDayVector v -> (row, out) -> day(v.get(row), out);
-      case DateMilliVector v ->
-          (row, out) -> date(Math.floorDiv(v.get(row), MILLIS_PER_DAY), out, true);
-      case TimeSecVector v -> (row, out) -> time(v.get(row), 0, out);
-      case TimeMilliVector v ->
-          (row, out) -> time(v.get(row) / 1_000, v.get(row) % 1_000 * 1_000_000L, out);
-      case TimeMicroVector v ->
-          (row, out) -> time(v.get(row) / 1_000_000, v.get(row) % 1_000_000 * 1_000L, out);
-      case TimeNanoVector v ->
-          (row, out) -> time(v.get(row) / NANOS_PER_SECOND, v.get(row) % NANOS_PER_SECOND, out);
-      case TimeStampVector v -> timestamp(v);
-      case IntervalMonthDayNanoVector v ->
-          (row, out) -> {
-            long nanos = IntervalMonthDayNanoVector.getNanoseconds(v.getDataBuffer(), row);
-            interval(
-                IntervalMonthDayNanoVector.getMonths(v.getDataBuffer(), row),
-                IntervalMonthDayNanoVector.getDays(v.getDataBuffer(), row),
-                nanos,
-                out);
-          };
-      case IntervalYearVector v ->
-          (row, out) ->
-              interval(IntervalYearVector.getTotalMonths(v.getDataBuffer(), row), 0, 0, out);
-      case IntervalDayVector v ->
-          (row, out) ->
-              interval(
-                  0,
-                  IntervalDayVector.getDays(v.getDataBuffer(), row),
-                  IntervalDayVector.getMilliseconds(v.getDataBuffer(), row) * 1_000_000L,
-                  out);
-      case DurationVector v -> (row, out) -> out.quotedAscii(v.getObject(row).toString());
-      default -> (row, out) -> out.text(String.valueOf(vector.getObject(row)));
-    };
-  }
-
-  private static JsonColumn timestamp(TimeStampVector vector) {
-    ArrowType.Timestamp type = (ArrowType.Timestamp) vector.getField().getType();
-    long perSecond = perSecond(type.getUnit());
-    long nanosPerUnit = NANOS_PER_SECOND / perSecond;
-    boolean utc = type.getTimezone() != null;
+  static JsonColumn timestamp(FieldVector vector) {
+    TimeScale scale = TimeScale.of(vector);
+    IntToLongFunction counts = TimeScale.counts(vector);
     return (row, out) -> {
-      long value = vector.get(row);
-      if (infinite(value == Long.MAX_VALUE, value == -Long.MAX_VALUE, out)) {
+      long count = counts.applyAsLong(row);
+      if (TimeScale.isInfinite(count)) {
+        infinity(count, out);
         return;
       }
-      long seconds = Math.floorDiv(value, perSecond);
+      long seconds = scale.seconds(count);
       out.raw('"');
       date(Math.floorDiv(seconds, SECONDS_PER_DAY), out, false);
       out.raw('T');
-      clock(
-          Math.floorMod(seconds, SECONDS_PER_DAY),
-          Math.floorMod(value, perSecond) * nanosPerUnit,
-          out);
-      if (utc) {
+      clock(Math.floorMod(seconds, SECONDS_PER_DAY), scale.nanos(count), out);
+      if (scale.zoned()) {
         out.raw('Z');
       }
       out.raw('"');
     };
   }
 
-  private static void day(int epochDay, JsonOutput out) {
-    if (!infinite(epochDay == Integer.MAX_VALUE, epochDay == -Integer.MAX_VALUE, out)) {
+  static void day(int epochDay, JsonOutput out) {
+    if (TimeScale.isInfiniteDate(epochDay)) {
+      infinity(epochDay, out);
+    } else {
       date(epochDay, out, true);
     }
   }
 
-  private static boolean infinite(boolean above, boolean below, JsonOutput out) {
-    if (above) {
-      out.quotedAscii("Infinity");
-    } else if (below) {
-      out.quotedAscii("-Infinity");
-    }
-    return above || below;
+  private static void infinity(long sign, JsonOutput out) {
+    out.quotedAscii(sign > 0 ? "Infinity" : "-Infinity");
   }
 
   /**
@@ -144,10 +91,15 @@ final class JsonTemporal {
     }
   }
 
-  private static void time(long secondOfDay, long nanos, JsonOutput out) {
-    out.raw('"');
-    clock(secondOfDay, nanos, out);
-    out.raw('"');
+  static JsonColumn time(FieldVector vector) {
+    TimeScale scale = TimeScale.of(vector);
+    IntToLongFunction counts = TimeScale.counts(vector);
+    return (row, out) -> {
+      long count = counts.applyAsLong(row);
+      out.raw('"');
+      clock(scale.seconds(count), scale.nanos(count), out);
+      out.raw('"');
+    };
   }
 
   /** Writes a time of day without wrapping, because {@code 24:00:00} is a valid time in DuckDB. */
@@ -175,7 +127,10 @@ final class JsonTemporal {
   }
 
   /** Writes an ISO 8601 duration in which each component has its own sign. */
-  private static void interval(int months, int days, long nanos, JsonOutput out) {
+  static void interval(ArrowBuf data, int row, JsonOutput out) {
+    int months = IntervalMonthDayNanoVector.getMonths(data, row);
+    int days = IntervalMonthDayNanoVector.getDays(data, row);
+    long nanos = IntervalMonthDayNanoVector.getNanoseconds(data, row);
     out.raw('"');
     out.raw('P');
     part(months / 12, 'Y', out);
@@ -206,14 +161,5 @@ final class JsonTemporal {
       out.digits(amount);
       out.raw(unit);
     }
-  }
-
-  private static long perSecond(TimeUnit unit) {
-    return switch (unit) {
-      case SECOND -> 1;
-      case MILLISECOND -> 1_000;
-      case MICROSECOND -> 1_000_000;
-      case NANOSECOND -> NANOS_PER_SECOND;
-    };
   }
 }

@@ -6,6 +6,8 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.types.ArrowTypeMapping;
+import dev.weir.types.TemporalText;
+import dev.weir.types.TimeScale;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -27,7 +29,6 @@ import org.apache.arrow.vector.IntVector;
 import org.apache.arrow.vector.IntervalMonthDayNanoVector;
 import org.apache.arrow.vector.TimeMicroVector;
 import org.apache.arrow.vector.TimeNanoVector;
-import org.apache.arrow.vector.TimeStampNanoVector;
 import org.apache.arrow.vector.TimeStampVector;
 import org.apache.arrow.vector.VarBinaryVector;
 import org.apache.arrow.vector.VarCharVector;
@@ -163,15 +164,14 @@ public final class TrinoBatch implements AutoCloseable {
               index, new BigDecimal(text).setScale(numbers.getScale(), RoundingMode.UNNECESSARY));
       case BitVector flags -> flags.setSafe(index, Boolean.parseBoolean(text) ? 1 : 0);
       case VarBinaryVector blobs -> blobs.setSafe(index, Base64.getDecoder().decode(text));
-      case DateDayVector dates -> dates.setSafe(index, TrinoTemporal.epochDay(text));
+      case DateDayVector dates ->
+          dates.setSafe(
+              index, Math.toIntExact(TemporalText.parse(text).local().toLocalDate().toEpochDay()));
       case TimeMicroVector times ->
-          times.setSafe(index, TrinoTemporal.time(text, TrinoTemporal.MICROS_PER_SECOND));
-      case TimeNanoVector times ->
-          times.setSafe(index, TrinoTemporal.time(text, TrinoTemporal.NANOS_PER_SECOND));
-      case TimeStampNanoVector times ->
-          times.setSafe(index, TrinoTemporal.timestamp(text, TrinoTemporal.NANOS_PER_SECOND));
+          times.setSafe(index, TimeScale.MICROS.count(0, TrinoTemporal.time(text)));
+      case TimeNanoVector times -> times.setSafe(index, TrinoTemporal.time(text));
       case TimeStampVector times ->
-          times.setSafe(index, TrinoTemporal.timestamp(text, TrinoTemporal.MICROS_PER_SECOND));
+          times.setSafe(index, TrinoTemporal.timestamp(text, TimeScale.of(times)));
       case IntervalMonthDayNanoVector intervals -> {
         TrinoTemporal.Interval interval = TrinoTemporal.interval(text);
         intervals.setSafe(index, interval.months(), interval.days(), interval.nanos());

@@ -9,13 +9,12 @@ import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.sql.SqlText;
+import dev.weir.types.TemporalText;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeFormatter;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.util.List;
@@ -185,26 +184,11 @@ final class TrinoFilters {
   }
 
   private Object timestamp(String text, boolean instant) {
-    // The last two forms are how Trino and DuckDB print a UTC instant.
-    String iso = text.replaceFirst("( UTC|\\+00)$", "Z").replace(' ', 'T');
-    TemporalAccessor parsed =
-        iso.contains("T")
-            ? DateTimeFormatter.ISO_DATE_TIME.parseBest(
-                iso, OffsetDateTime::from, LocalDateTime::from)
-            : LocalDate.parse(iso).atStartOfDay();
-    requireMicros(parsed);
-    if (parsed instanceof OffsetDateTime zoned) {
-      if (!instant && zoned.getOffset().getTotalSeconds() != 0) {
-        throw new IllegalArgumentException("the column has no time zone");
-      }
-      return instant ? zoned.toInstant() : zoned.toLocalDateTime();
+    TemporalText.DateTime parsed = TemporalText.parse(text);
+    if (!instant && !parsed.withOffset().getOffset().equals(ZoneOffset.UTC)) {
+      throw new IllegalArgumentException("the column has no time zone");
     }
-    return instant
-        ? ((LocalDateTime) parsed)
-            .atZone(context.request().timeZone())
-            .withLaterOffsetAtOverlap()
-            .toInstant()
-        : parsed;
+    return requireMicros(instant ? parsed.toInstant(context.request().timeZone()) : parsed.local());
   }
 
   private static TemporalAccessor requireMicros(TemporalAccessor time) {

@@ -9,6 +9,7 @@ import dev.weir.engine.write.file.MappedSource;
 import dev.weir.engine.write.file.WriteSource;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.formats.RowFile;
+import dev.weir.types.SqlType;
 import dev.weir.types.SqlTypeNames;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -205,10 +206,10 @@ final class FileSet {
     if (type.endsWith("]")) {
       return "list";
     }
-    if (type.matches("U?(TINY|SMALL|BIG|HUGE)INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL.*")) {
+    if (SqlType.of(type).isNumber()) {
       return "number";
     }
-    return type.matches("DATE|TIMESTAMP.*") ? "timestamp" : type.replaceFirst("(?s)\\(.*", "");
+    return SqlType.of(type).hasDate() ? "timestamp" : type.replaceFirst("(?s)\\(.*", "");
   }
 
   private void warnAboutTextFallback(String name, List<Occurrence> filled) {

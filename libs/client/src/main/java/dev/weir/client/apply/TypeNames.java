@@ -5,36 +5,29 @@ import dev.weir.sql.SqlText;
 import dev.weir.sql.TypeName;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Normalizes SQL type names so that they can be compared. */
-final class TypeNames {
-  private static final Map<String, String> ALIASES =
-      Map.ofEntries(
-          Map.entry("BOOL", "BOOLEAN"),
-          Map.entry("LOGICAL", "BOOLEAN"),
-          Map.entry("TINYINT", "INTEGER"),
-          Map.entry("SMALLINT", "INTEGER"),
-          Map.entry("INT", "INTEGER"),
-          Map.entry("INT4", "INTEGER"),
-          Map.entry("INT8", "BIGINT"),
-          Map.entry("LONG", "BIGINT"),
-          Map.entry("REAL", "FLOAT"),
-          Map.entry("FLOAT4", "FLOAT"),
-          Map.entry("FLOAT8", "DOUBLE"),
-          Map.entry("DOUBLE PRECISION", "DOUBLE"),
-          Map.entry("NUMERIC", "DECIMAL"),
-          Map.entry("TEXT", "VARCHAR"),
-          Map.entry("STRING", "VARCHAR"),
-          Map.entry("CHAR", "VARCHAR"),
-          Map.entry("BYTEA", "BLOB"),
-          Map.entry("BINARY", "BLOB"),
-          Map.entry("VARBINARY", "BLOB"),
-          Map.entry("DATETIME", "TIMESTAMP"),
-          Map.entry("TIMESTAMP WITHOUT TIME ZONE", "TIMESTAMP"),
-          Map.entry("TIMESTAMP WITH TIME ZONE", "TIMESTAMPTZ"));
+public final class TypeNames {
+  /** Each type that tables store, followed by the other names that declare such a column. */
+  private static final List<List<String>> ALIASES =
+      Stream.of(
+              "BOOLEAN, BOOL, LOGICAL",
+              "INTEGER, INT, INT4, INT32, SIGNED, TINYINT, INT1, INT8_T, SMALLINT, INT2, INT16, SHORT, UTINYINT, USMALLINT",
+              "BIGINT, INT8, INT64, LONG, UINTEGER",
+              "FLOAT, REAL, FLOAT4",
+              "DOUBLE, DOUBLE PRECISION, FLOAT8",
+              "DECIMAL, NUMERIC, DEC",
+              "DECIMAL(20,0), UBIGINT, UINT64",
+              "VARCHAR, TEXT, STRING, CHAR, BPCHAR, CHARACTER, CHARACTER VARYING, JSON, ENUM, NULL",
+              "BLOB, BYTEA, BINARY, VARBINARY",
+              "TIME, TIME WITHOUT TIME ZONE",
+              "TIMESTAMP, DATETIME, TIMESTAMP_US, TIMESTAMP WITHOUT TIME ZONE",
+              "TIMESTAMPTZ, TIMESTAMP WITH TIME ZONE")
+          .map(names -> List.of(names.split(", ")))
+          .toList();
 
   private TypeNames() {}
 
@@ -53,7 +46,12 @@ final class TypeNames {
   }
 
   private static String canonical(TypeName type) {
-    String kind = ALIASES.getOrDefault(type.kind(), type.kind());
+    String kind =
+        ALIASES.stream()
+            .filter(names -> names.contains(type.kind()))
+            .map(List::getFirst)
+            .findFirst()
+            .orElse(type.kind());
     String numbers = type.numbers().stream().map(String::valueOf).collect(Collectors.joining(","));
     if (type.isList()) {
       return canonical(type.member(0)) + "[" + numbers + "]";
@@ -70,11 +68,14 @@ final class TypeNames {
     if (kind.equals("FLOAT") && type.numbers().size() == 1) {
       return type.numbers().getFirst() <= Float.PRECISION ? "FLOAT" : "DOUBLE";
     }
+    if (kind.equals("DECIMAL") && type.numbers().size() < 2) {
+      return numbers.isEmpty() ? "DECIMAL(18,3)" : "DECIMAL(" + numbers + ",0)";
+    }
     return numbers.isEmpty() || kind.equals("VARCHAR") ? kind : kind + "(" + numbers + ")";
   }
 
   /** Returns whether two names denote the same type. */
-  static boolean isSameType(String one, String other) {
+  public static boolean isSameType(String one, String other) {
     return normalize(one).equals(normalize(other));
   }
 
@@ -95,9 +96,7 @@ final class TypeNames {
     return switch (narrow.kind() + " " + wide.kind()) {
       case "INTEGER BIGINT", "FLOAT DOUBLE" -> true;
       case "DECIMAL DECIMAL" ->
-          !wide.numbers().isEmpty()
-              && !narrow.numbers().isEmpty()
-              && scale(wide) == scale(narrow)
+          wide.numbers().getLast().equals(narrow.numbers().getLast())
               && wide.numbers().getFirst() >= narrow.numbers().getFirst();
       case "LIST LIST" -> holds(wide.member(0), narrow.member(0));
       case "MAP MAP" ->
@@ -109,10 +108,6 @@ final class TypeNames {
                   .allMatch(i -> holds(wide.member(i), narrow.member(i)));
       default -> false;
     };
-  }
-
-  private static int scale(TypeName decimal) {
-    return decimal.numbers().size() > 1 ? decimal.numbers().get(1) : 0;
   }
 
   private static List<String> names(TypeName struct) {

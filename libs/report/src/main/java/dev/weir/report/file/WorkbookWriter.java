@@ -3,6 +3,7 @@ package dev.weir.report.file;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.TimeZones;
+import dev.weir.types.TimeScale;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,7 +21,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.zip.Deflater;
-import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.apache.arrow.vector.types.pojo.Field;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
@@ -158,7 +158,7 @@ final class WorkbookWriter implements AutoCloseable {
       Field field = columns.get(column);
       sheet.inlineString(0, column, escaped(field.getName()));
       sheet.style(0, column).bold().set();
-      if (isZoned(field)) {
+      if (TimeScale.isZoned(field.getType())) {
         // Excel shows ### for a date that is wider than its column.
         sheet.width(column, TIMESTAMP.length() + zoneName().length() + 3);
       }
@@ -196,15 +196,13 @@ final class WorkbookWriter implements AutoCloseable {
    * escape it.
    */
   private String timestampFormat(Field column) {
-    return isZoned(column) ? TIMESTAMP + " &quot;" + zoneName() + "&quot;" : TIMESTAMP;
+    return TimeScale.isZoned(column.getType())
+        ? TIMESTAMP + " &quot;" + zoneName() + "&quot;"
+        : TIMESTAMP;
   }
 
   private String zoneName() {
     return TimeZones.engineName(options.zone());
-  }
-
-  private static boolean isZoned(Field column) {
-    return column.getType() instanceof ArrowType.Timestamp type && type.getTimezone() != null;
   }
 
   private static @Nullable Object value(ResultSet rows, int column, Field field)

@@ -7,12 +7,12 @@ import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.types.SqlType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -27,9 +27,6 @@ public record ConditionRows(List<ResultColumn> columns, List<JsonNode> rows) {
 
   /** The column of a structured query that has a {@code t} for each dimension that is totaled. */
   private static final String GROUPING = "_grouping";
-
-  private static final Pattern NUMERIC =
-      Pattern.compile("U?(TINY|SMALL|BIG|HUGE)INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL\\([\\d, ]+\\)");
 
   /**
    * Reads the result of a successful query.
@@ -68,7 +65,7 @@ public record ConditionRows(List<ResultColumn> columns, List<JsonNode> rows) {
   /** Returns the positions of the numeric columns. */
   public static List<Integer> numericColumns(List<ResultColumn> columns) {
     return IntStream.range(0, columns.size())
-        .filter(i -> NUMERIC.matcher(columns.get(i).type()).matches())
+        .filter(i -> SqlType.of(columns.get(i).type()).isNumber())
         .boxed()
         .toList();
   }

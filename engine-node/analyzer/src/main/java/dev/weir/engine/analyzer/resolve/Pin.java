@@ -4,14 +4,13 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.types.TemporalText;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Objects;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotRef;
@@ -95,17 +94,10 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis, @Nullab
    * is no offset.
    */
   private static long millis(String text) {
-    String iso = text.trim().replace(' ', 'T');
     try {
-      if (iso.length() <= 10) {
-        return LocalDate.parse(iso).atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli();
-      }
-      boolean offset = iso.endsWith("Z") || iso.lastIndexOf('+') > 0 || iso.lastIndexOf('-') > 9;
-      return offset
-          ? OffsetDateTime.parse(iso.matches(".*[+-]\\d\\d$") ? iso + ":00" : iso)
-              .toInstant()
-              .toEpochMilli()
-          : LocalDateTime.parse(iso).toInstant(ZoneOffset.UTC).toEpochMilli();
+      return TemporalText.parse(text.trim().toUpperCase(Locale.ROOT))
+          .toInstant(ZoneOffset.UTC)
+          .toEpochMilli();
     } catch (DateTimeException e) {
       throw invalid("'" + text + "' is not a valid timestamp", e);
     }

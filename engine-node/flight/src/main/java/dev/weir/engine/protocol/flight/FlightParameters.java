@@ -3,35 +3,23 @@ package dev.weir.engine.protocol.flight;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.types.ArrowTypeMapping;
+import dev.weir.types.ArrowValues;
+import dev.weir.types.ParameterValues;
+import dev.weir.types.SqlType;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.arrow.memory.BufferAllocator;
-import org.apache.arrow.vector.BaseIntVector;
-import org.apache.arrow.vector.BigIntVector;
-import org.apache.arrow.vector.BitVector;
-import org.apache.arrow.vector.DateDayVector;
 import org.apache.arrow.vector.DateMilliVector;
-import org.apache.arrow.vector.DecimalVector;
 import org.apache.arrow.vector.FieldVector;
-import org.apache.arrow.vector.Float4Vector;
-import org.apache.arrow.vector.Float8Vector;
-import org.apache.arrow.vector.TimeMicroVector;
-import org.apache.arrow.vector.TimeMilliVector;
-import org.apache.arrow.vector.TimeNanoVector;
-import org.apache.arrow.vector.TimeSecVector;
-import org.apache.arrow.vector.TimeStampVector;
-import org.apache.arrow.vector.UInt8Vector;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.complex.DenseUnionVector;
 import org.apache.arrow.vector.complex.UnionVector;
+import org.apache.arrow.vector.dictionary.DictionaryProvider.MapDictionaryProvider;
 import org.apache.arrow.vector.ipc.ArrowStreamReader;
 import org.apache.arrow.vector.ipc.ArrowStreamWriter;
 import org.apache.arrow.vector.types.FloatingPointPrecision;
@@ -122,54 +110,17 @@ final class FlightParameters {
     if (vector.isNull(row)) {
       return null;
     }
-    return switch (vector) {
-      case UInt8Vector v -> new java.math.BigDecimal(v.getObjectNoOverflow(row));
-      case BigIntVector v -> v.get(row);
-      case BaseIntVector v -> v.getValueAsLong(row);
-      case Float4Vector v -> (double) v.get(row);
-      case Float8Vector v -> v.get(row);
-      case DecimalVector v -> v.getObject(row);
-      case BitVector v -> v.get(row) != 0;
-      case DateDayVector v -> LocalDate.ofEpochDay(v.get(row));
-      case DateMilliVector v -> LocalDate.ofEpochDay(Math.floorDiv(v.get(row), 86_400_000L));
-      case TimeSecVector v -> LocalTime.ofSecondOfDay(v.get(row)).toString();
-      case TimeMilliVector v -> LocalTime.ofNanoOfDay(v.get(row) * 1_000_000L).toString();
-      case TimeMicroVector v -> LocalTime.ofNanoOfDay(v.get(row) * 1_000L).toString();
-      case TimeNanoVector v -> LocalTime.ofNanoOfDay(v.get(row)).toString();
-      case TimeStampVector v -> timestamp(v, row);
-      default -> textOrBytes(vector, row);
-    };
-  }
-
-  private static Object timestamp(TimeStampVector vector, int row) {
-    ArrowType.Timestamp type = (ArrowType.Timestamp) vector.getField().getType();
-    long perSecond =
-        switch (type.getUnit()) {
-          case SECOND -> 1L;
-          case MILLISECOND -> 1_000L;
-          case MICROSECOND -> 1_000_000L;
-          case NANOSECOND -> 1_000_000_000L;
-        };
-    long value = vector.get(row);
-    Instant instant =
-        Instant.ofEpochSecond(
-            Math.floorDiv(value, perSecond),
-            Math.floorMod(value, perSecond) * (1_000_000_000L / perSecond));
-    return type.getTimezone() == null ? LocalDateTime.ofInstant(instant, ZoneOffset.UTC) : instant;
-  }
-
-  private static Object textOrBytes(FieldVector vector, int row) {
-    Object value = vector.getObject(row);
-    return switch (value) {
-      case org.apache.arrow.vector.util.Text text -> text.toString();
-      case byte[] bytes -> bytes;
-      default ->
-          throw new WeirException(
-              ErrorCode.TYPE_MISMATCH,
-              "A parameter of type " + vector.getField().getType() + " cannot be bound.",
-              "Bind a number, string, byte array, boolean, date or timestamp, and cast "
-                  + "it in the statement.");
-    };
+    if (vector.getField().getDictionary() != null || vector.getField().getType().isComplex()) {
+      throw new WeirException(
+          ErrorCode.TYPE_MISMATCH,
+          "A nested or dictionary-encoded parameter cannot be bound.",
+          "Bind a plain string, and cast it in the statement.");
+    }
+    Object value = new ArrowValues(new MapDictionaryProvider(), _ -> {}).of(vector).read(row);
+    return ParameterValues.of(
+        vector instanceof DateMilliVector && value instanceof LocalDateTime time
+            ? time.toLocalDate()
+            : Objects.requireNonNull(value));
   }
 
   /**
@@ -203,6 +154,6 @@ final class FlightParameters {
    */
   private static boolean isExactAsDouble(Field field, ArrowType.Decimal decimal) {
     return decimal.getPrecision() <= DOUBLE_DIGITS
-        || ArrowTypeMapping.nameOf(field).equals("HUGEINT");
+        || ArrowTypeMapping.typeOf(field) == SqlType.HUGEINT;
   }
 }

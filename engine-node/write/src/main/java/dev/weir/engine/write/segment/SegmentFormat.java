@@ -2,13 +2,11 @@ package dev.weir.engine.write.segment;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.types.ArrowTypeMapping;
+import dev.weir.types.SqlType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import org.apache.arrow.vector.complex.MapVector;
-import org.apache.arrow.vector.types.DateUnit;
-import org.apache.arrow.vector.types.FloatingPointPrecision;
-import org.apache.arrow.vector.types.TimeUnit;
 import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.apache.arrow.vector.types.pojo.Field;
 import org.apache.arrow.vector.types.pojo.FieldType;
@@ -54,10 +52,6 @@ public final class SegmentFormat {
   /** The metadata key of the sender's label. */
   static final String SOURCE_KEY = "weir.source";
 
-  private static final ArrowType INT = new ArrowType.Int(Integer.SIZE, true);
-  private static final ArrowType LONG = new ArrowType.Int(Long.SIZE, true);
-  private static final int DECIMAL_BITS = 128;
-
   private SegmentFormat() {}
 
   /** Returns the name of a column or struct member in a segment. */
@@ -83,7 +77,7 @@ public final class SegmentFormat {
   }
 
   static Field sequenceField() {
-    return Field.nullable(SEQUENCE, LONG);
+    return Field.nullable(SEQUENCE, SqlType.BIGINT.arrow());
   }
 
   private static List<Field> members(Types.StructType struct) {
@@ -110,34 +104,13 @@ public final class SegmentFormat {
     return new Field(name, new FieldType(nullable, arrowType(type), null), children);
   }
 
-  static ArrowType arrowType(Type type) {
-    return switch (type.typeId()) {
-      case BOOLEAN -> ArrowType.Bool.INSTANCE;
-      case INTEGER -> INT;
-      case LONG -> LONG;
-      case FLOAT -> new ArrowType.FloatingPoint(FloatingPointPrecision.SINGLE);
-      case DOUBLE -> new ArrowType.FloatingPoint(FloatingPointPrecision.DOUBLE);
-      case DECIMAL ->
-          new ArrowType.Decimal(
-              ((Types.DecimalType) type).precision(),
-              ((Types.DecimalType) type).scale(),
-              DECIMAL_BITS);
-      case DATE -> new ArrowType.Date(DateUnit.DAY);
-      case TIME -> new ArrowType.Time(TimeUnit.MICROSECOND, Long.SIZE);
-      case TIMESTAMP ->
-          new ArrowType.Timestamp(
-              TimeUnit.MICROSECOND,
-              ((Types.TimestampType) type).shouldAdjustToUTC() ? "UTC" : null);
-      case STRING, UUID -> ArrowType.Utf8.INSTANCE;
-      case BINARY, FIXED -> ArrowType.Binary.INSTANCE;
-      case LIST -> ArrowType.List.INSTANCE;
-      case MAP -> new ArrowType.Map(false);
-      case STRUCT -> ArrowType.Struct.INSTANCE;
-      default ->
-          throw new WeirException(
-              ErrorCode.STATEMENT_NOT_SUPPORTED,
-              "cannot stream rows into a table with a column of type " + type,
-              "Write to the table with the engine that created it, or change the column's type.");
-    };
+  private static ArrowType arrowType(Type type) {
+    if (SqlType.of(type) == SqlType.UNKNOWN || type instanceof Types.TimestampNanoType) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "cannot stream rows into a table with a column of type " + type,
+          "Write to the table with the engine that created it, or change the column's type.");
+    }
+    return ArrowTypeMapping.arrowType(type);
   }
 }

@@ -1,7 +1,8 @@
 package dev.weir.engine.write.segment;
 
+import dev.weir.types.ArrowTypeMapping;
+import dev.weir.types.ScalarValues;
 import dev.weir.types.TemporalValues;
-import dev.weir.types.ValueConverter;
 import java.math.BigInteger;
 import java.util.function.IntPredicate;
 import org.apache.arrow.memory.ArrowBuf;
@@ -55,7 +56,7 @@ final class VectorChecks {
     // Arrow stores a timestamp in UTC, whichever zone it names.
     return field.getType() instanceof ArrowType.Timestamp timestamp
         ? type.typeId() == Type.TypeID.TIMESTAMP && timestamp.getUnit() == TimeUnit.MICROSECOND
-        : field.getType().equals(SegmentFormat.arrowType(type));
+        : field.getType().equals(ArrowTypeMapping.arrowType(type));
   }
 
   private static boolean inRange(BaseFixedWidthVector vector, int rows) {
@@ -126,7 +127,7 @@ final class VectorChecks {
     data.getBytes(0, bytes);
     for (int row = 0; row < rows; row++) {
       int start = offset(strings, row);
-      if (!ValueConverter.isUtf8(bytes, start, offset(strings, row + 1) - start)) {
+      if (!ScalarValues.isUtf8(bytes, start, offset(strings, row + 1) - start)) {
         return false;
       }
     }

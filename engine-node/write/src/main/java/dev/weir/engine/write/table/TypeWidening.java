@@ -4,11 +4,12 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.sql.TypeName;
 import dev.weir.types.IcebergTypeMapping;
+import dev.weir.types.SqlType;
 import dev.weir.types.SqlTypeNames;
+import dev.weir.types.Storage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.TypeUtil;
@@ -19,24 +20,6 @@ import org.apache.iceberg.types.Types;
  * rewrite and every engine reads the old files correctly. Stateless.
  */
 public final class TypeWidening {
-  /** Types that a table stores in a wider type, so that their limits would not be enforced. */
-  private static final Set<String> UNENFORCED =
-      Set.of(
-          "TINYINT",
-          "SMALLINT",
-          "INT1",
-          "INT2",
-          "INT16",
-          "INT8_T",
-          "SHORT",
-          "UTINYINT",
-          "USMALLINT",
-          "UINTEGER",
-          "UBIGINT",
-          "UINT64",
-          "ENUM",
-          "JSON",
-          "NULL");
 
   private TypeWidening() {}
 
@@ -65,14 +48,15 @@ public final class TypeWidening {
     return changes;
   }
 
+  /** Returns whether the type has limits that a table would not enforce. */
   private static boolean isLimited(TypeName type) {
     if (!type.members().isEmpty()) {
       return (type.isList() && !type.numbers().isEmpty())
           || type.members().stream().anyMatch(member -> isLimited(member.type()));
     }
-    return UNENFORCED.contains(type.kind())
-        || (!type.numbers().isEmpty()
-            && !Set.of("DECIMAL", "NUMERIC", "DEC", "FLOAT").contains(type.kind()));
+    SqlType scalar = SqlType.of(type);
+    return scalar.storage() instanceof Storage.Widened
+        || (!type.numbers().isEmpty() && scalar != SqlType.DECIMAL && scalar != SqlType.FLOAT);
   }
 
   private static boolean widen(

@@ -5,6 +5,7 @@ import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
 import dev.weir.sql.TypeName;
 import dev.weir.types.PgType;
+import dev.weir.types.SqlType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -65,7 +66,7 @@ final class NumberFormats {
         IntToDoubleFunction values = row -> data.getDouble(row * Double.BYTES);
         yield binary ? real(values, type) : (row, out) -> text(values.applyAsDouble(row), out);
       }
-      case DecimalVector v when source.kind().equals("UHUGEINT") ->
+      case DecimalVector v when SqlType.of(source) == SqlType.UHUGEINT ->
           decimal(row -> unsigned(v.getObjectNotNull(row)), binary);
       case DecimalVector v -> binary ? decimal(v::getObjectNotNull, true) : decimalText(v);
       default -> null;

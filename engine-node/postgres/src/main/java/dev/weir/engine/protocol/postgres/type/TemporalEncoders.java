@@ -1,8 +1,12 @@
 package dev.weir.engine.protocol.postgres.type;
 
+import static dev.weir.types.TimeScale.NANOS_PER_SECOND;
+import static dev.weir.types.TimeScale.SECONDS_PER_DAY;
+
 import dev.weir.engine.protocol.postgres.wire.MessageBuffer;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
+import dev.weir.types.TimeScale;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -14,7 +18,6 @@ import org.apache.arrow.vector.IntervalMonthDayNanoVector;
 import org.apache.arrow.vector.TimeMicroVector;
 import org.apache.arrow.vector.TimeNanoVector;
 import org.apache.arrow.vector.TimeStampVector;
-import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,10 +28,8 @@ final class TemporalEncoders {
   /** The days from 1970-01-01 to 2000-01-01, from which PostgreSQL's binary formats count. */
   static final int EPOCH_DAYS = 10_957;
 
-  static final long SECONDS_PER_DAY = 86_400;
   static final long MICROS_PER_SECOND = 1_000_000;
 
-  private static final long NANOS_PER_SECOND = 1_000_000_000;
   private static final int NANO_DIGITS = 9;
 
   private TemporalEncoders() {}
@@ -49,7 +50,7 @@ final class TemporalEncoders {
   }
 
   private static int binaryDate(int day) {
-    if (Math.abs(day) == Integer.MAX_VALUE) {
+    if (TimeScale.isInfiniteDate(day)) {
       return day > 0 ? Integer.MAX_VALUE : Integer.MIN_VALUE;
     }
     if (day <= Integer.MIN_VALUE + EPOCH_DAYS) {
@@ -59,7 +60,7 @@ final class TemporalEncoders {
   }
 
   private static void date(int day, MessageBuffer out) {
-    if (Math.abs(day) == Integer.MAX_VALUE) {
+    if (TimeScale.isInfiniteDate(day)) {
       out.text(day > 0 ? "infinity" : "-infinity");
     } else if (calendarDate(day, out)) {
       out.text(" BC");
@@ -99,22 +100,14 @@ final class TemporalEncoders {
   }
 
   private static Encoder timestamp(TimeStampVector vector, boolean binary, ZoneRules zone) {
-    ArrowType.Timestamp type = (ArrowType.Timestamp) vector.getField().getType();
-    long perSecond =
-        switch (type.getUnit()) {
-          case SECOND -> 1;
-          case MILLISECOND -> 1_000;
-          case MICROSECOND -> MICROS_PER_SECOND;
-          case NANOSECOND -> NANOS_PER_SECOND;
-        };
-    long nanosPerUnit = NANOS_PER_SECOND / perSecond;
-    ZoneRules rules = type.getTimezone() == null ? null : zone;
+    TimeScale scale = TimeScale.of(vector);
+    ZoneRules rules = scale.zoned() ? zone : null;
     IntToLongFunction values = VectorBytes.longs(vector);
     return (row, out) -> {
       long value = values.applyAsLong(row);
-      long seconds = Math.floorDiv(value, perSecond);
-      long nanos = (value - seconds * perSecond) * nanosPerUnit;
-      if (Math.abs(value) != Long.MAX_VALUE) {
+      long seconds = scale.seconds(value);
+      long nanos = scale.nanos(value);
+      if (!TimeScale.isInfinite(value)) {
         if (binary) {
           out.int64(binaryTimestamp(seconds, nanos));
         } else {

@@ -3,7 +3,9 @@ package dev.weir.engine.protocol.postgres.type;
 import dev.weir.engine.protocol.postgres.wire.MessageParser;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
+import dev.weir.types.NumberValues;
 import dev.weir.types.PgType;
+import dev.weir.types.ScalarValues;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -89,7 +91,8 @@ public final class ValueDecoder {
     }
     return typed(
         switch (type) {
-          case BOOL -> bool(text.strip().toLowerCase(Locale.ROOT));
+          case BOOL ->
+              ScalarValues.findBoolean(text.strip()).orElseThrow(IllegalArgumentException::new);
           case INT2, INT4, INT8, OID -> integer(new BigInteger(number(text)), type);
           case FLOAT4, FLOAT8 -> real(number(text), type);
           case NUMERIC -> numeric(number(text));
@@ -165,14 +168,6 @@ public final class ValueDecoder {
         list.toString(), (type == PgType.NUMERIC ? decimal : type.engineType()) + "[]");
   }
 
-  private static boolean bool(String text) {
-    return switch (text) {
-      case "t", "true", "y", "yes", "on", "1" -> true;
-      case "f", "false", "n", "no", "off", "0" -> false;
-      default -> throw new IllegalArgumentException("not a boolean");
-    };
-  }
-
   private static String number(String text) {
     if (text.length() > NUMBER_CHARACTERS_MAX) {
       throw new ArithmeticException("too many digits");
@@ -207,12 +202,7 @@ public final class ValueDecoder {
   }
 
   private static double special(String text) {
-    return switch (text) {
-      case "nan" -> Double.NaN;
-      case "infinity", "+infinity", "inf", "+inf" -> Double.POSITIVE_INFINITY;
-      case "-infinity", "-inf" -> Double.NEGATIVE_INFINITY;
-      default -> throw new IllegalArgumentException("not a number");
-    };
+    return NumberValues.findNonFinite(text).orElseThrow(NumberFormatException::new);
   }
 
   /** Returns a number with a scale that DuckDB accepts, or throws rather than round it. */

@@ -9,6 +9,7 @@ import dev.weir.sql.SqlText;
 import dev.weir.sql.TypeName;
 import dev.weir.types.ArrowTypeMapping;
 import dev.weir.types.PgType;
+import dev.weir.types.SqlType;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -90,7 +91,7 @@ public final class ValueEncoders {
 
   private static Encoder scalar(
       FieldVector vector, TypeName source, PgType type, boolean binary, ZoneId zone) {
-    if (source.kind().equals("BIT") || source.kind().equals("BIGNUM")) {
+    if (SqlType.of(source) == SqlType.BIT || SqlType.of(source) == SqlType.BIGNUM) {
       IntFunction<String> json = JsonCells.of(vector);
       IntFunction<String> text = row -> json.apply(row).replace("\"", "");
       return binary
@@ -113,7 +114,7 @@ public final class ValueEncoders {
         Encoder number = NumberFormats.encoder(vector, source, type, binary);
         // DuckDB exports a TIME WITH TIME ZONE without its offset.
         Encoder encoder =
-            number != null || source.kind().equals("TIME WITH TIME ZONE")
+            number != null || SqlType.of(source) == SqlType.TIMETZ
                 ? number
                 : TemporalEncoders.of(vector, binary, zone);
         yield encoder != null ? encoder : unsupported(vector.getName(), source);

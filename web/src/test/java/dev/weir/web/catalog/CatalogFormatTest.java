@@ -2,6 +2,7 @@ package dev.weir.web.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.types.SqlTypeNames;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
@@ -14,7 +15,7 @@ import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.Test;
 
-class IcebergTypeFormatterTest {
+class CatalogFormatTest {
   private static final List<Type> TYPES =
       List.of(
           Types.BooleanType.get(),
@@ -43,7 +44,7 @@ class IcebergTypeFormatterTest {
         Statement statement = connection.createStatement()) {
       for (Type type : TYPES) {
         // Given a column of that type
-        String name = IcebergTypeFormatter.of(type);
+        String name = SqlTypeNames.forDisplay(type);
         statement.execute("CREATE OR REPLACE TABLE t (c " + name + ")");
 
         // Then DuckDB reports the same type name
