@@ -3,6 +3,7 @@ package dev.weir.formats;
 import dev.weir.types.NumberValues;
 import dev.weir.types.ScalarValues;
 import dev.weir.types.SqlType;
+import dev.weir.types.TemporalText;
 import dev.weir.types.TemporalValues;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -61,7 +62,7 @@ public record ColumnFormat(
     return switch (sqlType.family()) {
       case BOOLEAN -> ScalarValues.findBoolean(text).map(String::valueOf).orElse(null);
       case INTEGER -> parseInteger(text);
-      case FLOATING -> isSpecialNumber(text) ? text : NumberParser.normalize(text, decimal);
+      case FLOATING -> isSpecialNumber(text) ? text : parseFloating(text);
       case DECIMAL -> parseDecimal(text);
       case DATE -> date(text);
       case TIME -> time(text);
@@ -174,6 +175,13 @@ public record ColumnFormat(
     }
   }
 
+  private @Nullable String parseFloating(String text) {
+    String plain = NumberParser.normalize(text, decimal);
+    return plain == null || NumberValues.isOutOfRange(plain, sqlType == SqlType.FLOAT)
+        ? null
+        : plain;
+  }
+
   private @Nullable String parseDecimal(String text) {
     String plain = NumberParser.normalize(text, decimal);
     if (plain == null) {
@@ -190,7 +198,11 @@ public record ColumnFormat(
   }
 
   private @Nullable ParsedDateTime parseDateTime(String text) {
-    return pattern == null ? ParsedDateTime.parse(text, order) : pattern.parse(text);
+    if (pattern != null) {
+      return pattern.parse(text);
+    }
+    ParsedDateTime common = ParsedDateTime.parse(text, order);
+    return common == null && order == DateOrder.YMD ? ParsedDateTime.parsePrinted(text) : common;
   }
 
   private @Nullable String date(String text) {
@@ -207,7 +219,10 @@ public record ColumnFormat(
 
   private @Nullable String time(String text) {
     ParsedDateTime dateTime = parseDateTime(text);
-    return dateTime == null || dateTime.date() != null ? null : dateTime.time();
+    if (dateTime == null) {
+      return pattern == null && TemporalText.findNanoOfDay(text).isPresent() ? text : null;
+    }
+    return dateTime.date() != null ? null : dateTime.time();
   }
 
   private @Nullable String timestamp(String text) {

@@ -1,5 +1,6 @@
 package dev.weir.formats;
 
+import dev.weir.types.NumberValues;
 import java.math.BigInteger;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -246,7 +247,9 @@ final class ColumnProfile {
   }
 
   private @Nullable String number(String value, char decimal, Interpretation interpretation) {
-    return candidates.containsKey(interpretation) ? NumberParser.normalize(value, decimal) : null;
+    String plain =
+        candidates.containsKey(interpretation) ? NumberParser.normalize(value, decimal) : null;
+    return plain == null || NumberValues.isOutOfRange(plain, false) ? null : plain;
   }
 
   private @Nullable ParsedDateTime parseDateTime(

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * a fraction or an exponent as a double, which can lose digits, but casts a string directly to the
  * column's type. Stateless.
  */
-final class LongJsonNumbers {
+public final class LongJsonNumbers {
   /**
    * Matches numbers that a double may not represent exactly: those with more than 15 digits or with
    * a three-digit exponent.
@@ -26,7 +26,7 @@ final class LongJsonNumbers {
    * Returns the JSON text with quotes around each number that would lose precision as a double.
    * Everything else is unchanged.
    */
-  static String quote(String json) {
+  public static String quote(String json) {
     if (!CANDIDATE.matcher(json).find()) {
       return json;
     }

@@ -1,7 +1,10 @@
 package dev.weir.formats;
 
+import dev.weir.types.TemporalText;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -55,6 +58,19 @@ record ParsedDateTime(@Nullable LocalDate date, @Nullable String time, @Nullable
       return null;
     }
     return new ParsedDateTime(date, clock, zone(time.group(6)));
+  }
+
+  /** Parses the forms that only databases print, such as a year with a sign or an era. */
+  static @Nullable ParsedDateTime parsePrinted(String text) {
+    try {
+      TemporalText.DateTime parsed = TemporalText.parse(text);
+      return new ParsedDateTime(
+          parsed.local().toLocalDate(),
+          DateTimeFormatter.ISO_LOCAL_TIME.format(parsed.local().truncatedTo(ChronoUnit.MICROS)),
+          parsed.offset() == null ? null : parsed.offset().getId());
+    } catch (DateTimeException invalid) {
+      return null;
+    }
   }
 
   /** Returns whether {@code text} is a date or time in any date order. */

@@ -6,6 +6,7 @@ import dev.weir.sql.TypeName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -151,6 +152,37 @@ public final class ArrowTypeMapping {
     return new Field(name, new FieldType(exported.isNullable(), type, null, metadata), children);
   }
 
+  /**
+   * Returns a result's field as DuckDB must import it. Without an extension type, it would take a
+   * BIT or BIGNUM for a BLOB, and a UHUGEINT for a signed number.
+   */
+  public static Field importable(Field field) {
+    SqlType type = typeOf(field);
+    if (type != SqlType.BIT && type != SqlType.BIGNUM && type != SqlType.UHUGEINT) {
+      return new Field(
+          field.getName(),
+          field.getFieldType(),
+          field.getChildren().stream().map(ArrowTypeMapping::importable).toList());
+    }
+    String extension =
+        "{\"type_name\":\"%s\",\"vendor_name\":\"DuckDB\"}"
+            .formatted(type.sqlName().toLowerCase(Locale.ROOT));
+    Map<String, String> metadata =
+        Map.of(
+            TYPE_NAME,
+            type.sqlName(),
+            EXTENSION_NAME,
+            "arrow.opaque",
+            EXTENSION_METADATA,
+            extension);
+    ArrowType layout =
+        type == SqlType.UHUGEINT
+            ? new ArrowType.FixedSizeBinary(DECIMAL_BITS / Byte.SIZE)
+            : field.getType();
+    return new Field(
+        field.getName(), new FieldType(field.isNullable(), layout, null, metadata), null);
+  }
+
   private static boolean isList(ArrowType type) {
     return type instanceof ArrowType.List || type instanceof ArrowType.FixedSizeList;
   }
@@ -173,12 +205,20 @@ public final class ArrowTypeMapping {
           case LIST -> List.of(field(LIST_ELEMENT, type.member(0), true));
           case MAP -> List.of(entries(type));
           default ->
-              type.members().stream().map(each -> field(each.name(), each.type(), true)).toList();
+              IntStream.range(0, type.members().size()).mapToObj(i -> member(type, i)).toList();
         };
     return new Field(
         name,
         new FieldType(nullable, arrowType(type), null, Map.of(TYPE_NAME, type.name())),
         children);
+  }
+
+  private static Field member(TypeName parent, int index) {
+    String name =
+        SqlType.of(parent) == SqlType.TUPLE
+            ? "element" + (index + 1)
+            : parent.members().get(index).name();
+    return field(name, parent.member(index), true);
   }
 
   private static Field entries(TypeName map) {

@@ -34,6 +34,7 @@ public final class NumberValues {
   private static final int FLOAT_DIGITS = 6;
 
   private static final int LONG_DIGITS = 19;
+  private static final int FLOAT_EXPONENT_MAX = 38;
   private static final int PRINTED_DIGITS_MAX = 100;
 
   private NumberValues() {}
@@ -85,7 +86,7 @@ public final class NumberValues {
     if (digits < 0) {
       return findNonFinite(text).orElseThrow(() -> InvalidValueException.mismatch(value, type));
     }
-    double stored = single ? Float.parseFloat(text) : Double.parseDouble(text);
+    double stored = nearest(text, single);
     if (Double.isInfinite(stored)) {
       throw InvalidValueException.outOfRange(value, type);
     }
@@ -101,17 +102,25 @@ public final class NumberValues {
    * (0.10000000000000001) count as unchanged.
    */
   public static boolean isRounded(String text, boolean single) {
-    int digits = countDigits(text);
-    boolean exponent = text.indexOf('e') >= 0 || text.indexOf('E') >= 0;
-    if (digits <= 0 || (!exponent && text.length() <= (single ? FLOAT_DIGITS : DOUBLE_DIGITS))) {
-      return false;
-    }
-    double stored = single ? Float.parseFloat(text) : Double.parseDouble(text);
-    return Double.isFinite(stored) && isRounded(text, digits, stored, single);
+    int digits = isShort(text, single ? FLOAT_DIGITS : DOUBLE_DIGITS) ? 0 : countDigits(text);
+    return digits > 0 && isRounded(text, digits, nearest(text, single), single);
+  }
+
+  /** Returns whether a decimal number is too large for a FLOAT, if {@code single}, or a DOUBLE. */
+  public static boolean isOutOfRange(String text, boolean single) {
+    return !isShort(text, FLOAT_EXPONENT_MAX) && Double.isInfinite(nearest(text, single));
+  }
+
+  private static boolean isShort(String text, int digitsMax) {
+    return text.length() <= digitsMax && text.indexOf('e') < 0 && text.indexOf('E') < 0;
+  }
+
+  private static double nearest(String text, boolean single) {
+    return single ? Float.parseFloat(text) : Double.parseDouble(text);
   }
 
   private static boolean isRounded(String text, int digits, double stored, boolean single) {
-    if (stored == 0) {
+    if (stored == 0 || Double.isInfinite(stored)) {
       return digits > 0;
     }
     boolean normal = Math.abs(stored) >= (single ? Float.MIN_NORMAL : Double.MIN_NORMAL);

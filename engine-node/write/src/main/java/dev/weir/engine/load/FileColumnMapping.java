@@ -125,9 +125,9 @@ final class FileColumnMapping {
         expressions.put(
             field.name(),
             new MappedSource.Column(
-                reader.value(column.getKey(), field.type()),
+                reader.value(column, field.type()),
                 column.getValue(),
-                reader.rawValue(column.getKey(), field.type())));
+                reader.rawValue(column, field.type())));
       }
     }
     if (generatedKey != null) {

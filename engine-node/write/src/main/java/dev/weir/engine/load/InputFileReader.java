@@ -94,15 +94,15 @@ interface InputFileReader {
   }
 
   /** Returns a SQL expression that reads a file column for a table column of {@code type}. */
-  default String value(String column, Type type) {
-    return SqlText.name(column);
+  default String value(Map.Entry<String, String> column, Type type) {
+    return SqlText.name(column.getKey());
   }
 
   /**
    * Returns a SQL expression for a column's value before any conversion, or null if the reader
    * reports precision loss itself.
    */
-  @Nullable String rawValue(String column, Type type);
+  @Nullable String rawValue(Map.Entry<String, String> column, Type type);
 
   /** Returns a SQL expression that numbers the rows from 0. */
   default String rowNumber() {

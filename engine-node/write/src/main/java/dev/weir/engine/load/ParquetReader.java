@@ -4,6 +4,8 @@ import dev.weir.engine.execution.duckdb.Microseconds;
 import dev.weir.engine.write.file.CancellableSqlRunner;
 import dev.weir.engine.write.file.MappedSource;
 import dev.weir.sql.SqlText;
+import dev.weir.types.SqlType;
+import dev.weir.types.ValueLoss;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -85,8 +87,23 @@ public record ParquetReader(CancellableSqlRunner run, DuckDBConnection connectio
   }
 
   @Override
-  public String rawValue(String column, Type type) {
-    return RAW_ROW + "." + SqlText.name(column);
+  public String value(Map.Entry<String, String> column, Type type) {
+    String name = SqlText.name(column.getKey());
+    return isNestedJson(column, type)
+        ? NestedValueSql.toValue("(" + name + " ->> '$')", type)
+        : name;
+  }
+
+  @Override
+  public String rawValue(Map.Entry<String, String> column, Type type) {
+    return isNestedJson(column, type)
+        ? value(column, ValueLoss.withTextLeaves(type))
+        : RAW_ROW + "." + SqlText.name(column.getKey());
+  }
+
+  /** As in a JSON file, a nested value is an array, an object or a string that contains it. */
+  private static boolean isNestedJson(Map.Entry<String, String> column, Type type) {
+    return type.isNestedType() && SqlType.of(column.getValue()) == SqlType.JSON;
   }
 
   // Uses DuckDB's file_row_number column, which unlike row_number() does not force a

@@ -151,12 +151,12 @@ final class RowFileReader implements InputFileReader {
   }
 
   @Override
-  public String value(String column, Type type) {
-    return NestedValueSql.toValue(SqlText.name(column), type);
+  public String value(Map.Entry<String, String> column, Type type) {
+    return NestedValueSql.toValue(SqlText.name(column.getKey()), type);
   }
 
   @Override
-  public @Nullable String rawValue(String column, Type type) {
+  public @Nullable String rawValue(Map.Entry<String, String> column, Type type) {
     return type.isPrimitiveType() ? null : value(column, ValueLoss.withTextLeaves(type));
   }
 

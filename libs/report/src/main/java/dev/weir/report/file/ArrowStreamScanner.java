@@ -3,6 +3,7 @@ package dev.weir.report.file;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.TimeZones;
 import dev.weir.sql.SqlText;
+import dev.weir.types.ArrowTypeMapping;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,6 +23,7 @@ import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.memory.RootAllocator;
 import org.apache.arrow.vector.ipc.ArrowStreamReader;
 import org.apache.arrow.vector.types.pojo.Field;
+import org.apache.arrow.vector.types.pojo.Schema;
 import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +60,7 @@ final class ArrowStreamScanner {
     Thread.ofPlatform().daemon().name("export-rows").start(sending);
     try (InputStream rows = Channels.newInputStream(pipe.source());
         BufferAllocator allocator = new RootAllocator();
-        ArrowStreamReader reader = new ArrowStreamReader(rows, allocator);
+        ArrowStreamReader reader = open(rows, allocator);
         ArrowArrayStream stream = ArrowArrayStream.allocateNew(allocator);
         DuckDBConnection engine = start(spill);
         Statement statement = engine.createStatement()) {
@@ -82,6 +84,16 @@ final class ArrowStreamScanner {
       case WeirException failure -> throw failure;
       case Throwable failure -> throw new IOException(failure);
     }
+  }
+
+  private static ArrowStreamReader open(InputStream rows, BufferAllocator allocator) {
+    return new ArrowStreamReader(rows, allocator) {
+      @Override
+      protected Schema readSchema() throws IOException {
+        return new Schema(
+            super.readSchema().getFields().stream().map(ArrowTypeMapping::importable).toList());
+      }
+    };
   }
 
   private static boolean send(ArrowResultSource source, Pipe pipe) throws IOException {

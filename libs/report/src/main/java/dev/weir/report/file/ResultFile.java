@@ -3,6 +3,8 @@ package dev.weir.report.file;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.sql.SqlText;
+import dev.weir.types.ArrowTypeMapping;
+import dev.weir.types.SqlType;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +75,7 @@ public final class ResultFile implements AutoCloseable {
   public void writeParquet(ArrowResultSource rows) throws IOException {
     copy(
         rows,
-        (column, alias) -> column.getType() instanceof ArrowType.Null ? text(alias) : alias,
+        ResultFile::parquetValue,
         UnaryOperator.identity(),
         "FORMAT parquet, COMPRESSION zstd");
   }
@@ -155,6 +157,14 @@ public final class ResultFile implements AutoCloseable {
     }
     return "SELECT %s FROM %s AS r(%s)"
         .formatted(String.join(", ", values), ArrowStreamScanner.TABLE, String.join(", ", aliases));
+  }
+
+  /** Parquet has no type for NULL alone, and DuckDB would round a UHUGEINT to a DOUBLE. */
+  private static String parquetValue(Field column, String alias) {
+    return column.getType() instanceof ArrowType.Null
+            || ArrowTypeMapping.nameOf(column).contains(SqlType.UHUGEINT.sqlName())
+        ? text(alias)
+        : alias;
   }
 
   private static String csvName(String name) {

@@ -1,13 +1,17 @@
 package dev.weir.engine.protocol.postgres.copy;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
 import dev.weir.engine.protocol.postgres.type.ValueDecoder;
 import dev.weir.engine.protocol.postgres.wire.Cancellation;
 import dev.weir.engine.protocol.postgres.wire.PgException;
+import dev.weir.formats.LongJsonNumbers;
+import dev.weir.types.PgType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.vector.VarCharVector;
@@ -15,6 +19,7 @@ import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.ipc.ArrowReader;
 import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.apache.arrow.vector.types.pojo.Field;
+import org.apache.arrow.vector.types.pojo.FieldType;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +31,10 @@ import org.jspecify.annotations.Nullable;
 final class CopyBatches extends ArrowReader {
   private static final int BATCH_ROWS = 8_192;
   private static final int BATCH_BYTES = 4 << 20;
+  private static final FieldType STRING = FieldType.nullable(ArrowType.Utf8.INSTANCE);
+  private static final FieldType JSON =
+      new FieldType(
+          true, ArrowType.Utf8.INSTANCE, null, Map.of("ARROW:extension:name", "arrow.json"));
 
   private final CopyReader reader;
   private final List<PgColumn> columns;
@@ -89,7 +98,7 @@ final class CopyBatches extends ArrowReader {
         column = columns.get(i).name();
         String text = decoder.decode(fields.get(i), columns.get(i).type(), binary).text();
         if (text != null) {
-          byte[] value = text.getBytes(StandardCharsets.UTF_8);
+          byte[] value = (isNested(i) ? jsonString(text) : text).getBytes(StandardCharsets.UTF_8);
           ((VarCharVector) root.getVector(i)).setSafe(row, value);
           bytes += value.length;
         }
@@ -101,11 +110,21 @@ final class CopyBatches extends ArrowReader {
     }
   }
 
+  /** Nested values are staged as JSON, because a cast from a string misreads JSON's escapes. */
+  private boolean isNested(int column) {
+    return columns.get(column).type() == PgType.JSON;
+  }
+
+  /** Quotes a nested value, because it may also be in DuckDB's notation. */
+  private static String jsonString(String nested) {
+    return new TextNode(LongJsonNumbers.quote(nested)).toString();
+  }
+
   @Override
   protected Schema readSchema() {
     return new Schema(
         IntStream.range(0, columns.size())
-            .mapToObj(i -> Field.nullable("c" + i, ArrowType.Utf8.INSTANCE))
+            .mapToObj(i -> new Field("c" + i, isNested(i) ? JSON : STRING, null))
             .toList());
   }
 

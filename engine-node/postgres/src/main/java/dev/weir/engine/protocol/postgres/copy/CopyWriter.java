@@ -65,7 +65,7 @@ public final class CopyWriter {
     return (row, out) -> {
       int start = out.beginMessage(COPY_DATA);
       for (int i = 0; i < encoders.length; i++) {
-        if (vectors.get(i).isNull(row)) {
+        if (ValueEncoders.isNull(vectors.get(i), row)) {
           out.bytes(nullText);
         } else {
           value.truncate(0);

@@ -6,6 +6,7 @@ import java.time.ZoneId;
 import java.util.List;
 import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
+import org.apache.arrow.vector.complex.UnionVector;
 
 /** Encodes rows as a column count followed by values with their lengths. Stateless. */
 public final class DataRows {
@@ -33,13 +34,13 @@ public final class DataRows {
     Encoder[] values = new Encoder[vectors.length];
     boolean[] hasNulls = new boolean[vectors.length];
     for (int i = 0; i < vectors.length; i++) {
-      hasNulls[i] = vectors[i].getNullCount() > 0;
+      hasNulls[i] = vectors[i].getNullCount() > 0 || vectors[i] instanceof UnionVector;
       values[i] = ValueEncoders.of(vectors[i], columns.get(i).type(), formats.isBinary(i), zone);
     }
     return (row, out) -> {
       out.int16(vectors.length);
       for (int i = 0; i < vectors.length; i++) {
-        writeValue(hasNulls[i] && vectors[i].isNull(row), values[i], row, out);
+        writeValue(hasNulls[i] && ValueEncoders.isNull(vectors[i], row), values[i], row, out);
       }
     };
   }

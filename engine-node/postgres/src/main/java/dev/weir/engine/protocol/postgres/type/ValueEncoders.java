@@ -24,6 +24,7 @@ import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VarBinaryVector;
 import org.apache.arrow.vector.VarCharVector;
 import org.apache.arrow.vector.complex.BaseListVector;
+import org.apache.arrow.vector.complex.UnionVector;
 
 /** Selects the encoder for the values of a vector, which the caller has checked for NULL. */
 public final class ValueEncoders {
@@ -69,6 +70,13 @@ public final class ValueEncoders {
       };
     }
     return scalar(vector, source, type, binary, zone);
+  }
+
+  /** Returns whether a value is NULL. A union has no validity buffer, but its members do. */
+  public static boolean isNull(FieldVector vector, int row) {
+    return vector instanceof UnionVector union
+        ? union.getChildrenFromFields().get(union.getTypeValue(row)).isNull(row)
+        : vector.isNull(row);
   }
 
   /** Returns the failure for a result that no longer matches its description. */
