@@ -9,5 +9,6 @@
   <dependencies>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-text</artifactId></dependency>
     <dependency><groupId>org.apache.arrow</groupId><artifactId>arrow-memory-netty</artifactId></dependency>
+    <dependency><groupId>org.apache.arrow</groupId><artifactId>arrow-c-data</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>
