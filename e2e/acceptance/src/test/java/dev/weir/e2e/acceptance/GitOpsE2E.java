@@ -17,8 +17,6 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -111,7 +109,7 @@ class GitOpsE2E {
   @Order(10)
   void shouldCreateAWarehouseAndThenItsDashboards() throws Exception {
     // Given
-    repository.write("warehouse/warehouse.yaml", text("warehouse.yaml"));
+    repository.write("warehouse/warehouse.yaml", stack.manifest());
     repository.write("warehouse/sales.yaml", TABLE);
     repository.write("dashboards/overview.yaml", dashboard("overview", "count(*)"));
 
@@ -344,13 +342,6 @@ class GitOpsE2E {
           encoding: { value: total }
     """
         .formatted(title, expression);
-  }
-
-  private static String text(String file) throws IOException {
-    try (InputStream content = GitOpsE2E.class.getResourceAsStream(file)) {
-      return new String(
-          Objects.requireNonNull(content, file).readAllBytes(), StandardCharsets.UTF_8);
-    }
   }
 
   private static Map<String, GenericKubernetesResource> example() throws IOException {

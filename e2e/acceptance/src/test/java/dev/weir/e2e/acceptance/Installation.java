@@ -124,20 +124,30 @@ final class Installation {
    */
   static void apply(
       KubernetesClient client, String file, String namespace, Map<String, String> replacements) {
+    applyManifest(client, read(file, replacements), namespace);
+  }
+
+  /** Creates the namespace and applies YAML documents to it. */
+  static void applyManifest(KubernetesClient client, String yaml, String namespace) {
     // The default namespace cannot be deleted, so it must not get the label of a test's namespace.
     if (!namespace.equals("default")) {
       namespace(client, namespace);
     }
+    for (HasMetadata object : client.resourceList(yaml).items()) {
+      object.getMetadata().setNamespace(namespace);
+      client.resource(object).serverSideApply();
+    }
+  }
+
+  /** Reads a file of this package and replaces its placeholders. */
+  static String read(String file, Map<String, String> replacements) {
     try (InputStream content = Installation.class.getResourceAsStream(file)) {
       String yaml =
           new String(Objects.requireNonNull(content, file).readAllBytes(), StandardCharsets.UTF_8);
       for (Map.Entry<String, String> replacement : replacements.entrySet()) {
         yaml = yaml.replace(replacement.getKey(), replacement.getValue());
       }
-      for (HasMetadata object : client.resourceList(yaml).items()) {
-        object.getMetadata().setNamespace(namespace);
-        client.resource(object).serverSideApply();
-      }
+      return yaml;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -55,6 +55,11 @@ final class Stack {
 
   /** Applies Warehouse {@code weir}; see {@link #awaitReady()}. */
   void apply() {
+    Installation.applyManifest(client, manifest(), namespace);
+  }
+
+  /** Returns the YAML of Warehouse {@code weir} and its ComputeCluster. */
+  String manifest() {
     String host =
         client
             .nodes()
@@ -63,7 +68,7 @@ final class Stack {
             .getMetadata()
             .getLabels()
             .get("kubernetes.io/hostname");
-    Installation.apply(client, "warehouse.yaml", namespace, Map.of("FIRST_NODE", host));
+    return Installation.read("warehouse.yaml", Map.of("FIRST_NODE", host));
   }
 
   String adminToken() {
