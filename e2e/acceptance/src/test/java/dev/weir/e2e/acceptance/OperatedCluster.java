@@ -89,10 +89,6 @@ final class OperatedCluster {
       assumeTrue(
           source != ClusterSource.LOCAL || missing.isEmpty(),
           () -> "NOT TESTED: no cluster on this machine; it lacks " + missing);
-      List<String> notBuilt = HostPrerequisites.notBuiltForWeir();
-      assumeTrue(
-          LONG_TESTS || source == ClusterSource.KUBECONFIG || notBuilt.isEmpty(),
-          () -> "NOT TESTED: real pods need " + notBuilt + "; ./weir test --all builds them once");
       try {
         Path folder = Files.createDirectories(Path.of("target", "clusters").toAbsolutePath());
         shared = new OperatedCluster(source, folder);

@@ -18,9 +18,6 @@ public final class HostPrerequisites {
   private static final List<String> REQUIRED_COMMANDS =
       List.of("apt-get", "dpkg-deb", "ip", "nsenter", "setsid", "sysctl", "unshare");
 
-  private static final List<String> WEIR_DEPENDENCIES =
-      List.of("kubernetes", "coredns", "node", "tools", "minio");
-
   private HostPrerequisites() {}
 
   /** Describes each missing prerequisite for running nodes with real pods. Empty if all are met. */
@@ -72,14 +69,6 @@ public final class HostPrerequisites {
     return HostCommand.exists("python3") || isBuilt("clients")
         ? List.of()
         : List.of("python3 with venv, to fetch kubectl and Helm once (Debian: python3-venv)");
-  }
-
-  /**
-   * Returns the executables that are needed to run Weir on a test cluster but are not in the build
-   * cache yet. Building all of them takes about 15 minutes.
-   */
-  public static List<String> notBuiltForWeir() {
-    return WEIR_DEPENDENCIES.stream().filter(program -> !isBuilt(program)).toList();
   }
 
   static boolean isRoot() {
