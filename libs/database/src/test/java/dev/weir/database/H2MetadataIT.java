@@ -9,6 +9,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.database.audit.AuditEntry;
 import dev.weir.database.audit.AuditRepository;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -16,6 +17,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Properties;
 import org.h2.Driver;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +26,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the contract against the embedded H2 database of standalone mode. */
 class H2MetadataIT extends MetadataContractTest {
+  private static final String FILE = "web.mv.db";
+
+  @TempDir static Path template;
   @TempDir Path folder;
+
+  /** Migrates once for all tests, because the migrations take longer than a test. */
+  @BeforeAll
+  static void migrate() {
+    MetadataDatabase.open(DatabaseConfig.onDisk(template)).close();
+  }
+
+  @Override
+  @BeforeEach
+  void openDatabase() {
+    try {
+      Files.copy(template.resolve(FILE), folder.resolve(FILE));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    super.openDatabase();
+  }
 
   @Override
   protected MetadataDatabase open() {
@@ -65,7 +88,7 @@ class H2MetadataIT extends MetadataContractTest {
   void shouldRejectACorruptDatabase() throws IOException {
     // Given
     Path other = Files.createDirectory(folder.resolve("other"));
-    Files.write(other.resolve("web.mv.db"), new byte[100_000]);
+    Files.write(other.resolve(FILE), new byte[100_000]);
 
     // Then
     assertRefused(other, ErrorCode.DATA_FOLDER_UNUSABLE);
