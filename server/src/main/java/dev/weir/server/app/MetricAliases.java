@@ -37,7 +37,8 @@ final class MetricAliases {
           "quantile",
           "reason",
           "result",
-          "state");
+          "state",
+          "task");
 
   private static final String PURPOSE = "aliases of the names in metric labels";
 
