@@ -23,9 +23,9 @@ final class Backoff {
     return Duration.ofMillis(ThreadLocalRandom.current().nextLong(boundMillis(attempt) + 1));
   }
 
-  static void await(int attempt) throws InterruptedIOException {
+  static void await(Duration delay) throws InterruptedIOException {
     try {
-      Thread.sleep(delay(attempt));
+      Thread.sleep(delay);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting to retry an S3 request");

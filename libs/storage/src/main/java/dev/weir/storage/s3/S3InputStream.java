@@ -1,5 +1,7 @@
 package dev.weir.storage.s3;
 
+import dev.failsafe.Execution;
+import dev.failsafe.RetryPolicy;
 import io.minio.GetObjectResponse;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,14 +13,20 @@ import org.jspecify.annotations.Nullable;
  * and object version, a bounded number of times. Not thread-safe.
  */
 final class S3InputStream extends InputStream {
-  private static final int RESUMES_MAX = 5;
+  private static final RetryPolicy<Object> RESUMES =
+      RetryPolicy.builder()
+          .withMaxRetries(5)
+          .withDelayFn(execution -> Backoff.delay(execution.getAttemptCount()))
+          .build();
 
   private final S3Reader reader;
   private final S3Key key;
   private long position;
   private @Nullable GetObjectResponse in;
   private @Nullable String etag;
-  private int resumes;
+
+  /** The limit applies to the whole stream, not to each read. */
+  private final Execution<Object> resumes = Execution.of(RESUMES);
 
   S3InputStream(S3Reader reader, S3Key key, long offset) throws IOException {
     this.reader = reader;
@@ -72,10 +80,11 @@ final class S3InputStream extends InputStream {
     if (interrupted) {
       throw broken;
     }
-    if (etag == null || ++resumes > RESUMES_MAX) {
+    resumes.recordException(broken);
+    if (etag == null || resumes.isComplete()) {
       throw S3Failures.translate(key.key(), broken);
     }
-    Backoff.await(resumes);
+    Backoff.await(resumes.getDelay());
     in = reader.request(key, position, S3Key.plainEtag(etag));
   }
 }

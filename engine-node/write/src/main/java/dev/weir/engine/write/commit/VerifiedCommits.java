@@ -1,7 +1,9 @@
 package dev.weir.engine.write.commit;
 
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.task.Retries;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.CommitFailures;
@@ -11,6 +13,7 @@ import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.BaseTransaction;
 import org.apache.iceberg.MetadataUpdate;
@@ -46,7 +49,11 @@ public final class VerifiedCommits implements TableOperations {
    */
   private static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final Duration VERIFY_INTERVAL = Duration.ofMillis(500);
+  private static final RetryPolicy<Object> UNTIL_RESOLVED =
+      Retries.whileFalseOrEmpty()
+          .withDelay(Duration.ofMillis(500))
+          .withMaxDuration(VERIFY_TIMEOUT)
+          .build();
 
   /** The catalog discards metrics reports, so none are sent. */
   private static final MetricsReporter NO_REPORTS = report -> {};
@@ -144,31 +151,44 @@ public final class VerifiedCommits implements TableOperations {
     if (snapshot.isEmpty()) {
       throw unknown(first);
     }
-    long deadline = System.nanoTime() + VERIFY_TIMEOUT.toNanos();
-    RuntimeException last = first;
-    do {
-      Presence presence = findSnapshot(snapshot.getAsLong());
-      if (presence == Presence.PRESENT) {
+    AtomicReference<RuntimeException> last = new AtomicReference<>(first);
+    Runnable commit = () -> catalog.commit(base, next);
+    try {
+      if (Retries.getInterruptibly(
+          UNTIL_RESOLVED, () -> tryResolve(snapshot.getAsLong(), commit, first, last))) {
         return;
       }
-      if (presence == Presence.ABSENT) {
-        if (CommitFailures.isStoreUnreachableFromCatalog(first)) {
-          throw CommitFailures.of(first, "commit");
-        }
-        if (CommitFailures.isConflict(last) || last instanceof AlreadyExistsException) {
-          // The table has changed since the commit was prepared, so the original request, whose
-          // response was lost, can no longer be applied either.
-          throw last;
-        }
-        try {
-          catalog.commit(base, next);
-          return;
-        } catch (RuntimeException failure) {
-          last = failure;
-        }
-      }
-    } while (System.nanoTime() - deadline < 0 && pause());
+    } catch (InterruptedException cancelled) {
+      Thread.currentThread().interrupt();
+    }
     throw unknown(first);
+  }
+
+  /** Repeats the commit if its snapshot is absent. Returns whether it is known to be applied. */
+  private boolean tryResolve(
+      long snapshot,
+      Runnable commit,
+      RuntimeException first,
+      AtomicReference<RuntimeException> last) {
+    Presence presence = findSnapshot(snapshot);
+    if (presence != Presence.ABSENT) {
+      return presence == Presence.PRESENT;
+    }
+    if (CommitFailures.isStoreUnreachableFromCatalog(first)) {
+      throw CommitFailures.of(first, "commit");
+    }
+    if (CommitFailures.isConflict(last.get()) || last.get() instanceof AlreadyExistsException) {
+      // The table has changed since the commit was prepared, so the original request, whose
+      // response was lost, can no longer be applied either.
+      throw last.get();
+    }
+    try {
+      commit.run();
+      return true;
+    } catch (RuntimeException failure) {
+      last.set(failure);
+      return false;
+    }
   }
 
   private enum Presence {
@@ -208,17 +228,6 @@ public final class VerifiedCommits implements TableOperations {
     return failure instanceof CommitStateUnknownException unknown
         ? unknown
         : new CommitStateUnknownException(failure);
-  }
-
-  /** Sleeps before the next attempt. Returns false if the statement is cancelled. */
-  private static boolean pause() {
-    try {
-      Thread.sleep(VERIFY_INTERVAL);
-      return true;
-    } catch (InterruptedException cancelled) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
   }
 
   @Override
