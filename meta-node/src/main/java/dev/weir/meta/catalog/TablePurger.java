@@ -10,8 +10,9 @@ import dev.weir.storage.iceberg.GuardedFileIO;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.iceberg.CatalogUtil;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
@@ -19,6 +20,7 @@ import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.exceptions.NotFoundException;
 import org.apache.iceberg.exceptions.RuntimeIOException;
 import org.apache.iceberg.io.FileIO;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -104,15 +106,24 @@ public final class TablePurger implements AutoCloseable {
   }
 
   private void purgeAll() {
-    List<StateView.Entry> pending = new ArrayList<>();
-    RetainedTables.forEach(log, StateKeys.purges(), pending::add);
-    PeriodicTask.forEach(pending, this::purge);
+    AtomicReference<@Nullable RuntimeException> last = new AtomicReference<>();
+    RetainedTables.forEach(log, StateKeys.purges(), table -> purge(table).ifPresent(last::set));
+    if (last.get() instanceof RuntimeException failure) {
+      throw failure;
+    }
   }
 
-  private void purge(StateView.Entry table) {
-    if (!worker.isStopped()
-        && deleteFiles(CatalogRecords.relationOf(table).getMetadataLocation())) {
-      ConditionalWrite.of(NO_TENANT).delete(table.key()).commit(log);
+  /** Returns the failure, if any, after which the next scan retries this table. */
+  private Optional<RuntimeException> purge(StateView.Entry table) {
+    String metadata = CatalogRecords.relationOf(table).getMetadataLocation();
+    try {
+      if (!worker.isStopped() && deleteFiles(metadata)) {
+        ConditionalWrite.of(NO_TENANT).delete(table.key()).commit(log);
+      }
+      return Optional.empty();
+    } catch (RuntimeException failure) {
+      LOG.warn("cannot delete the files of a dropped table: metadata={}", metadata, failure);
+      return Optional.of(failure);
     }
   }
 

@@ -111,10 +111,15 @@ public final class ReconcileLoop implements AutoCloseable {
   }
 
   private void refreshStatus(StoredResource resource) {
-    if (resource.phase() == StoredResource.Phase.Ready) {
-      reconciler
-          .refresh(resource)
-          .ifPresent(status -> store.putStatus(resource.key(), resource.generation(), status));
+    try {
+      if (resource.phase() == StoredResource.Phase.Ready) {
+        reconciler
+            .refresh(resource)
+            .ifPresent(status -> store.putStatus(resource.key(), resource.generation(), status));
+      }
+    } catch (RuntimeException e) {
+      LOG.warn("cannot refresh the status of {}: {}", resource.key(), e.toString());
+      throw e;
     }
   }
 

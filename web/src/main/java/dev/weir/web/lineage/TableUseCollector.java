@@ -52,7 +52,11 @@ public final class TableUseCollector implements AutoCloseable {
    */
   @Override
   public void close() {
-    collect();
     task.close();
+    try {
+      store();
+    } catch (RuntimeException e) {
+      LOG.warn("failed to collect table usage at shutdown", e);
+    }
   }
 }

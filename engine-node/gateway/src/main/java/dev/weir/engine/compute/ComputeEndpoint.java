@@ -199,6 +199,10 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
                       .setRowsTotal(plan.rowsTotal())
                       .addAllWarnings(plan.warnings()))
               .build());
+      if (progressReporter != null) {
+        // Each attempt of the query is planned.
+        progressReporter.close();
+      }
       progressReporter =
           PeriodicTask.every("task-progress", PROGRESS_INTERVAL, () -> reportProgress(percent))
               .on(tasks.timer())

@@ -26,8 +26,8 @@ final class NodeLease implements AutoCloseable {
   private static final int RENEW_TIMEOUT_DIVISOR = 3;
 
   /**
-   * The delay after a failed renewal. Short because a node without a lease receives no queries, and
-   * queries may already be queued for it.
+   * Retry interval until the first lease renewal succeeds. Short because the node receives no
+   * queries until then, and queries may already be queued for it.
    */
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
@@ -38,8 +38,9 @@ final class NodeLease implements AutoCloseable {
   private final IntSupplier running;
   private final Supplier<CacheUsage> caches;
   private final PeriodicTask renewals =
-      PeriodicTask.paced("node-lease", RETRY_INTERVAL, this::renew);
+      PeriodicTask.paced("node-lease", () -> this.interval, this::renew);
   private volatile boolean accepting = true;
+  private volatile Duration interval = RETRY_INTERVAL;
 
   /** Whether the lease has been released. Guarded by {@code this}. */
   private boolean released;
@@ -79,7 +80,8 @@ final class NodeLease implements AutoCloseable {
 
   private Duration renew() {
     send(config.leaseMillis());
-    return Duration.ofMillis(config.renewMillis());
+    interval = Duration.ofMillis(config.renewMillis());
+    return interval;
   }
 
   /**

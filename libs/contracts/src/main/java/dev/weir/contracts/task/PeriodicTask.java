@@ -12,6 +12,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ public final class PeriodicTask implements AutoCloseable {
   public static final Duration DONE = ChronoUnit.FOREVER.getDuration();
 
   private final String name;
-  private final Duration interval;
+  private final Supplier<Duration> interval;
   private final Callable<Duration> work;
   private final Semaphore wakeups = new Semaphore(0);
   private TaskHealth health;
@@ -33,7 +34,7 @@ public final class PeriodicTask implements AutoCloseable {
   private @Nullable Future<?> next;
   private volatile boolean stopped;
 
-  private PeriodicTask(String name, Duration interval, Callable<Duration> work) {
+  private PeriodicTask(String name, Supplier<Duration> interval, Callable<Duration> work) {
     this.name = name;
     this.interval = interval;
     this.work = work;
@@ -61,6 +62,12 @@ public final class PeriodicTask implements AutoCloseable {
    * @param interval the delay after {@link #start()} and after a failure
    */
   public static PeriodicTask paced(String name, Duration interval, Callable<Duration> work) {
+    return paced(name, () -> interval, work);
+  }
+
+  /** Like {@link #paced(String, Duration, Callable)}, with an interval that can change. */
+  public static PeriodicTask paced(
+      String name, Supplier<Duration> interval, Callable<Duration> work) {
     return new PeriodicTask(name, interval, work);
   }
 
@@ -105,7 +112,7 @@ public final class PeriodicTask implements AutoCloseable {
 
   /** Schedules the first run after one interval. */
   public PeriodicTask start() {
-    return startAfter(interval);
+    return startAfter(interval.get());
   }
 
   public PeriodicTask startNow() {
@@ -188,7 +195,7 @@ public final class PeriodicTask implements AutoCloseable {
         health.failed(failure);
       }
     }
-    return interval;
+    return interval.get();
   }
 
   public boolean isStopped() {

@@ -7,7 +7,6 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -115,7 +114,11 @@ public final class Retries {
   /** Clears the interrupt flag meanwhile, or an interrupted thread would retry without delay. */
   private static void pause(Duration delay) {
     boolean interrupted = Thread.interrupted();
-    LockSupport.parkNanos(delay.toNanos());
+    try {
+      Thread.sleep(delay);
+    } catch (InterruptedException e) {
+      interrupted = true;
+    }
     if (interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -33,8 +34,6 @@ import org.jspecify.annotations.Nullable;
 final class RefreshLoop {
   /** Sources are checked four times per target lag, but at least this often. */
   private static final Duration CHECK_INTERVAL_MAX = Duration.ofSeconds(10);
-
-  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
   /** The deadline of a scheduled refresh, including its upstream tables and its time in queues. */
   private static final Duration REFRESH_TIMEOUT = Duration.ofHours(6);
@@ -69,8 +68,9 @@ final class RefreshLoop {
 
   /** Runs until the definition is deleted or the thread is interrupted. */
   void run(String id) {
+    AtomicReference<Duration> retryDelay = new AtomicReference<>();
     try {
-      PeriodicTask.paced("dynamic-table", RETRY_INTERVAL, () -> step(id))
+      PeriodicTask.paced("dynamic-table", retryDelay::get, () -> step(id, retryDelay))
           .about(id)
           .runOnCurrentThread();
     } catch (InterruptedException stopped) {
@@ -86,11 +86,14 @@ final class RefreshLoop {
   }
 
   /** Checks the table once, and returns the time until the next check. */
-  private Duration step(String id) throws InterruptedException {
+  private Duration step(String id, AtomicReference<Duration> retryDelay)
+      throws InterruptedException {
+    retryDelay.set(CHECK_INTERVAL_MAX);
     Versioned<DynamicTableDefinition> stored = store.find(id).orElse(null);
     if (stored == null) {
       return PeriodicTask.DONE;
     }
+    retryDelay.set(checkInterval(stored.value()));
     TableIdentifier name = RefreshTask.tableOf(stored.value());
     TableMetadata table = catalog.find(name).orElse(null);
     if (table == null || !isTableOf(stored.value(), name, table)) {
