@@ -1,16 +1,14 @@
 package dev.weir.formats;
 
+import dev.weir.types.TemporalText;
+import java.time.DateTimeException;
+
 /**
  * Fast checks, without regular expressions, for the most common values: plain integers and ISO 8601
  * dates and timestamps.
  */
 final class CanonicalValues {
   private static final int INTEGER_DIGITS_MAX = 18;
-  private static final String DATE = "0000-00-00";
-  private static final String TIMESTAMP = "0000-00-00 00:00:00";
-
-  /** Days up to this number are valid in every month. */
-  private static final int DAYS_MIN = 28;
 
   private CanonicalValues() {}
 
@@ -32,46 +30,24 @@ final class CanonicalValues {
     return true;
   }
 
-  /**
-   * Returns whether the string is {@code YYYY-MM-DD}. Days after the 28th return false and are left
-   * to the full parser.
-   */
+  /** Returns whether the string is {@code YYYY-MM-DD}. */
   static boolean isDate(String text) {
-    return matchesShape(text, DATE) && isDay(text);
+    return text.length() == 10 && isLocal(text);
   }
 
-  /**
-   * Returns whether the string is {@code YYYY-MM-DD HH:MM:SS}. Days after the 28th return false and
-   * are left to the full parser.
-   */
+  /** Returns whether the string is {@code YYYY-MM-DD HH:MM:SS}. */
   static boolean isTimestamp(String text) {
-    return matchesShape(text, TIMESTAMP)
-        && isDay(text)
-        && twoDigits(text, 11) < 24
-        && twoDigits(text, 14) < 60
-        && twoDigits(text, 17) < 60;
+    return text.length() == 19 && text.charAt(10) == ' ' && text.charAt(16) == ':' && isLocal(text);
   }
 
-  private static boolean matchesShape(String text, String shape) {
-    if (text.length() != shape.length()) {
+  private static boolean isLocal(String text) {
+    try {
+      return text.charAt(0) > '0'
+          && text.charAt(4) == '-'
+          && text.charAt(7) == '-'
+          && TemporalText.find(text).filter(parsed -> parsed.offset() == null).isPresent();
+    } catch (DateTimeException noSuchDay) {
       return false;
     }
-    for (int i = 0; i < shape.length(); i++) {
-      char c = text.charAt(i);
-      if (shape.charAt(i) == '0' ? c < '0' || c > '9' : c != shape.charAt(i)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static boolean isDay(String text) {
-    int month = twoDigits(text, 5);
-    int day = twoDigits(text, 8);
-    return month >= 1 && month <= 12 && day >= 1 && day <= DAYS_MIN && text.charAt(0) != '0';
-  }
-
-  private static int twoDigits(String text, int at) {
-    return (text.charAt(at) - '0') * 10 + text.charAt(at + 1) - '0';
   }
 }

@@ -97,13 +97,18 @@ public final class ArrowTypeMapping {
     return columns;
   }
 
+  /** Returns a warning for each column whose Arrow type omits a part of its values. */
+  public static List<String> warningsOf(List<ResultColumn> columns) {
+    String warning = "The times in column %s lose their UTC offset. Cast the column to VARCHAR.";
+    return columns.stream()
+        .filter(column -> column.type().contains(SqlType.TIMETZ.sqlName()))
+        .map(column -> warning.formatted(column.name()))
+        .toList();
+  }
+
   /** Returns the Arrow schema with which a result with these columns is streamed. */
   public static Schema schemaOf(List<ResultColumn> columns) {
-    List<Field> fields = new ArrayList<>();
-    for (ResultColumn column : columns) {
-      fields.add(fieldOf(column.name(), column.type()));
-    }
-    return new Schema(fields);
+    return new Schema(columns.stream().map(each -> fieldOf(each.name(), each.type())).toList());
   }
 
   /**
@@ -134,10 +139,11 @@ public final class ArrowTypeMapping {
     } else if (type instanceof ArrowType.Timestamp instant && instant.getTimezone() != null) {
       type = new ArrowType.Timestamp(instant.getUnit(), "UTC");
     }
+    boolean isList = type instanceof ArrowType.List || type instanceof ArrowType.FixedSizeList;
     List<Field> children = new ArrayList<>();
     for (int i = 0; i < exported.getChildren().size(); i++) {
       Field child = exported.getChildren().get(i);
-      String childName = isList(type) ? LIST_ELEMENT : child.getName();
+      String childName = isList ? LIST_ELEMENT : child.getName();
       children.add(published(childName, child, child(exported, sqlType, i)));
     }
     Map<String, String> metadata = new HashMap<>(exported.getMetadata());
@@ -181,10 +187,6 @@ public final class ArrowTypeMapping {
             : field.getType();
     return new Field(
         field.getName(), new FieldType(field.isNullable(), layout, null, metadata), null);
-  }
-
-  private static boolean isList(ArrowType type) {
-    return type instanceof ArrowType.List || type instanceof ArrowType.FixedSizeList;
   }
 
   private static @Nullable TypeName child(Field parent, @Nullable TypeName type, int index) {

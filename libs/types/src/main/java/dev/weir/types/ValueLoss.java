@@ -59,13 +59,9 @@ public enum ValueLoss {
 
   private @Nullable String inScalar(String value, TypeName source, Type target, int depth) {
     if (target.isNestedType()) {
-      String parsed = SqlTypeNames.of(withTextLeaves(target));
-      return source.kind().equals("VARCHAR") || source.kind().equals("JSON")
-          ? find(
-              "TRY_CAST(" + value + " AS " + parsed + ")",
-              IcebergTypeMapping.parse(parsed),
-              target,
-              depth)
+      TypeName parsed = IcebergTypeMapping.parse(SqlTypeNames.of(withTextLeaves(target)));
+      return SqlType.of(source) == SqlType.VARCHAR || SqlType.of(source) == SqlType.JSON
+          ? find("TRY_CAST(" + value + " AS " + parsed.name() + ")", parsed, target, depth)
           : null;
     }
     if (source.name().equals(SqlTypeNames.of(target))

@@ -137,6 +137,16 @@ class TypeValuesIT {
   }
 
   @Test
+  void shouldWarnThatATimeLosesItsOffset() {
+    var request = TestingLocal.request("SELECT [TIMETZ '10:00:00+02'] AS t, now()");
+
+    assertThat(local.node().gateway().run(request).status().warnings())
+        .singleElement()
+        .asString()
+        .contains("column t lose their UTC offset");
+  }
+
+  @Test
   void shouldReturnArrowOverFlight() throws Exception {
     assertAll(where(TypeValue::isValid), paths::readFlight, TypeValue::json);
   }

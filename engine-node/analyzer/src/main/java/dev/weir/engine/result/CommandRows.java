@@ -2,7 +2,6 @@ package dev.weir.engine.result;
 
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.CommandResult;
-import dev.weir.sql.TypeName;
 import dev.weir.types.ArrowTypeMapping;
 import dev.weir.types.SqlType;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.vector.BigIntVector;
 import org.apache.arrow.vector.BitVector;
@@ -18,6 +18,7 @@ import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.Float8Vector;
 import org.apache.arrow.vector.VarCharVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
+import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.apache.arrow.vector.types.pojo.Field;
 import org.apache.arrow.vector.types.pojo.FieldType;
 import org.apache.arrow.vector.types.pojo.Schema;
@@ -37,12 +38,10 @@ public final class CommandRows {
       throws IOException {
     List<Field> fields = new ArrayList<>();
     for (ResultColumn column : result.columns()) {
-      Field plain =
-          new Field(
-              column.name(),
-              new FieldType(column.nullable(), SqlType.of(column.type()).arrow(), null),
-              null);
-      fields.add(ArrowTypeMapping.published(plain, TypeName.parseLenient(column.type())));
+      ArrowType type = SqlType.of(column.type()).arrow();
+      Map<String, String> name = Map.of(ArrowTypeMapping.TYPE_NAME, column.type());
+      fields.add(
+          new Field(column.name(), new FieldType(column.nullable(), type, null, name), null));
     }
     Schema schema = new Schema(fields);
     try (VectorSchemaRoot root = VectorSchemaRoot.create(schema, allocator)) {

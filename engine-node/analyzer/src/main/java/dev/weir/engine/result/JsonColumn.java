@@ -3,6 +3,7 @@ package dev.weir.engine.result;
 import dev.weir.types.ArrowTypeMapping;
 import dev.weir.types.SqlType;
 import org.apache.arrow.memory.util.ArrowBufPointer;
+import org.apache.arrow.vector.BaseIntVector;
 import org.apache.arrow.vector.BigIntVector;
 import org.apache.arrow.vector.BitVector;
 import org.apache.arrow.vector.DateDayVector;
@@ -12,11 +13,6 @@ import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.Float4Vector;
 import org.apache.arrow.vector.Float8Vector;
 import org.apache.arrow.vector.IntVector;
-import org.apache.arrow.vector.SmallIntVector;
-import org.apache.arrow.vector.TinyIntVector;
-import org.apache.arrow.vector.UInt1Vector;
-import org.apache.arrow.vector.UInt2Vector;
-import org.apache.arrow.vector.UInt4Vector;
 import org.apache.arrow.vector.UInt8Vector;
 import org.apache.arrow.vector.VarBinaryVector;
 import org.apache.arrow.vector.VarCharVector;
@@ -71,14 +67,10 @@ interface JsonColumn {
 
   private static JsonColumn number(FieldVector vector, SqlType type) {
     return switch (vector) {
-      case TinyIntVector v -> (row, out) -> out.digits(v.get(row));
-      case SmallIntVector v -> (row, out) -> out.digits(v.get(row));
       case IntVector v -> (row, out) -> out.digits(v.get(row));
       case BigIntVector v -> (row, out) -> out.integer(v.get(row));
-      case UInt1Vector v -> (row, out) -> out.digits(Byte.toUnsignedInt(v.get(row)));
-      case UInt2Vector v -> (row, out) -> out.digits(v.get(row));
-      case UInt4Vector v -> (row, out) -> out.digits(Integer.toUnsignedLong(v.get(row)));
       case UInt8Vector v -> (row, out) -> unsigned(v.get(row), out);
+      case BaseIntVector v -> (row, out) -> out.digits(v.getValueAsLong(row));
       case Float4Vector v -> (row, out) -> out.real(v.get(row));
       case Float8Vector v -> (row, out) -> out.real(v.get(row));
       case DecimalVector v -> JsonDecimal.of(v, type);

@@ -1,7 +1,6 @@
 package dev.weir.engine.result;
 
 import dev.weir.types.SqlType;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import org.apache.arrow.memory.ArrowBuf;
 import org.apache.arrow.vector.DecimalVector;
@@ -21,17 +20,16 @@ final class JsonDecimal {
       long high = data.getLong(row * BYTES + Long.BYTES);
       boolean isLong = high == low >> 63;
       if (isInteger) {
-        if (high < 0 && type == SqlType.UHUGEINT) {
-          out.integer(integer(high, low).add(BigInteger.TWO.pow(2 * Long.SIZE)));
-        } else if (isLong) {
+        if (isLong && (high == 0 || type == SqlType.HUGEINT)) {
           out.integer(low);
         } else {
-          out.integer(integer(high, low));
+          BigInteger bits = vector.getObjectNotNull(row).unscaledValue();
+          out.integer(type == SqlType.HUGEINT ? bits : bits.mod(BigInteger.TWO.pow(2 * Long.SIZE)));
         }
       } else if (isLong && low != Long.MIN_VALUE) {
         fixed(low, scale, out);
       } else {
-        out.quotedAscii(new BigDecimal(integer(high, low), scale).toPlainString());
+        out.quotedAscii(vector.getObjectNotNull(row).toPlainString());
       }
     };
   }
@@ -57,11 +55,6 @@ final class JsonDecimal {
       out.padded(rest % unit, scale);
     }
     out.raw('"');
-  }
-
-  private static BigInteger integer(long high, long low) {
-    BigInteger value = BigInteger.valueOf(high).shiftLeft(Long.SIZE);
-    return value.add(new BigInteger(Long.toUnsignedString(low)));
   }
 
   private static final long[] POWERS = new long[19];

@@ -4,6 +4,7 @@ import static dev.weir.types.TimeScale.NANOS_PER_SECOND;
 import static dev.weir.types.TimeScale.SECONDS_PER_DAY;
 
 import dev.weir.types.TimeScale;
+import java.time.LocalDate;
 import java.util.function.IntToLongFunction;
 import org.apache.arrow.memory.ArrowBuf;
 import org.apache.arrow.vector.FieldVector;
@@ -28,7 +29,7 @@ final class JsonTemporal {
       }
       long seconds = scale.seconds(count);
       out.raw('"');
-      date(Math.floorDiv(seconds, SECONDS_PER_DAY), out, false);
+      date(Math.floorDiv(seconds, SECONDS_PER_DAY), out);
       out.raw('T');
       clock(Math.floorMod(seconds, SECONDS_PER_DAY), scale.nanos(count), out);
       if (scale.zoned()) {
@@ -42,7 +43,9 @@ final class JsonTemporal {
     if (TimeScale.isInfiniteDate(epochDay)) {
       infinity(epochDay, out);
     } else {
-      date(epochDay, out, true);
+      out.raw('"');
+      date(epochDay, out);
+      out.raw('"');
     }
   }
 
@@ -50,45 +53,17 @@ final class JsonTemporal {
     out.quotedAscii(sign > 0 ? "Infinity" : "-Infinity");
   }
 
-  /**
-   * Writes the calendar date of an epoch day, using Howard Hinnant's {@code civil_from_days}
-   * algorithm.
-   */
-  private static void date(long epochDay, JsonOutput out, boolean quotes) {
-    long days = epochDay + 719_468;
-    long era = Math.floorDiv(days, 146_097L);
-    long dayOfEra = days - era * 146_097L;
-    long yearOfEra = (dayOfEra - dayOfEra / 1_460 + dayOfEra / 36_524 - dayOfEra / 146_096) / 365;
-    long dayOfYear = dayOfEra - (365 * yearOfEra + yearOfEra / 4 - yearOfEra / 100);
-    long shiftedMonth = (5 * dayOfYear + 2) / 153;
-    long day = dayOfYear - (153 * shiftedMonth + 2) / 5 + 1;
-    long month = shiftedMonth < 10 ? shiftedMonth + 3 : shiftedMonth - 9;
-    long year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0);
-    if (quotes) {
-      out.raw('"');
+  private static void date(long epochDay, JsonOutput out) {
+    LocalDate date = LocalDate.ofEpochDay(epochDay);
+    if (date.getYear() < 0 || date.getYear() > 9_999) {
+      out.ascii(date.toString());
+      return;
     }
-    year(year, out);
+    out.padded(date.getYear(), 4);
     out.raw('-');
-    out.padded(month, 2);
+    out.padded(date.getMonthValue(), 2);
     out.raw('-');
-    out.padded(day, 2);
-    if (quotes) {
-      out.raw('"');
-    }
-  }
-
-  private static void year(long year, JsonOutput out) {
-    if (year < 0) {
-      out.raw('-');
-    } else if (year > 9_999) {
-      out.raw('+');
-    }
-    long size = Math.abs(year);
-    if (size > 9_999) {
-      out.digits(size);
-    } else {
-      out.padded(size, 4);
-    }
+    out.padded(date.getDayOfMonth(), 2);
   }
 
   static JsonColumn time(FieldVector vector) {

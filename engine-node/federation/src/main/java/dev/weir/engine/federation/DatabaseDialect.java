@@ -3,18 +3,16 @@ package dev.weir.engine.federation;
 import dev.weir.engine.federation.ExternalCatalog.TableName;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
+import org.apache.iceberg.util.DateTimeUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,12 +142,10 @@ interface DatabaseDialect {
       case STRING -> value.toString();
       case DATE -> LocalDate.ofEpochDay(((Integer) value).longValue());
       case TIME -> LocalTime.ofNanoOfDay((Long) value * 1_000);
-      case TIMESTAMP -> {
-        Instant instant = Instant.EPOCH.plus((Long) value, ChronoUnit.MICROS);
-        yield isInstant(type)
-            ? instant.atOffset(ZoneOffset.UTC)
-            : LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
-      }
+      case TIMESTAMP ->
+          isInstant(type)
+              ? DateTimeUtil.timestamptzFromMicros((Long) value)
+              : DateTimeUtil.timestampFromMicros((Long) value);
       default -> value;
     };
   }

@@ -1,5 +1,7 @@
 package dev.weir.engine.federation;
 
+import dev.weir.types.IcebergTypeMapping;
+import dev.weir.types.SqlType;
 import dev.weir.types.SqlTypeNames;
 import java.math.BigDecimal;
 import java.sql.JDBCType;
@@ -14,6 +16,7 @@ import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,7 +32,6 @@ final class JdbcTypes {
   /** For numbers without a declared precision, or with more digits than Weir's widest type. */
   private static final Type WIDE_DECIMAL = Types.DecimalType.of(38, 12);
 
-  private static final int UNSIGNED_LONG_DIGITS = 20;
   private static final int DOUBLE_BITS = 53;
   private static final int NANOS_PER_MICRO = 1_000;
   private static final String DATA_EXCEPTION = "22000";
@@ -38,23 +40,29 @@ final class JdbcTypes {
 
   /** The class of a source type, which determines its mapping. */
   enum Kind {
-    BOOLEAN,
-    INTEGER,
-    BIGINT,
-    UNSIGNED_BIGINT,
-    REAL,
-    DOUBLE,
-    DECIMAL,
+    BOOLEAN(SqlType.BOOLEAN),
+    INTEGER(SqlType.INTEGER),
+    BIGINT(SqlType.BIGINT),
+    UNSIGNED_BIGINT(SqlType.UBIGINT),
+    REAL(SqlType.FLOAT),
+    DOUBLE(SqlType.DOUBLE),
+    DECIMAL(SqlType.DECIMAL),
     /** A string that the database can compare with a parameter. */
-    VARCHAR,
-    TEXT,
-    BINARY,
-    UUID,
-    DATE,
-    TIME,
-    TIMESTAMP,
-    TIMESTAMPTZ,
-    UNSUPPORTED
+    VARCHAR(SqlType.VARCHAR),
+    TEXT(SqlType.VARCHAR),
+    BINARY(SqlType.BLOB),
+    UUID(SqlType.UUID),
+    DATE(SqlType.DATE),
+    TIME(SqlType.TIME),
+    TIMESTAMP(SqlType.TIMESTAMP),
+    TIMESTAMPTZ(SqlType.TIMESTAMPTZ),
+    UNSUPPORTED(SqlType.VARCHAR);
+
+    private final SqlType type;
+
+    Kind(SqlType type) {
+      this.type = type;
+    }
   }
 
   private JdbcTypes() {}
@@ -125,28 +133,13 @@ final class JdbcTypes {
   }
 
   static Type map(Kind kind, int precision, int scale) {
-    return switch (kind) {
-      case BOOLEAN -> Types.BooleanType.get();
-      case INTEGER -> Types.IntegerType.get();
-      case BIGINT -> Types.LongType.get();
-      case UNSIGNED_BIGINT -> Types.DecimalType.of(UNSIGNED_LONG_DIGITS, 0);
-      case REAL -> Types.FloatType.get();
-      case DOUBLE -> Types.DoubleType.get();
-      case DECIMAL ->
-          precision >= 1
-                  && precision <= DatabaseDialect.DECIMAL_DIGITS_MAX
-                  && scale >= 0
-                  && scale <= precision
-              ? Types.DecimalType.of(precision, scale)
-              : WIDE_DECIMAL;
-      case VARCHAR, TEXT, UNSUPPORTED -> Types.StringType.get();
-      case BINARY -> Types.BinaryType.get();
-      case UUID -> Types.UUIDType.get();
-      case DATE -> Types.DateType.get();
-      case TIME -> Types.TimeType.get();
-      case TIMESTAMP -> Types.TimestampType.withoutZone();
-      case TIMESTAMPTZ -> Types.TimestampType.withZone();
-    };
+    if (kind != Kind.DECIMAL) {
+      return IcebergTypeMapping.derived("", kind.type.sqlName(), new AtomicInteger());
+    }
+    boolean fits = precision >= 1 && precision <= DatabaseDialect.DECIMAL_DIGITS_MAX;
+    return fits && scale >= 0 && scale <= precision
+        ? Types.DecimalType.of(precision, scale)
+        : WIDE_DECIMAL;
   }
 
   /**

@@ -16,6 +16,7 @@ import dev.weir.engine.result.StoredResult;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.task.ClusterLimits;
 import dev.weir.engine.task.QueryCanceller;
+import dev.weir.types.ArrowTypeMapping;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -195,6 +196,7 @@ final class TrackedQuery implements QueryHandle {
     if (stored != null) {
       columns = stored.columns();
     }
+    ArrowTypeMapping.warningsOf(columns).forEach(this::warn);
     meter.percent(100);
     finish(QueryState.SUCCEEDED);
   }

@@ -6,9 +6,12 @@ import dev.weir.engine.federation.Conversion;
 import dev.weir.engine.federation.ExternalColumn;
 import dev.weir.engine.federation.ExternalRows;
 import dev.weir.sql.SqlText;
+import dev.weir.types.InvalidValueException;
 import dev.weir.types.SqlTypeNames;
+import dev.weir.types.TemporalValues;
+import dev.weir.types.TemporalValues.Infinity;
+import dev.weir.types.ValueConverter;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -16,7 +19,9 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.BitSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -29,8 +34,6 @@ import org.jspecify.annotations.Nullable;
 final class FetchedColumn {
   private static final int EXACT_DOUBLE_DIGITS = 15;
   private static final Pattern NUMBER = Pattern.compile("[\\d.]+");
-  private static final long MICROS_PER_SECOND = 1_000_000;
-  private static final long MICROS_PER_DAY = 86_400 * MICROS_PER_SECOND;
 
   private final String table;
   private final String name;
@@ -177,13 +180,15 @@ final class FetchedColumn {
       case Long whole -> appender.append(whole.longValue());
       case Float real -> appender.append(real.floatValue());
       case Double real -> appender.append(real.doubleValue());
-      case BigDecimal decimal -> appender.append(exact(decimal));
+      case BigDecimal decimal -> appender.append((BigDecimal) convert(decimal, source.type()));
       case String text -> appender.append(text);
       case UUID id -> appender.append(id);
       case LocalDate date -> appender.appendEpochDays(epochDays(date));
       case LocalTime time ->
           appender.appendDayMicros(
-              time.equals(LocalTime.MAX) ? MICROS_PER_DAY : time.toNanoOfDay() / 1_000);
+              time.equals(LocalTime.MAX)
+                  ? TemporalValues.MICROS_PER_DAY
+                  : time.toNanoOfDay() / 1_000);
       case LocalDateTime time -> appender.appendEpochMicros(epochMicros(time, ZoneOffset.UTC));
       case OffsetDateTime time ->
           appender.appendEpochMicros(epochMicros(time.toLocalDateTime(), time.getOffset()));
@@ -192,38 +197,26 @@ final class FetchedColumn {
     };
   }
 
-  private BigDecimal exact(BigDecimal value) {
-    Types.DecimalType type = (Types.DecimalType) source.type();
-    BigDecimal scaled = value.setScale(type.scale(), RoundingMode.DOWN);
-    if (scaled.compareTo(value) != 0 || scaled.precision() > type.precision()) {
+  private Object convert(Object value, Type type) {
+    try {
+      return Objects.requireNonNull(ValueConverter.convert(value, type));
+    } catch (InvalidValueException invalid) {
       throw outOfRange();
     }
-    return scaled;
   }
 
-  /**
-   * Converts a date to epoch days. DuckDB represents infinity as the largest integer and -infinity
-   * as its negation.
-   */
   private int epochDays(LocalDate date) {
-    if (date.equals(LocalDate.MAX) || date.equals(LocalDate.MIN)) {
-      return date.getYear() > 0 ? Integer.MAX_VALUE : -Integer.MAX_VALUE;
-    }
-    if (Math.abs(date.toEpochDay()) >= Integer.MAX_VALUE) {
-      throw outOfRange();
-    }
-    return (int) date.toEpochDay();
+    boolean infinite = date.equals(LocalDate.MAX) || date.equals(LocalDate.MIN);
+    return (int) convert(infinite ? Infinity.of(date.getYear()) : date, Types.DateType.get());
   }
 
   private long epochMicros(LocalDateTime time, ZoneOffset offset) {
-    if (time.equals(LocalDateTime.MAX) || time.equals(LocalDateTime.MIN)) {
-      return time.getYear() > 0 ? Long.MAX_VALUE : -Long.MAX_VALUE;
-    }
-    long seconds = time.toEpochSecond(offset);
-    if (Math.abs(seconds) >= Long.MAX_VALUE / MICROS_PER_SECOND) {
-      throw outOfRange();
-    }
-    return seconds * MICROS_PER_SECOND + time.getNano() / 1_000;
+    boolean infinite = time.equals(LocalDateTime.MAX) || time.equals(LocalDateTime.MIN);
+    Object value =
+        infinite
+            ? Infinity.of(time.getYear())
+            : time.truncatedTo(ChronoUnit.MICROS).atOffset(offset);
+    return (long) convert(value, Types.TimestampType.withZone());
   }
 
   /**

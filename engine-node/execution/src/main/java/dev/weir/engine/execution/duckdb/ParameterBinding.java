@@ -3,8 +3,6 @@ package dev.weir.engine.execution.duckdb;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +25,6 @@ public final class ParameterBinding {
         case null -> statement.setObject(i + 1, null);
         case byte[] bytes -> statement.setBytes(i + 1, bytes);
         case Instant instant -> statement.setObject(i + 1, instant.atOffset(ZoneOffset.UTC));
-        case LocalDate date -> statement.setObject(i + 1, date);
-        case LocalDateTime time -> statement.setObject(i + 1, time);
         default -> statement.setObject(i + 1, value);
       }
     }

@@ -8,8 +8,6 @@ import java.util.Optional;
 
 /** Names and looks up the types that {@code pg_type} lists. Stateless. */
 final class CatalogTypes {
-  /** PostgreSQL adds the size of a value's header to a type modifier. */
-  private static final int MODIFIER_OFFSET = 4;
 
   private static final int SCALE_BITS = 16;
 
@@ -30,10 +28,11 @@ final class CatalogTypes {
     if (type == null) {
       return oid == 0 ? "-" : "???";
     }
-    if (modifier < MODIFIER_OFFSET || (type != PgType.NUMERIC && type != PgType.NUMERIC_ARRAY)) {
+    if (modifier < PgColumn.MODIFIER_OFFSET
+        || (type != PgType.NUMERIC && type != PgType.NUMERIC_ARRAY)) {
       return type.displayName();
     }
-    int digits = modifier - MODIFIER_OFFSET;
+    int digits = modifier - PgColumn.MODIFIER_OFFSET;
     return "numeric(%d,%d)%s"
         .formatted(
             digits >> SCALE_BITS, digits % (1 << SCALE_BITS), type == PgType.NUMERIC ? "" : "[]");

@@ -19,8 +19,6 @@ import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.Float4Vector;
 import org.apache.arrow.vector.Float8Vector;
 import org.apache.arrow.vector.IntVector;
-import org.apache.arrow.vector.UInt1Vector;
-import org.apache.arrow.vector.UInt4Vector;
 import org.apache.arrow.vector.UInt8Vector;
 import org.jspecify.annotations.Nullable;
 
@@ -57,8 +55,6 @@ final class NumberFormats {
         yield integer(row -> data.getInt(row * Integer.BYTES), type, binary);
       }
       case BigIntVector v -> integer(VectorBytes.longs(v), type, binary);
-      case UInt1Vector v -> integer(row -> Byte.toUnsignedInt(v.get(row)), type, binary);
-      case UInt4Vector v -> integer(row -> Integer.toUnsignedLong(v.get(row)), type, binary);
       case BaseIntVector v -> integer(v::getValueAsLong, type, binary);
       case Float4Vector v -> binary ? real(v::get, type) : (row, out) -> text(v.get(row), out);
       case Float8Vector v -> {

@@ -22,7 +22,7 @@ public record PgColumn(String name, PgType type, int modifier) {
   public static final String TYPE_KEY = "weir:postgres-type";
 
   /** PostgreSQL adds the size of a value's header to the modifier of a numeric. */
-  private static final int MODIFIER_OFFSET = 4;
+  public static final int MODIFIER_OFFSET = 4;
 
   /** Returns the column for a DuckDB type name as DESCRIBE prints it. */
   public static PgColumn of(String name, String sqlType) {
