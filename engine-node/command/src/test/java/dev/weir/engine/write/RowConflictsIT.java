@@ -149,6 +149,30 @@ class RowConflictsIT {
     assertThat(runOvertaken(sql, "OPTIMIZE TABLE t")).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          t.id = s.k | 1
+          k = id AND (n >= 0 OR n IS NULL) | 1
+          t.id + 100 = s.k | 2
+          t.id != s.k AND t.n = 10 | 2
+          NOT t.id = s.k AND t.n = 10 | 2
+          t.id = s.other | 2
+          """)
+  void shouldRepeatAMergeUnlessItJoinsOnTheInsertedKey(String condition, int runs)
+      throws Exception {
+    create("PRIMARY KEY", 2);
+    String merge =
+        "MERGE INTO t USING (SELECT 200 AS other), (SELECT 300 AS k) s ON "
+            + condition
+            + " WHEN NOT MATCHED THEN INSERT VALUES (k, 1)";
+
+    assertThat(runOvertaken(merge, "INSERT INTO t VALUES (200, 10)")).isEqualTo(runs);
+    assertThat(db.rows("SELECT id FROM t WHERE id = 300")).hasSize(2 - runs);
+  }
+
   @Test
   void shouldNotInsertIntoAColumnThatWasReplaced() throws Exception {
     create("", 2);

@@ -47,7 +47,12 @@ record MergeSource(
     // The command parser ends the source before a set operator.
     Query.Select query = (Query.Select) sql.parse(sessions);
     FromItem item = query.from();
-    if (item instanceof FromItem.Join) {
+    if (item instanceof FromItem.Join join) {
+      if (join.pairing() == FromItem.Pairing.CROSS
+          && text.outerTokens().stream().anyMatch(token -> token.isSymbol(','))) {
+        // A comma list is invalid in parentheses, so it is materialized under its last name.
+        return new MergeSource(text, nameOf(join.right()), true, Map.of());
+      }
       requireRepeatable(query, text);
       return new MergeSource(text, null, false, Map.of());
     }

@@ -6,6 +6,9 @@ import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.MergeClause;
 import dev.weir.engine.analyzer.command.MergeClause.Match;
 import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Operator;
+import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.file.DuplicateKey;
@@ -13,15 +16,12 @@ import dev.weir.engine.write.table.Isolation;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
-import dev.weir.sql.TokenSpan;
 import dev.weir.types.SqlTypeNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.iceberg.Table;
@@ -42,6 +42,7 @@ final class MergeStatement implements RowChanges {
   private final TableLayout layout;
   private final TargetReference target;
   private final MergeSource source;
+  private final SessionOpener sessions;
 
   /** The source's column names; empty unless a clause or a parameter type depends on them. */
   private final List<String> sourceColumns;
@@ -54,6 +55,7 @@ final class MergeStatement implements RowChanges {
       QueryContext context) {
     this.merge = merge;
     this.layout = layout;
+    this.sessions = sessions;
     this.source = MergeSource.of(merge, sessions);
     this.target =
         TargetReference.of(name, merge.alias(), source.materialized() ? null : merge.source());
@@ -78,26 +80,70 @@ final class MergeStatement implements RowChanges {
             .anyMatch(
                 each ->
                     each.match() == Match.NOT_MATCHED_BY_SOURCE
-                        || (each.inserts() && !joinsOnKey()));
+                        || (each.inserts() && !joinsOnKey(each)));
     return Isolation.of(readsAbsence || references > generated)
         .overriddenBy(table, TableProperties.MERGE_ISOLATION_LEVEL);
   }
 
   /** Returns whether the key check finds a matching row that was inserted concurrently. */
-  private boolean joinsOnKey() {
-    Set<String> joined = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    joined.addAll(merge.using());
-    TokenSpan on = TokenSpan.of(merge.on() == null ? "" : merge.on().text());
-    String qualifier = Objects.requireNonNullElse(merge.alias(), merge.table().name());
-    for (int i = 0; i < on.size(); i++) {
-      if (!on.is(i - 1, ".") || on.at(i - 2).isNamed(qualifier)) {
-        joined.add(on.get(i).value());
-      }
+  private boolean joinsOnKey(MergeClause insert) {
+    return !layout.keyColumns().isEmpty()
+        && layout.keyColumns().stream().allMatch(key -> joinsOn(key, insert));
+  }
+
+  /** Returns whether the join equates the column with the value that the clause inserts into it. */
+  private boolean joinsOn(String key, MergeClause insert) {
+    SqlSlice value = values(insert).get(key);
+    String copied = copiedColumns(insert).get(key);
+    ComposedSql sql = new ComposedSql().add("SELECT ");
+    if (copied != null) {
+      sql.add(source.column(copied));
+    } else if (value != null && !value.isDefault()) {
+      sql.add("(").add(value).add("\n)");
+    } else {
+      return false;
     }
-    boolean equalities =
-        on.stream()
-            .noneMatch(token -> token.is("OR") || token.is("BETWEEN") || token.isSymbolIn("<>"));
-    return equalities && !layout.keyColumns().isEmpty() && joined.containsAll(layout.keyColumns());
+    if (merge.on() != null) {
+      sql.add(" WHERE (").add(merge.on()).add("\n)");
+    }
+    Query.Select select = (Query.Select) sql.parse(sessions);
+    Expr inserted = select.items().getFirst();
+    return select.where() == null
+        ? merge.using().stream().anyMatch(key::equalsIgnoreCase)
+            && key.equalsIgnoreCase(columnName(inserted, source.alias()))
+        : equates(select.where(), key, inserted);
+  }
+
+  private boolean equates(Expr condition, String key, Expr inserted) {
+    if (!(condition instanceof Expr.Operation(_, Operator operator, List<Expr> operands))) {
+      return false;
+    }
+    if (operator == Operator.AND) {
+      return operands.stream().anyMatch(each -> equates(each, key, inserted));
+    }
+    return (operator == Operator.EQUAL || operator == Operator.NOT_DISTINCT_FROM)
+        && operands.stream().anyMatch(each -> isTargetColumn(each, key))
+        && operands.stream()
+            .anyMatch(each -> !isTargetColumn(each, key) && isSameValue(each, inserted));
+  }
+
+  private boolean isTargetColumn(Expr expression, String column) {
+    return column.equalsIgnoreCase(
+        columnName(expression, Objects.requireNonNullElse(merge.alias(), merge.table().name())));
+  }
+
+  private boolean isSameValue(Expr first, Expr second) {
+    String name = columnName(first, source.alias());
+    return first.isSameAs(second)
+        || (name != null && name.equalsIgnoreCase(columnName(second, source.alias())));
+  }
+
+  /** Returns the name of a column that is unqualified or belongs to {@code table}, or else null. */
+  private static @Nullable String columnName(Expr expression, @Nullable String table) {
+    return expression instanceof Expr.Column(_, List<String> path)
+            && (path.size() == 1 || path.get(path.size() - 2).equalsIgnoreCase(table))
+        ? path.getLast()
+        : null;
   }
 
   @Override
