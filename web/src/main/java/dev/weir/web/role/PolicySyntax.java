@@ -36,6 +36,6 @@ final class PolicySyntax {
         return Optional.of("it must be a single expression without parameters");
       }
     }
-    return tokens.isBalanced() ? Optional.empty() : Optional.of("a parenthesis is not closed");
+    return tokens.isBalanced() ? Optional.empty() : Optional.of("a bracket is not closed");
   }
 }

@@ -18,7 +18,16 @@ import org.jspecify.annotations.Nullable;
 /** Parses INSERT, COPY and TRUNCATE. Stateless. */
 final class DataParser {
   private static final Set<String> QUERY_KEYWORDS =
-      Set.of("SELECT", "VALUES", "FROM", "WITH", "TABLE", "PIVOT", "UNPIVOT");
+      Set.of(
+          "SELECT",
+          "VALUES",
+          "FROM",
+          "WITH",
+          "TABLE",
+          "PIVOT",
+          "UNPIVOT",
+          "PIVOT_WIDER",
+          "PIVOT_LONGER");
 
   private DataParser() {}
 

@@ -3,14 +3,11 @@ package dev.weir.engine.analyzer.command;
 import dev.weir.engine.analyzer.command.ShowCommand.Subject;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenCursor;
-import java.util.Set;
 import org.apache.iceberg.catalog.Namespace;
 import org.jspecify.annotations.Nullable;
 
 /** Parses SHOW and DESCRIBE. Stateless. */
 final class ShowParser {
-  private static final Set<String> QUERY_KEYWORDS =
-      Set.of("SELECT", "VALUES", "FROM", "WITH", "PIVOT", "UNPIVOT");
 
   private ShowParser() {}
 
@@ -85,8 +82,7 @@ final class ShowParser {
   static Command describe(TokenCursor reader) {
     reader.next();
     Token first = reader.peek();
-    if (first.isSymbol('(')
-        || (first.kind() == Token.Kind.WORD && QUERY_KEYWORDS.contains(first.upper()))) {
+    if (first.isSymbol('(') || (DataParser.startsQuery(first) && !first.isWord("TABLE"))) {
       return new ShowCommand.DescribeQuery(SqlSlice.readToEnd(reader, "a query"));
     }
     reader.accept("TABLE");

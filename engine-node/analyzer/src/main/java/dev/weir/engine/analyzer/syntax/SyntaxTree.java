@@ -8,11 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.weir.contracts.hash.Sha256;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -72,7 +69,8 @@ public record SyntaxTree(
       List<Query> statements = new ArrayList<>();
       parsed.path("statements").forEach(each -> statements.add(NodeReader.read(each.path("node"))));
       Failure failure = parsed.path("error").asBoolean() ? failureOf(parsed) : null;
-      return new SyntaxTree(List.copyOf(statements), failure, fingerprintOf(json), json.length());
+      return new SyntaxTree(
+          List.copyOf(statements), failure, Sha256.hex(withoutLocations(json)), json.length());
     } catch (JsonProcessingException e) {
       throw nestedTooDeeply(e);
     }
@@ -140,14 +138,5 @@ public record SyntaxTree(
       end++;
     }
     return end;
-  }
-
-  private static String fingerprintOf(String json) {
-    try {
-      byte[] normal = withoutLocations(json).getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(normal));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
-    }
   }
 }
