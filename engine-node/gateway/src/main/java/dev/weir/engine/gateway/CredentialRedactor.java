@@ -18,10 +18,12 @@ final class CredentialRedactor {
 
   private static final String MARK = "<redacted>";
 
+  /** Does not match a script, whose later statements may be of any kind. */
   private static final Pattern DATA_STATEMENT =
       Pattern.compile(
-          "[\\s(]*+(SELECT|WITH|FROM|VALUES|INSERT|UPDATE|DELETE|MERGE|EXPLAIN)\\b",
+          "[\\s(]*+(SELECT|WITH|FROM|VALUES|INSERT|UPDATE|DELETE|MERGE|EXPLAIN)\\b[^;]*+[;\\s]*+",
           Pattern.CASE_INSENSITIVE);
+
   private static final Pattern KEYWORD =
       Pattern.compile(
           "\\b(connection|stream|attach|identified)\\b|secret|password|credential|access_key",
@@ -46,7 +48,7 @@ final class CredentialRedactor {
     boolean suspect =
         history == null
             ? state.isFinal()
-                && !DATA_STATEMENT.matcher(sql).lookingAt()
+                && !DATA_STATEMENT.matcher(sql).matches()
                 && KEYWORD.matcher(sql).find()
             : history == Descriptor.History.REDACTED && state != QueryState.SUCCEEDED;
     if (!suspect) {

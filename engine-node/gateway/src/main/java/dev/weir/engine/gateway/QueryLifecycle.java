@@ -17,6 +17,7 @@ import dev.weir.engine.task.EngineMetrics;
 import dev.weir.engine.task.QueryCanceller;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
@@ -99,15 +100,15 @@ final class QueryLifecycle {
             .findAny()
             .orElseGet(() -> definitions.resolve(null));
     // The registry retains the request, so it must not hold an oversized statement.
-    String sql =
-        reason.code() == ErrorCode.STATEMENT_TOO_LARGE
-            ? TrackedQuery.abbreviate(request.sql())
-            : request.sql();
-    refuse(register(request.withSql(sql), sql, definitions.limits(cluster)), reason);
+    String sql = TrackedQuery.abbreviate(request.sql());
+    QueryRequest retained = request.withSql(sql).withParameters(List.of());
+    refuse(register(retained, sql, definitions.limits(cluster)), reason);
   }
 
   /** Fails a registered query without running it. */
   void refuse(TrackedQuery query, WeirException reason) {
+    // A burst of refusals must not evict the results that other users are still reading.
+    query.expectSingleRead();
     executeInSpan(query, () -> execution.refuse(query, reason));
   }
 

@@ -15,8 +15,8 @@ public interface QueryGateway {
   /**
    * Submits a statement and returns immediately. It is parsed, queued and run on other threads.
    *
-   * @throws WeirException QUEUE_FULL, STATEMENT_TOO_LARGE or BAD_REQUEST; no query is created in
-   *     these cases
+   * @throws WeirException QUEUE_FULL, STATEMENT_TOO_LARGE or BAD_REQUEST; the refusal is recorded
+   *     in the history
    */
   QueryHandle submit(QueryRequest request);
 

@@ -60,8 +60,13 @@ final class CopyRunner {
     Descriptor statement =
         Refusals.recording(session, query.sql(), () -> executor.descriptor(query));
     if (statement.effect() != StatementEffect.READ_ONLY) {
-      throw new PgException(
-          SqlState.FEATURE_NOT_SUPPORTED, "COPY TO needs a query", "Copy a table or a SELECT.");
+      throw Refusals.recorded(
+          session,
+          query.sql(),
+          new PgException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "COPY TO needs a query",
+              "Copy a table or a SELECT."));
     }
     CopyWriter writer = new CopyWriter(copy.options(), session.timeZone());
     RowSink sink =

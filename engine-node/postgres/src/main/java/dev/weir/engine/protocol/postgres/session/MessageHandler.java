@@ -141,10 +141,13 @@ public final class MessageHandler {
       sourceOffset = statements.get(i).offset();
       Prepared statement = runner.prepare(statements.get(i).sql(), List.of());
       if (statement.parameterCount() > 0) {
-        throw new PgException(
-            SqlState.UNDEFINED_PARAMETER,
-            "the statement has parameters, but a simple query has no values for them",
-            "Use a prepared statement.");
+        throw Refusals.recorded(
+            session,
+            statements.get(i).sql(),
+            new PgException(
+                SqlState.UNDEFINED_PARAMETER,
+                "the statement has parameters, but a simple query has no values for them",
+                "Use a prepared statement."));
       }
       transaction.expectMore(i < statements.size() - 1);
       runner.execute(new Portal(statement, List.of(), Formats.TEXT), 0, true);
@@ -178,10 +181,13 @@ public final class MessageHandler {
     List<SqlScript.Statement> statements =
         Refusals.recording(session, parse.sql(), () -> split(parse.sql()));
     if (statements.size() > 1) {
-      throw new PgException(
-          SqlState.SYNTAX_ERROR,
-          "cannot insert multiple commands into a prepared statement",
-          "Prepare each statement on its own.");
+      throw Refusals.recorded(
+          session,
+          parse.sql(),
+          new PgException(
+              SqlState.SYNTAX_ERROR,
+              "cannot insert multiple commands into a prepared statement",
+              "Prepare each statement on its own."));
     }
     // The leading text stays, so that the position of a later error refers to the client's text.
     String sql =

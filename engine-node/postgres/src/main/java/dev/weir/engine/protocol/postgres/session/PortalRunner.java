@@ -209,9 +209,12 @@ final class PortalRunner {
   }
 
   private static String rowsTag(Portal portal, long rows) {
-    return portal.prepared().statement() instanceof ClientStatement.Show
-        ? "SHOW"
-        : "SELECT " + rows;
+    return switch (portal.prepared().statement()) {
+      case ClientStatement.Show _ -> "SHOW";
+      case ClientStatement.Sql sql when sql.descriptor().effect().writes() ->
+          sql.descriptor().commandTag(rows);
+      default -> "SELECT " + rows;
+    };
   }
 
   private PgRequest request(String sql) {
