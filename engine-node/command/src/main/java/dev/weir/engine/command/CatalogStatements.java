@@ -159,8 +159,7 @@ final class CatalogStatements {
     TemporaryNames.requireSession(name, context);
     Optional<Relation> existing = access.find(name, context);
     if (existing.isPresent() && create.ifNotExists()) {
-      progress.warn("The table " + name + " already exists, and was not changed.");
-      return new CommandOutput().add(0);
+      return CommandOutput.skipped("table " + name + " already exists");
     }
     if (existing.isPresent() && create.orReplace()) {
       access.require(name, RelationKind.TABLE, Privilege.DROP, context);

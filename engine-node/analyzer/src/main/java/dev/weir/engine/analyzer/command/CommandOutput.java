@@ -10,8 +10,13 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  *
  * @param affectedRows as in {@link CommandResult}
+ * @param skipped whether an update reports a status in place of its declared columns
  */
-public record CommandOutput(List<List<@Nullable Object>> rows, long affectedRows) {
+public record CommandOutput(List<List<@Nullable Object>> rows, long affectedRows, boolean skipped) {
+  public CommandOutput(List<List<@Nullable Object>> rows, long affectedRows) {
+    this(rows, affectedRows, false);
+  }
+
   public CommandOutput() {
     this(new ArrayList<>(), -1);
   }
@@ -26,6 +31,11 @@ public record CommandOutput(List<List<@Nullable Object>> rows, long affectedRows
     return new CommandOutput(List.of(List.of(rows)), rows);
   }
 
+  /** Returns the status of an update that IF NOT EXISTS skipped. Drivers receive the count 0. */
+  public static CommandOutput skipped(String status) {
+    return new CommandOutput(List.of(List.of(status)), -1, true);
+  }
+
   /** Appends a row. */
   public CommandOutput add(@Nullable Object... values) {
     List<@Nullable Object> row = new ArrayList<>();
@@ -38,7 +48,7 @@ public record CommandOutput(List<List<@Nullable Object>> rows, long affectedRows
 
   /** Returns the rows with their declared columns. */
   public CommandResult toResult(ResultShape shape) {
-    List<ResultColumn> columns = new ArrayList<>(shape.columns());
+    List<ResultColumn> columns = new ArrayList<>((skipped ? ResultShape.STATUS : shape).columns());
     if (!rows.isEmpty() && rows.getFirst().size() > columns.size()) {
       columns.addAll(shape.details());
     }
