@@ -186,6 +186,16 @@ class RowConflictsIT {
   }
 
   @Test
+  void shouldReportAStatusIfTheTableToCreateExists() throws Exception {
+    create("", 2);
+
+    var result = db.run("CREATE TABLE IF NOT EXISTS t AS SELECT 1 AS id");
+
+    assertThat(result.columns().getFirst().name()).isEqualTo("status");
+    assertThat(result.rows()).containsExactly(List.of("table default.t already exists"));
+  }
+
+  @Test
   void shouldFollowTheIsolationLevelOfTheTable() throws Exception {
     create("PRIMARY KEY", 2);
     db.run("ALTER TABLE t SET ('write.update.isolation-level' = 'serializable')");

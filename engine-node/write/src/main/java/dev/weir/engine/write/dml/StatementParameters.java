@@ -45,10 +45,14 @@ public final class StatementParameters {
   /** Returns the parameter types in statement order; empty for most commands. */
   public List<String> types(Command command, QueryContext context) {
     return switch (command) {
-      case DataCommand.Insert insert when hasParameters(context) -> insert(insert, context);
-      case DataCommand.Update update when hasParameters(context) -> update(update, context);
-      case DataCommand.Delete delete when hasParameters(context) -> delete(delete, context);
-      case DataCommand.Merge merge when hasParameters(context) -> merge(merge, context);
+      case DataCommand data when hasParameters(context) ->
+          switch (data) {
+            case DataCommand.Insert insert -> insert(insert, context);
+            case DataCommand.Update update -> update(update, context);
+            case DataCommand.Delete delete -> delete(delete, context);
+            case DataCommand.Merge merge -> merge(merge, context);
+            case DataCommand.Copy _, DataCommand.Truncate _ -> List.of();
+          };
       case TableCommand.CreateTableAs create when !create.query().parameters().isEmpty() ->
           inferTypes(new ComposedSql().add(create.query()), Map.of(), context);
       default -> List.of();
