@@ -80,15 +80,19 @@ public record ColumnFormat(
    * @param read the result of {@link #read} for {@code text}
    */
   @Nullable String describeLoss(String text, String read) {
-    return switch (sqlType) {
+    boolean single = sqlType == SqlType.FLOAT;
+    return switch (sqlType.family()) {
       case DECIMAL -> isRescaled(text, read) ? rounded("column with a larger scale") : null;
-      case FLOAT -> NumberValues.isRounded(read, true) ? rounded("DOUBLE column") : null;
-      case DOUBLE -> NumberValues.isRounded(read, false) ? rounded("DECIMAL column") : null;
-      case TIME, TIMESTAMP, TIMESTAMPTZ ->
+      case FLOATING ->
+          NumberValues.isRounded(read, single)
+              ? rounded(single ? "DOUBLE column" : "DECIMAL column")
+              : null;
+      case TIME, TIMESTAMP ->
           TemporalValues.hasNanos(text)
               ? "is truncated to microseconds, the precision of " + type + "."
               : describeZoneLoss(text);
-      default -> null;
+      case BOOLEAN, INTEGER, STRING, BINARY, BITS, DATE, INTERVAL, LIST, MAP, STRUCT, UNION, NULL ->
+          null;
     };
   }
 

@@ -72,7 +72,10 @@ final class TypeParser {
     tokens.expect('(');
     List<Member> members = new ArrayList<>();
     do {
-      String name = lenient ? printedFieldName() : tokens.name("the name of a field");
+      String name =
+          kind.equals("TUPLE")
+              ? ""
+              : lenient ? printedFieldName() : tokens.name("the name of a field");
       members.add(new Member(name, type(depth + 1)));
     } while (tokens.accept(','));
     tokens.expect(')');

@@ -102,6 +102,7 @@ public final class ArrowTypeMapping {
     String warning = "The times in column %s lose their UTC offset. Cast the column to VARCHAR.";
     return columns.stream()
         .filter(column -> column.type().contains(SqlType.TIMETZ.sqlName()))
+        .filter(column -> SqlType.TIMETZ.occursIn(TypeName.parseLenient(column.type())))
         .map(column -> warning.formatted(column.name()))
         .toList();
   }

@@ -52,7 +52,7 @@ public final class IcebergTypeMapping {
     return switch (type.storage()) {
       case Storage.Native _ when !name.numbers().isEmpty() && type == SqlType.DECIMAL ->
           decimal(column, name.numbers());
-      case Storage.Native _ when !name.numbers().isEmpty() && type == SqlType.FLOAT ->
+      case Storage.Native _ when !name.numbers().isEmpty() && name.kind().equals("FLOAT") ->
           floating(column, name.numbers());
       case Storage.Native stored -> stored.type();
       case Storage.Widened stored -> stored.type();

@@ -307,6 +307,16 @@ public enum SqlType {
     };
   }
 
+  /** Returns whether Weir can write a column of this Iceberg type, whatever its members are. */
+  public static boolean isWritable(Type type) {
+    return BY_ICEBERG.containsKey(type.typeId()) || type.isNestedType() || of(type) == BLOB;
+  }
+
+  /** Returns whether this is the named type or, at any depth, one of its members. */
+  public boolean occursIn(TypeName name) {
+    return of(name) == this || name.members().stream().anyMatch(each -> occursIn(each.type()));
+  }
+
   /** Returns the name that DuckDB prints, followed by the aliases. */
   public List<String> names() {
     return names;

@@ -81,7 +81,7 @@ public final class TemporalText {
     boolean beforeChrist = accept(" (BC)");
     long nanos = isDigit(position + 1) && (accept('T') || accept(' ')) ? time() : 0;
     beforeChrist = beforeChrist || accept(" BC");
-    ZoneOffset offset = offset();
+    ZoneOffset offset = position < text.length() ? offset() : null;
     beforeChrist = beforeChrist || accept(" BC");
     if (!isComplete() || nanos >= NANOS_PER_DAY || (beforeChrist && year <= 0)) {
       return Optional.empty();

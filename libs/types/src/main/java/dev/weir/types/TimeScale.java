@@ -24,6 +24,7 @@ public record TimeScale(long perSecond, boolean zoned) {
   public static final long SECONDS_PER_DAY = 86_400;
   public static final TimeScale MILLIS = new TimeScale(1_000, false);
   public static final TimeScale MICROS = new TimeScale(1_000_000, false);
+  public static final TimeScale NANOS = new TimeScale(NANOS_PER_SECOND, false);
 
   /** Returns the scale of a vector of times or timestamps. */
   public static TimeScale of(ValueVector vector) {

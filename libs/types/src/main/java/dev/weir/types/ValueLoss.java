@@ -101,7 +101,7 @@ public enum ValueLoss {
 
   /** Returns the same structure with every scalar except BLOB replaced by VARCHAR. */
   public static Type withTextLeaves(Type type) {
-    return switch (type.typeId()) {
+    return switch (SqlType.of(type).family()) {
       case LIST -> Types.ListType.ofOptional(0, withTextLeaves(type.asListType().elementType()));
       case MAP ->
           Types.MapType.ofOptional(
@@ -117,7 +117,7 @@ public enum ValueLoss {
                           Types.NestedField.optional(
                               field.fieldId(), field.name(), withTextLeaves(field.type())))
                   .toList());
-      case BINARY, FIXED -> type;
+      case BINARY -> type;
       default -> Types.StringType.get();
     };
   }

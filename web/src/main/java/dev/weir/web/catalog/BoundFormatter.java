@@ -17,16 +17,15 @@ final class BoundFormatter {
 
   /** Formats {@code value}, which is in Iceberg's internal representation of {@code type}. */
   static String of(Type type, Object value) {
-    boolean zoned = SqlType.of(type) == SqlType.TIMESTAMPTZ;
-    return switch (type.typeId()) {
+    boolean zoned = TimeScale.isZoned(SqlType.of(type).arrow());
+    TimeScale unit =
+        type.typeId() == Type.TypeID.TIMESTAMP_NANO ? TimeScale.NANOS : TimeScale.MICROS;
+    return switch (SqlType.of(type).family()) {
       case DATE -> TimeScale.date((Integer) value).toString();
       case TIME -> TimeScale.MICROS.time((Long) value).toString();
-      case TIMESTAMP ->
-          new TimeScale(TimeScale.MICROS.perSecond(), zoned).timestamp((Long) value).toString();
-      case TIMESTAMP_NANO ->
-          new TimeScale(TimeScale.NANOS_PER_SECOND, zoned).timestamp((Long) value).toString();
+      case TIMESTAMP -> new TimeScale(unit.perSecond(), zoned).timestamp((Long) value).toString();
       case DECIMAL -> ((BigDecimal) value).toPlainString();
-      case FIXED, BINARY ->
+      case BINARY ->
           truncate(HexFormat.of().formatHex(ByteBuffers.toByteArray((ByteBuffer) value)));
       default -> truncate(value.toString());
     };

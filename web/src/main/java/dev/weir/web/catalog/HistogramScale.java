@@ -33,7 +33,8 @@ record HistogramScale(BigDecimal width) {
         case FLOATING -> Optional.of(REAL);
         case DATE -> Optional.of(DATE);
         case TIMESTAMP -> Optional.of(TIMESTAMP);
-        default -> Optional.empty();
+        case BOOLEAN, STRING, BINARY, BITS, TIME, INTERVAL, LIST, MAP, STRUCT, UNION, NULL ->
+            Optional.empty();
       };
     }
 

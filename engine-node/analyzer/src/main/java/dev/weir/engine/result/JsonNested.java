@@ -48,15 +48,14 @@ final class JsonNested {
   static JsonColumn union(UnionVector vector) {
     List<FieldVector> members = vector.getChildrenFromFields();
     List<JsonColumn> columns = members.stream().map(JsonColumn::of).toList();
-    return (row, out) -> member(columns, vector.getTypeValue(row), row, out);
-  }
-
-  private static void member(List<JsonColumn> columns, int type, int row, JsonOutput out) {
-    if (type < 0 || type >= columns.size()) {
-      out.writeNull();
-    } else {
-      columns.get(type).write(row, out);
-    }
+    return (row, out) -> {
+      int type = vector.getTypeValue(row);
+      if (type < 0 || type >= columns.size()) {
+        out.writeNull();
+      } else {
+        columns.get(type).write(row, out);
+      }
+    };
   }
 
   static JsonColumn map(MapVector vector) {

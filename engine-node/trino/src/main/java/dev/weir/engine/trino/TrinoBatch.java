@@ -29,6 +29,7 @@ import org.apache.arrow.vector.IntVector;
 import org.apache.arrow.vector.IntervalMonthDayNanoVector;
 import org.apache.arrow.vector.TimeMicroVector;
 import org.apache.arrow.vector.TimeNanoVector;
+import org.apache.arrow.vector.TimeStampNanoVector;
 import org.apache.arrow.vector.TimeStampVector;
 import org.apache.arrow.vector.VarBinaryVector;
 import org.apache.arrow.vector.VarCharVector;
@@ -170,8 +171,10 @@ public final class TrinoBatch implements AutoCloseable {
       case TimeMicroVector times ->
           times.setSafe(index, TimeScale.MICROS.count(0, TrinoTemporal.time(text)));
       case TimeNanoVector times -> times.setSafe(index, TrinoTemporal.time(text));
+      case TimeStampNanoVector times ->
+          times.setSafe(index, TrinoTemporal.timestamp(text, TimeScale.NANOS));
       case TimeStampVector times ->
-          times.setSafe(index, TrinoTemporal.timestamp(text, TimeScale.of(times)));
+          times.setSafe(index, TrinoTemporal.timestamp(text, TimeScale.MICROS));
       case IntervalMonthDayNanoVector intervals -> {
         TrinoTemporal.Interval interval = TrinoTemporal.interval(text);
         intervals.setSafe(index, interval.months(), interval.days(), interval.nanos());

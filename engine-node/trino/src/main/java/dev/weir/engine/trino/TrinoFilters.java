@@ -184,7 +184,9 @@ final class TrinoFilters {
   }
 
   private Object timestamp(String text, boolean instant) {
-    TemporalText.DateTime parsed = TemporalText.parse(text);
+    // A region after the offset, as in +01:00[Europe/Paris], does not change the instant.
+    String iso = text.toUpperCase(Locale.ROOT).replaceFirst("(Z|[+-][\\d:]+)\\[.*]$", "$1");
+    TemporalText.DateTime parsed = TemporalText.parse(iso);
     if (!instant && !parsed.withOffset().getOffset().equals(ZoneOffset.UTC)) {
       throw new IllegalArgumentException("the column has no time zone");
     }

@@ -1,6 +1,8 @@
 package dev.weir.engine.load;
 
 import dev.weir.sql.SqlText;
+import dev.weir.types.SqlType;
+import dev.weir.types.SqlType.Family;
 import dev.weir.types.SqlTypeNames;
 import java.util.stream.Collectors;
 import org.apache.iceberg.types.Type;
@@ -21,11 +23,12 @@ final class NestedValueSql {
       return column;
     }
     return "CASE WHEN json_valid(%s) THEN %s ELSE CAST(%s AS %s) END"
-        .formatted(column, ofJson("CAST(" + column + " AS JSON)", type, 0), column, name(type));
+        .formatted(
+            column, ofJson("CAST(" + column + " AS JSON)", type, 0), column, SqlTypeNames.of(type));
   }
 
   private static String ofJson(String json, Type type, int depth) {
-    if (type.typeId() == TypeID.BINARY || type.typeId() == TypeID.FIXED) {
+    if (SqlType.of(type).family() == Family.BINARY) {
       return "from_base64(" + json + " ->> '$')";
     }
     if (type.typeId() == TypeID.STRING) {
@@ -34,17 +37,17 @@ final class NestedValueSql {
     if (type.typeId() == TypeID.DECIMAL) {
       // Cast from the number's text. Casting the JSON number directly would go through a double and
       // change its digits.
-      return "CAST((" + json + " ->> '$') AS " + name(type) + ")";
+      return "CAST((" + json + " ->> '$') AS " + SqlTypeNames.of(type) + ")";
     }
-    if (type.typeId() == TypeID.INTEGER || type.typeId() == TypeID.LONG) {
+    if (SqlType.of(type).family() == Family.INTEGER) {
       // An integer with more digits than a double can hold arrives as a JSON string (see
       // LongJsonNumbers). That string may have a fraction, so it is cast from its text.
       return ("CASE json_type(%1$s) WHEN 'VARCHAR' THEN CAST((%1$s ->> '$') AS %2$s)"
               + " ELSE CAST(%1$s AS %2$s) END")
-          .formatted(json, name(type));
+          .formatted(json, SqlTypeNames.of(type));
     }
     if (!needsTraversal(type)) {
-      return "CAST(" + json + " AS " + name(type) + ")";
+      return "CAST(" + json + " AS " + SqlTypeNames.of(type) + ")";
     }
     String each = "e" + depth;
     return switch (type.typeId()) {
@@ -56,7 +59,7 @@ final class NestedValueSql {
                   + " struct_pack(key := %s.key, value := %s)))")
               .formatted(
                   json,
-                  name(type.asMapType().keyType()),
+                  SqlTypeNames.of(type.asMapType().keyType()),
                   each,
                   each,
                   ofJson(each + ".value", type.asMapType().valueType(), depth + 1));
@@ -80,7 +83,7 @@ final class NestedValueSql {
             .collect(Collectors.joining(", "));
     return ("CASE WHEN json_type(%1$s) = 'OBJECT' AND list_has_all([%2$s], json_keys(%1$s))"
             + " THEN struct_pack(%3$s) ELSE CAST(%1$s AS %4$s) END")
-        .formatted(json, keys, members, name(type));
+        .formatted(json, keys, members, SqlTypeNames.of(type));
   }
 
   private static String member(String json, Types.NestedField field, int depth) {
@@ -95,15 +98,11 @@ final class NestedValueSql {
    * keys.
    */
   private static boolean needsTraversal(Type type) {
-    return switch (type.typeId()) {
-      case BINARY, FIXED, INTEGER, LONG, DECIMAL, STRUCT -> true;
+    return switch (SqlType.of(type).family()) {
+      case BINARY, INTEGER, DECIMAL, STRUCT -> true;
       case LIST -> needsTraversal(type.asListType().elementType());
       case MAP -> needsTraversal(type.asMapType().valueType());
       default -> false;
     };
-  }
-
-  private static String name(Type type) {
-    return SqlTypeNames.of(type);
   }
 }

@@ -3,6 +3,7 @@ package dev.weir.report.file;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.sql.SqlText;
+import dev.weir.sql.TypeName;
 import dev.weir.types.ArrowTypeMapping;
 import dev.weir.types.SqlType;
 import java.io.IOException;
@@ -161,10 +162,11 @@ public final class ResultFile implements AutoCloseable {
 
   /** Parquet has no type for NULL alone, and DuckDB would round a UHUGEINT to a DOUBLE. */
   private static String parquetValue(Field column, String alias) {
-    return column.getType() instanceof ArrowType.Null
-            || ArrowTypeMapping.nameOf(column).contains(SqlType.UHUGEINT.sqlName())
-        ? text(alias)
-        : alias;
+    String type = ArrowTypeMapping.nameOf(column);
+    if (SqlType.UHUGEINT.occursIn(TypeName.parseLenient(type))) {
+      return "CAST(%s AS %s)".formatted(alias, type.replaceAll("UHUGEINT(?=$|[,)\\[])", "VARCHAR"));
+    }
+    return column.getType() instanceof ArrowType.Null ? text(alias) : alias;
   }
 
   private static String csvName(String name) {
@@ -194,11 +196,9 @@ public final class ResultFile implements AutoCloseable {
 
   /** Returns whether spreadsheets have a native type other than text for the column. */
   private static boolean isScalar(Field column) {
-    return column.getDictionary() == null
-        && switch (column.getType().getTypeID()) {
-          case Bool, Int, FloatingPoint, Decimal, Date, Timestamp -> true;
-          default -> false;
-        };
+    SqlType type = SqlType.of(ArrowTypeMapping.nameOf(column));
+    boolean number = type.isNumber() && type != SqlType.BIGNUM && column.getDictionary() == null;
+    return number || type.hasDate() || type == SqlType.BOOLEAN;
   }
 
   private static String text(String alias) {

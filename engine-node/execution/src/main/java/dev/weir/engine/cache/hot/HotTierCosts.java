@@ -2,6 +2,8 @@ package dev.weir.engine.cache.hot;
 
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.planner.PlannedTable;
+import dev.weir.types.SqlType;
+import dev.weir.types.SqlType.Family;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.iceberg.DataFile;
@@ -94,9 +96,7 @@ final class HotTierCosts {
   }
 
   private static boolean isText(Type type) {
-    return switch (type.typeId()) {
-      case STRING, BINARY, FIXED, UUID -> true;
-      default -> type.isNestedType();
-    };
+    Family family = SqlType.of(type).family();
+    return family == Family.STRING || family == Family.BINARY || type.isNestedType();
   }
 }

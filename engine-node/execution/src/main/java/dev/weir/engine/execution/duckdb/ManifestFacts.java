@@ -3,6 +3,7 @@ package dev.weir.engine.execution.duckdb;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.sql.SqlText;
+import dev.weir.types.SqlType;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,8 +29,8 @@ final class ManifestFacts {
    * entry.
    */
   static boolean mayHaveNan(ContentFile<?> file, NestedField column) {
-    return switch (column.type().typeId()) {
-      case FLOAT, DOUBLE ->
+    return switch (SqlType.of(column.type()).family()) {
+      case FLOATING ->
           file.nanValueCounts() == null
               || file.nanValueCounts().getOrDefault(column.fieldId(), 1L) != 0;
       case STRUCT, LIST, MAP ->

@@ -1,8 +1,10 @@
 package dev.weir.engine.execution.duckdb;
 
+import java.sql.Date;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +27,19 @@ public final class ParameterBinding {
         case null -> statement.setObject(i + 1, null);
         case byte[] bytes -> statement.setBytes(i + 1, bytes);
         case Instant instant -> statement.setObject(i + 1, instant.atOffset(ZoneOffset.UTC));
+        case LocalDate date -> statement.setObject(i + 1, proleptic(date));
         default -> statement.setObject(i + 1, value);
       }
     }
+  }
+
+  /** The driver passes a LocalDate through the Julian calendar, which changes early dates. */
+  private static Date proleptic(LocalDate date) {
+    return new Date(0) {
+      @Override
+      public LocalDate toLocalDate() {
+        return date;
+      }
+    };
   }
 }

@@ -4,15 +4,18 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.types.ArrowTypeMapping;
 import dev.weir.types.ArrowValues;
-import dev.weir.types.ParameterValues;
 import dev.weir.types.SqlType;
+import dev.weir.types.TemporalValues;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.vector.DateMilliVector;
 import org.apache.arrow.vector.FieldVector;
@@ -110,17 +113,22 @@ final class FlightParameters {
     if (vector.isNull(row)) {
       return null;
     }
-    if (vector.getField().getDictionary() != null || vector.getField().getType().isComplex()) {
-      throw new WeirException(
-          ErrorCode.TYPE_MISMATCH,
-          "A nested or dictionary-encoded parameter cannot be bound.",
-          "Bind a plain string, and cast it in the statement.");
-    }
-    Object value = new ArrowValues(new MapDictionaryProvider(), _ -> {}).of(vector).read(row);
-    return ParameterValues.of(
-        vector instanceof DateMilliVector && value instanceof LocalDateTime time
-            ? time.toLocalDate()
-            : Objects.requireNonNull(value));
+    Field field = vector.getField();
+    boolean plain = field.getDictionary() == null && !field.getType().isComplex();
+    Object value =
+        plain ? new ArrowValues(new MapDictionaryProvider(), _ -> {}).of(vector).read(row) : null;
+    return switch (value) {
+      case Float number -> number.doubleValue();
+      case BigInteger number -> new BigDecimal(number);
+      case LocalDateTime time when vector instanceof DateMilliVector -> time.toLocalDate();
+      case LocalTime _, TemporalValues.Infinity _ -> value.toString();
+      case String _, Number _, Boolean _, Temporal _, byte[] _ -> value;
+      case null, default ->
+          throw new WeirException(
+              ErrorCode.TYPE_MISMATCH,
+              "The parameter " + field + " cannot be bound.",
+              "Bind a valid number, string, byte array, boolean, date or timestamp, without a dictionary, and cast it in the statement.");
+    };
   }
 
   /**

@@ -56,10 +56,8 @@ record ChangeSummary(
   }
 
   private static String bound(String function, NestedField column) {
-    Type.TypeID type = column.type().typeId();
-    boolean binary = type == Type.TypeID.BINARY || type == Type.TypeID.FIXED;
-    return (binary ? ", hex(%s(%s))" : ", %s(%s)::VARCHAR")
-        .formatted(function, SqlText.name(column.name()));
+    return ", "
+        + PrintedValue.sql(column.type(), function + "(" + SqlText.name(column.name()) + ")");
   }
 
   private static Expression range(ResultSet row, List<NestedField> key) throws SQLException {

@@ -2,6 +2,8 @@ package dev.weir.engine.write.file;
 
 import dev.weir.engine.execution.duckdb.PrintedValue;
 import dev.weir.engine.write.table.NestedFieldPaths;
+import dev.weir.types.SqlType;
+import dev.weir.types.SqlType.Family;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -9,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.iceberg.Schema;
-import org.apache.iceberg.types.Type.TypeID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,8 +79,8 @@ final class FileStatistics {
 
   private static boolean isMissing(
       Map<?, ?> column, NestedFieldPaths.Leaf leaf, FieldStatistics field) {
-    TypeID type = leaf.field().type().typeId();
-    boolean text = type == TypeID.STRING || type == TypeID.BINARY || type == TypeID.FIXED;
+    SqlType type = SqlType.of(leaf.field().type());
+    boolean text = type == SqlType.VARCHAR || type.family() == Family.BINARY;
     boolean exact =
         "true".equals(String.valueOf(column.get("min_is_exact")))
             && "true".equals(String.valueOf(column.get("max_is_exact")));

@@ -105,7 +105,7 @@ public final class SegmentFormat {
   }
 
   private static ArrowType arrowType(Type type) {
-    if (SqlType.of(type) == SqlType.UNKNOWN || type instanceof Types.TimestampNanoType) {
+    if (!SqlType.isWritable(type)) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "cannot stream rows into a table with a column of type " + type,

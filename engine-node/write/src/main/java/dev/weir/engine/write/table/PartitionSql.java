@@ -2,6 +2,7 @@ package dev.weir.engine.write.table;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.execution.duckdb.PrintedValue;
 import dev.weir.sql.SqlText;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -12,7 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.iceberg.PartitionField;
 import org.apache.iceberg.types.Type;
-import org.apache.iceberg.types.Type.TypeID;
 import org.apache.iceberg.util.BucketUtil;
 import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
@@ -142,11 +142,7 @@ public final class PartitionSql {
    * dev.weir.engine.execution.duckdb.PrintedValue} parses.
    */
   public static String printed(TableLayout layout, PartitionField field) {
-    TypeID type = layout.schema().findType(field.sourceId()).typeId();
-    String column = column(layout, field);
-    return type == TypeID.BINARY || type == TypeID.FIXED
-        ? "hex(" + column + ")"
-        : column + "::VARCHAR";
+    return PrintedValue.sql(layout.schema().findType(field.sourceId()), column(layout, field));
   }
 
   /** Returns the quoted path of the source column, which may be a nested field. */

@@ -56,7 +56,7 @@ public final class TypeWidening {
     }
     SqlType scalar = SqlType.of(type);
     return scalar.storage() instanceof Storage.Widened
-        || (!type.numbers().isEmpty() && scalar != SqlType.DECIMAL && scalar != SqlType.FLOAT);
+        || (!type.numbers().isEmpty() && scalar != SqlType.DECIMAL && !type.kind().equals("FLOAT"));
   }
 
   private static boolean widen(

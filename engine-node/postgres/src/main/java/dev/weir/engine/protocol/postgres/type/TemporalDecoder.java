@@ -1,25 +1,28 @@
 package dev.weir.engine.protocol.postgres.type;
 
-import dev.weir.types.ParameterValues;
 import dev.weir.types.PgType;
 import dev.weir.types.TemporalText;
 import dev.weir.types.TemporalText.DateTime;
 import dev.weir.types.TemporalValues.Infinity;
 import dev.weir.types.TimeScale;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
+import java.time.temporal.Temporal;
 import java.util.Locale;
 
 /**
- * Decodes dates, times, timestamps and intervals to {@link ParameterValues}.
+ * Decodes dates, times, timestamps and intervals to query parameters.
  *
  * @param zone the time zone of a {@code timestamptz} that has no offset
  */
 record TemporalDecoder(ZoneId zone) {
+  private static final int YEAR_MAX = 9999;
 
   private static final LocalDateTime EPOCH =
       LocalDate.ofEpochDay(TemporalEncoders.EPOCH_DAYS).atStartOfDay();
@@ -31,11 +34,11 @@ record TemporalDecoder(ZoneId zone) {
       return text;
     }
     if (type == PgType.DATE) {
-      return ParameterValues.of(parsed.local().toLocalDate());
+      return parameter(parsed.local().toLocalDate());
     }
     // Rounds to microseconds, as PostgreSQL does.
     LocalDateTime local = parsed.local().plusNanos(500).truncatedTo(ChronoUnit.MICROS);
-    return ParameterValues.of(
+    return parameter(
         type == PgType.TIMESTAMP ? local : new DateTime(local, parsed.offset()).toInstant(zone));
   }
 
@@ -43,12 +46,12 @@ record TemporalDecoder(ZoneId zone) {
     if (type == PgType.DATE) {
       int days = in.getInt();
       boolean infinite = days == Integer.MAX_VALUE || days == Integer.MIN_VALUE;
-      return ParameterValues.of(infinite ? Infinity.of(days) : EPOCH.toLocalDate().plusDays(days));
+      return parameter(infinite ? Infinity.of(days) : EPOCH.toLocalDate().plusDays(days));
     }
     long micros = in.getLong();
     if (type == PgType.INTERVAL) {
       // DuckDB reads each amount as a 32-bit number.
-      long seconds = micros / TemporalEncoders.MICROS_PER_SECOND;
+      long seconds = micros / TimeScale.MICROS.perSecond();
       return String.format(
           Locale.ROOT,
           "%d days %d months %d hours %d seconds %d microseconds",
@@ -56,15 +59,28 @@ record TemporalDecoder(ZoneId zone) {
           in.getInt(),
           seconds / 3_600,
           seconds % 3_600,
-          micros % TemporalEncoders.MICROS_PER_SECOND);
+          micros % TimeScale.MICROS.perSecond());
     }
     if (type == PgType.TIME) {
-      return ParameterValues.of(TimeScale.MICROS.time(micros));
+      return parameter(TimeScale.MICROS.time(micros));
     }
     if (micros == Long.MAX_VALUE || micros == Long.MIN_VALUE) {
-      return ParameterValues.of(Infinity.of(micros));
+      return parameter(Infinity.of(micros));
     }
     LocalDateTime time = EPOCH.plus(micros, ChronoUnit.MICROS);
-    return ParameterValues.of(type == PgType.TIMESTAMP ? time : time.toInstant(ZoneOffset.UTC));
+    return parameter(type == PgType.TIMESTAMP ? time : time.toInstant(ZoneOffset.UTC));
+  }
+
+  /**
+   * A date or timestamp retains its Java type, which prunes data files, unless its year is extreme.
+   * Any other value becomes a string, which DuckDB casts and checks.
+   */
+  private static Object parameter(Object value) {
+    Object local = value instanceof Instant instant ? instant.atOffset(ZoneOffset.UTC) : value;
+    boolean dated =
+        local instanceof Temporal time
+            && time.isSupported(ChronoField.YEAR)
+            && Math.abs(time.get(ChronoField.YEAR)) <= YEAR_MAX;
+    return dated ? value : value.toString().replace("+", "");
   }
 }

@@ -28,8 +28,6 @@ final class TemporalEncoders {
   /** The days from 1970-01-01 to 2000-01-01, from which PostgreSQL's binary formats count. */
   static final int EPOCH_DAYS = 10_957;
 
-  static final long MICROS_PER_SECOND = 1_000_000;
-
   private static final int NANO_DIGITS = 9;
 
   private TemporalEncoders() {}
@@ -123,10 +121,10 @@ final class TemporalEncoders {
 
   private static long binaryTimestamp(long epochSeconds, long nanos) {
     long seconds = epochSeconds - EPOCH_DAYS * SECONDS_PER_DAY;
-    if (Math.abs(seconds) >= Long.MAX_VALUE / MICROS_PER_SECOND) {
+    if (Math.abs(seconds) >= Long.MAX_VALUE / TimeScale.MICROS.perSecond()) {
       throw outOfRange();
     }
-    return seconds * MICROS_PER_SECOND + micros(nanos);
+    return seconds * TimeScale.MICROS.perSecond() + micros(nanos);
   }
 
   private static void timestamp(
