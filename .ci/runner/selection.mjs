@@ -37,8 +37,13 @@ export function tagOptions(tier, job) {
 /** @param {{seconds: number}[]} items */
 export const totalSeconds = (items) => items.reduce((sum, { seconds }) => sum + seconds, 0);
 
-/** Returns the scheduler slots that a job occupies. Pods miss their probes on a busy host. @param {Suite[]} job */
-export const slots = (job) => (job.some(({ kind }) => kind === 'E2E') ? 2 : 1);
+/**
+ * Returns the scheduler slots that a job occupies. On a busy host, pods miss their probes, and Trino fails the
+ * queries of a worker that does not respond for 20 s.
+ * @param {Suite[]} job
+ */
+export const slots = (job) =>
+  job.some((suite) => suite.kind === 'E2E' || matches('TrinoProcessesIT', suite)) ? 2 : 1;
 
 /**
  * Returns one shard, by longest-processing-time-first scheduling. Pod tests are distributed first, because

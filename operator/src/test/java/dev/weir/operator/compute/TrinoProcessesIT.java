@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -78,7 +80,9 @@ class TrinoProcessesIT {
         exchange.max-response-size: 1MB, query.client.timeout: 20m, query.schedule-split-batch-size: '8',
         query.min-schedule-split-batch-size: '8', iceberg.minimum-assigned-split-weight: '1'}""";
 
-  @TempDir static Path folder;
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  static Path folder;
+
   private final Deque<AutoCloseable> running = new ArrayDeque<>();
   private final TrustBundle trust = TrustBundle.create("ca", Instant.now(), Duration.ofDays(1));
   private final AtomicInteger decisions = new AtomicInteger();
@@ -187,7 +191,7 @@ class TrinoProcessesIT {
     second = startPod(WORKER, "second", SPEC);
     second.awaitReady();
     awaitWorkers(2);
-    // The scheduler caches the node list, so let another query show that it knows the worker.
+    // Splits follow a hash ring that is refreshed every 5 s, so wait until it has the worker.
     Eventually.holds(
         () -> {
           trino.run("SELECT sum(id) FROM weir.s.t");
@@ -197,7 +201,7 @@ class TrinoProcessesIT {
         "SELECT concat_ws(' ', node_id, state, cast(splits AS varchar)) FROM system.runtime.tasks WHERE query_id = '%s'"
             .formatted(scan.id());
     List<JsonNode> atJoin = trino.run(tasks);
-    while (!second.run("request.sh", "/v1/task?summarize").contains(scan.id())) {
+    while (!listTasks(second).contains(scan.id())) {
       assertThat(scan.hasMore()).as("the scan, whose tasks were %s at the join", atJoin).isTrue();
       scan.readMore();
     }
@@ -238,6 +242,17 @@ class TrinoProcessesIT {
     assertThat(broken.file("/dev/termination-log"))
         .content()
         .contains("'task.misspelt' was not used");
+  }
+
+  /** Repeats the request, because request.sh prints nothing after a timeout. */
+  private static String listTasks(TestingTrinoPod pod) throws Exception {
+    AtomicReference<String> tasks = new AtomicReference<>();
+    Eventually.holds(
+        () -> {
+          tasks.set(pod.run("request.sh", "/v1/task?summarize"));
+          assertThat(new ObjectMapper().readTree(tasks.get()).isArray()).as("a task list").isTrue();
+        });
+    return tasks.get();
   }
 
   private static List<Path> cachedFiles(TestingTrinoPod pod) throws IOException {
