@@ -54,8 +54,6 @@
           <argLine>${weir.jvm.args} -Xmx2g</argLine>
           <systemPropertyVariables>
             <weir.root>${maven.multiModuleProjectDirectory}</weir.root>
-            <!-- ManyDashboardsIT creates fewer dashboards unless the long tests run. -->
-            <weir.tests.excluded>${excludedGroups}</weir.tests.excluded>
             <!-- Use the JDK's TLS implementation, as the pods do. -->
             <io.netty.handler.ssl.noOpenSsl>true</io.netty.handler.ssl.noOpenSsl>
           </systemPropertyVariables>

@@ -63,7 +63,7 @@ export function installPrerequisites(tier) {
  */
 export function precompileCluster(tier) {
   if (!exists('go') || exists('micromamba')) return;
-  const programs = tier === 'long' || tier === 'all' ? ['./...', 'tool'] : ['./kubernetes'];
+  const programs = tier === 'standard' ? ['./kubernetes'] : ['./...', 'tool'];
   const go = ['go', 'list', '-export', '-deps', '-trimpath', '-gcflags=all=-dwarf=false', ...programs];
   const child = spawn('nice', ['-n', '19', ...go], {
     cwd: join(ROOT, 'e2e/cluster/go'),

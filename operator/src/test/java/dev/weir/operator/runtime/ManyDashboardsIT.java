@@ -11,19 +11,27 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests many dashboards on a real API server, with a fake web server that stores them. */
 class ManyDashboardsIT {
-  private static final int MANY =
-      System.getProperty("weir.tests.excluded", "").equals("long") ? 100 : 1000;
-
   private final TestingControlPlane controlPlane = TestingControlPlane.shared();
   private final KubernetesClient client = controlPlane.client();
 
   @Test
   void shouldApplyEachOnceAndWriteNothingWhenNothingChanges() throws Exception {
-    String namespace = controlPlane.namespace("many");
+    applyTwice(100);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldApplyAThousandDashboards() throws Exception {
+    applyTwice(1000);
+  }
+
+  private void applyTwice(int many) throws Exception {
+    String namespace = controlPlane.namespace("many-" + many);
     TestingResources.createWarehouse(client, "development", namespace);
     try (TestingWeb web = new TestingWeb();
         TestingKubelet unused = new TestingKubelet(client, namespace)) {
@@ -32,20 +40,20 @@ class ManyDashboardsIT {
         serve(namespace, web);
         first.reset();
         long begun = System.nanoTime();
-        for (int i = 1; i < MANY; i++) {
+        for (int i = 1; i < many; i++) {
           client.resource(dashboard(i)).inNamespace(namespace).create();
         }
-        awaitReady(namespace, MANY);
+        awaitReady(namespace, many);
         System.out.printf(
             Locale.ROOT,
             "FIGURE %d dashboards created and ready: %.1f s, %d requests to the API server (%s)%n",
-            MANY,
+            many,
             (System.nanoTime() - begun) / 1e9,
             first.total(),
             first);
         assertThat(operator.isReady()).isTrue();
       }
-      assertThat(web.writes()).hasSize(MANY).doesNotHaveDuplicates();
+      assertThat(web.writes()).hasSize(many).doesNotHaveDuplicates();
       Map<String, String> before = versions(namespace);
 
       // When a new operator reconciles all dashboards
@@ -54,11 +62,11 @@ class ManyDashboardsIT {
       try (RunningOperator operator = operator(namespace, web, second)) {
         Eventually.holds(
             () ->
-                assertThat(operator.succeeded("Dashboard")).isGreaterThanOrEqualTo((double) MANY));
+                assertThat(operator.succeeded("Dashboard")).isGreaterThanOrEqualTo((double) many));
         System.out.printf(
             Locale.ROOT,
             "FIGURE %d unchanged dashboards looked at: %.1f s, %d requests to the API server (%s)%n",
-            MANY,
+            many,
             (System.nanoTime() - begun) / 1e9,
             second.total(),
             second);
@@ -67,7 +75,7 @@ class ManyDashboardsIT {
 
       // Then
       assertThat(second.writes()).isZero();
-      assertThat(web.writes()).hasSize(MANY);
+      assertThat(web.writes()).hasSize(many);
       assertThat(versions(namespace)).isEqualTo(before);
     }
   }
