@@ -21,13 +21,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The contract on MySQL or MariaDB, and the cases that only InnoDB has. A subclass starts the
+ * The contract on MySQL or MariaDB, and the cases that only InnoDB has. A subclass selects the
  * server and calls {@link #openOn}.
  */
 abstract class InnoDbMetadataContractTest extends MetadataContractTest {
@@ -37,13 +36,6 @@ abstract class InnoDbMetadataContractTest extends MetadataContractTest {
   static void openOn(TestingMySqlServer started) throws SQLException {
     server = started;
     name = server.createDatabase();
-  }
-
-  @AfterAll
-  static void stopServer() {
-    if (server != null) {
-      server.close();
-    }
   }
 
   @Override

@@ -7,47 +7,41 @@ import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.testing.TestingPorts;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
-import org.junit.jupiter.api.AfterAll;
+import dev.weir.contracts.testing.TestingPostgresDatabase;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Runs the contract against a real PostgreSQL server. */
 class PostgresMetadataIT extends MetadataContractTest {
-  private static EmbeddedPostgres server;
+  private static TestingPostgresDatabase template;
+  private TestingPostgresDatabase postgres;
 
+  /** Migrates once for all tests, because the migrations take longer than a test. */
   @BeforeAll
-  static void startServer() throws IOException {
-    server = EmbeddedPostgres.start();
+  static void migrate() {
+    template = TestingPostgresDatabase.create();
+    MetadataDatabase.open(template.config(4)).close();
   }
 
-  @AfterAll
-  static void stopServer() throws IOException {
-    server.close();
-  }
-
-  /** Starts each test with an empty database, which the contract then opens. */
   @Override
   @BeforeEach
   void openDatabase() {
-    try (Connection connection = server.getPostgresDatabase().getConnection();
-        Statement statement = connection.createStatement()) {
-      statement.execute("DROP SCHEMA public CASCADE");
-      statement.execute("CREATE SCHEMA public");
-    } catch (SQLException e) {
-      throw new IllegalStateException(e);
-    }
+    postgres = template.copy();
     super.openDatabase();
   }
 
   @Override
+  @AfterEach
+  void closeDatabase() {
+    super.closeDatabase();
+    postgres.close();
+  }
+
+  @Override
   protected MetadataDatabase open() {
-    return MetadataDatabase.open(config("postgres", server.getPort()));
+    return MetadataDatabase.open(postgres.config(4));
   }
 
   private static DatabaseConfig config(String user, int port) {
@@ -57,7 +51,7 @@ class PostgresMetadataIT extends MetadataContractTest {
 
   @Test
   void shouldNotRevealThePasswordWhenLoginFails() {
-    assertThatThrownBy(() -> MetadataDatabase.open(config("nobody", server.getPort())))
+    assertThatThrownBy(() -> MetadataDatabase.open(config("nobody", postgres.port())))
         .isInstanceOfSatisfying(WeirException.class, e -> assertRefusal(e));
   }
 

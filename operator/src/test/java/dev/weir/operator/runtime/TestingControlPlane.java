@@ -2,6 +2,7 @@ package dev.weir.operator.runtime;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.weir.contracts.testing.SharedServer;
 import dev.weir.crds.kind.Kind;
 import dev.weir.e2e.cluster.ClusterSpec;
 import dev.weir.e2e.cluster.build.Progress;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
  */
 public final class TestingControlPlane implements AutoCloseable {
   private static final Path ROOT = Path.of(System.getProperty("weir.root", ".."));
-  private static TestingControlPlane shared;
+  private static final SharedServer<TestingControlPlane> SHARED =
+      new SharedServer<>(directory -> startWithCrds(), plane -> plane.cluster.close());
 
   private final LocalCluster cluster;
   private final KubernetesClient client;
@@ -39,13 +41,19 @@ public final class TestingControlPlane implements AutoCloseable {
   }
 
   /** Returns the shared control plane, starting it on first use. */
-  public static synchronized TestingControlPlane shared() {
-    if (shared == null) {
-      shared = new TestingControlPlane("op-" + ProcessHandle.current().pid());
-      Runtime.getRuntime().addShutdownHook(new Thread(shared.cluster::close));
-      shared.installCrds();
+  public static TestingControlPlane shared() {
+    return SHARED.get();
+  }
+
+  private static TestingControlPlane startWithCrds() {
+    TestingControlPlane plane = new TestingControlPlane("op-" + ProcessHandle.current().pid());
+    try {
+      plane.installCrds();
+      return plane;
+    } catch (RuntimeException e) {
+      plane.close();
+      throw e;
     }
-    return shared;
   }
 
   /** Starts a separate control plane without Weir's CRDs. The caller closes it. */

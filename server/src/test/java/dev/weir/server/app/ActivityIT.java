@@ -27,6 +27,7 @@ import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.PriceRepository;
 import dev.weir.database.activity.UsageRepository;
 import dev.weir.database.content.ContentRepository;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.web.api.activity.PriceRequest;
 import dev.weir.web.api.activity.UsageGroup;
 import dev.weir.web.api.activity.UsageMeasures;
@@ -62,7 +63,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests usage, prices, streams and column profiles against SQL on a real engine. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ActivityIT {
-  private static final Caller ADMIN = TestingLocal.ADMIN;
+  private static final Caller ADMIN = TestingQueryRunner.ADMIN;
   private static final Origin SALES = new Origin(Origin.Kind.DASHBOARD, "default/sales", "total");
 
   private TestingLocal local;
@@ -191,7 +192,8 @@ class ActivityIT {
   @Test
   void shouldPreferThePriceOfTheWarehouse() throws InterruptedException {
     Caller formula = new Caller("default", "=1+\"1\"", "", List.of(), true);
-    QueryStatus status = node.gateway().run(TestingLocal.request("SELECT max(id) FROM t")).status();
+    QueryStatus status =
+        node.gateway().run(TestingQueryRunner.request("SELECT max(id) FROM t")).status();
     node.metadata()
         .history()
         .record(

@@ -53,7 +53,7 @@ class BadInputIT {
 
   @AfterEach
   void shouldHaveChangedNothing() throws IOException {
-    assertThat(node.run("SELECT * FROM t")).isEqualTo("[[1,\"one\"]]");
+    assertThat(node.rows("SELECT * FROM t")).isEqualTo("[[1,\"one\"]]");
     assertThat(node.orphans()).isEmpty();
     assertThat(node.staged()).isEmpty();
   }
@@ -107,7 +107,7 @@ class BadInputIT {
 
     assertThat(failure.code()).as(failure.toString()).isIn(REFUSALS);
     assertThat(failure.getMessage()).doesNotContain("secret,").doesNotContain("root:");
-    assertThat(node.run("SHOW TABLES")).doesNotContain("\"u\"");
+    assertThat(node.rows("SHOW TABLES")).doesNotContain("\"u\"");
     assertThat(Files.exists(Path.of("/tmp/weir-x.csv"))).isFalse();
     try (var files = Files.list(folder)) {
       assertThat(files.map(file -> file.getFileName().toString()))
@@ -151,7 +151,7 @@ class BadInputIT {
       WeirException failure = failureOf(sql);
       assertThat(failure.code()).as(failure.toString()).isEqualTo(ErrorCode.TOO_MANY_COLUMNS);
     }
-    assertThat(node.run("SHOW TABLES")).doesNotContain("\"u\"");
+    assertThat(node.rows("SHOW TABLES")).doesNotContain("\"u\"");
   }
 
   @Test
@@ -163,7 +163,7 @@ class BadInputIT {
         .isEqualTo(ErrorCode.CYCLIC_VIEW);
     assertThat(failureOf("CREATE OR REPLACE VIEW a AS SELECT * FROM a").code())
         .isEqualTo(ErrorCode.CYCLIC_VIEW);
-    assertThat(node.run("SELECT id FROM b")).isEqualTo("[[1]]");
+    assertThat(node.rows("SELECT id FROM b")).isEqualTo("[[1]]");
     node.run("DROP VIEW b");
     node.run("DROP VIEW a");
   }
@@ -179,7 +179,7 @@ class BadInputIT {
             + " (3, '-infinity'::DOUBLE, 'infinity'::FLOAT, 0, -99999999999999999999999999999999999999),"
             + " (4, 0.0, 1e-45, 1, 0), (5, 1.7976931348623157e308, 3.4028235e38, -1, 1)");
 
-    assertThat(node.run("SELECT d, f, b, n FROM edges ORDER BY id"))
+    assertThat(node.rows("SELECT d, f, b, n FROM edges ORDER BY id"))
         .isEqualTo(
             "[[\"NaN\",\"NaN\",\"-9223372036854775808\",null],"
                 + "[\"Infinity\",\"-Infinity\",\"9223372036854775807\","
@@ -187,18 +187,18 @@ class BadInputIT {
                 + "[\"-Infinity\",\"Infinity\",0,\"-99999999999999999999999999999999999999\"],"
                 + "[0.0,1.4E-45,1,\"0\"],[1.7976931348623157E308,3.4028235E38,-1,\"1\"]]");
     // Pruning by min/max bounds must not drop values such as NaN, which the bounds do not cover.
-    assertThat(node.run("SELECT id FROM edges WHERE isnan(d)")).isEqualTo("[[1]]");
-    assertThat(node.run("SELECT id FROM edges WHERE d = 'nan'::DOUBLE")).isEqualTo("[[1]]");
-    assertThat(node.run("SELECT id FROM edges WHERE d > 1e308 ORDER BY id"))
+    assertThat(node.rows("SELECT id FROM edges WHERE isnan(d)")).isEqualTo("[[1]]");
+    assertThat(node.rows("SELECT id FROM edges WHERE d = 'nan'::DOUBLE")).isEqualTo("[[1]]");
+    assertThat(node.rows("SELECT id FROM edges WHERE d > 1e308 ORDER BY id"))
         .isEqualTo("[[1],[2],[5]]");
-    assertThat(node.run("SELECT id FROM edges WHERE d = 'infinity'::DOUBLE")).isEqualTo("[[2]]");
-    assertThat(node.run("SELECT id FROM edges WHERE d = 0")).isEqualTo("[[4]]");
+    assertThat(node.rows("SELECT id FROM edges WHERE d = 'infinity'::DOUBLE")).isEqualTo("[[2]]");
+    assertThat(node.rows("SELECT id FROM edges WHERE d = 0")).isEqualTo("[[4]]");
     assertThat(failureOf("UPDATE edges SET b = b + 1 WHERE id = 2").code())
         .isEqualTo(ErrorCode.VALUE_ERROR);
     assertThat(failureOf("INSERT INTO edges (id, b) VALUES (6, 1e300)").code())
         .isIn(ErrorCode.VALUE_ERROR, ErrorCode.TYPE_MISMATCH);
     node.run("INSERT INTO edges (id, d) VALUES (7, 1 / 0)");
-    assertThat(node.run("SELECT d FROM edges WHERE id = 7")).isEqualTo("[[\"Infinity\"]]");
+    assertThat(node.rows("SELECT d FROM edges WHERE id = 7")).isEqualTo("[[\"Infinity\"]]");
     assertThat(failureOf("INSERT INTO edges (id) VALUES (1 // 0)").code())
         .isEqualTo(ErrorCode.VALUE_ERROR);
     node.run("DROP TABLE edges PURGE");
@@ -219,16 +219,16 @@ class BadInputIT {
     node.run("INSERT INTO times VALUES " + values);
 
     assertThat(
-            node.run(
+            node.rows(
                 "SELECT count(*) FROM times JOIN (VALUES "
                     + values
                     + ") AS v(id, d, t, z, c) ON times.id = v.id AND times.d = v.d"
                     + " AND times.t = v.t AND times.z = v.z"
                     + " AND times.c IS NOT DISTINCT FROM v.c"))
         .isEqualTo("[[4]]");
-    assertThat(node.run("SELECT id FROM times WHERE t > TIMESTAMP '10000-01-01'"))
+    assertThat(node.rows("SELECT id FROM times WHERE t > TIMESTAMP '10000-01-01'"))
         .isEqualTo("[[4]]");
-    assertThat(node.run("SELECT id FROM times WHERE d < DATE '1000-01-01'")).isEqualTo("[[1]]");
+    assertThat(node.rows("SELECT id FROM times WHERE d < DATE '1000-01-01'")).isEqualTo("[[1]]");
     assertThat(failureOf("INSERT INTO times (id, t) VALUES (9, '2026-02-30')").code())
         .isEqualTo(ErrorCode.VALUE_ERROR);
     assertThat(failureOf("UPDATE times SET t = t + INTERVAL 1 DAY WHERE id = 4").code())
@@ -250,9 +250,9 @@ class BadInputIT {
     node.run("ALTER TABLE \"naïve 表\" RENAME COLUMN \"имя\" TO \"名前\"");
     node.run("CREATE VIEW \"視図\" AS SELECT \"名前\" FROM \"naïve 表\"");
 
-    assertThat(node.run("SELECT * FROM \"naïve 表\" ORDER BY 1"))
+    assertThat(node.rows("SELECT * FROM \"naïve 表\" ORDER BY 1"))
         .isEqualTo("[[1,\"𝔘ñï\"],[2,\"жук!\"]]");
-    assertThat(node.run("SELECT count(\"名前\") FROM \"視図\"")).isEqualTo("[[2]]");
+    assertThat(node.rows("SELECT count(\"名前\") FROM \"視図\"")).isEqualTo("[[2]]");
     WeirException near = failureOf("SELECT * FROM \"naive 表\"");
     assertThat(near.code()).isEqualTo(ErrorCode.TABLE_NOT_FOUND);
     assertThat(near.hint()).contains("naïve 表");
@@ -280,7 +280,7 @@ class BadInputIT {
   }
 
   private static WeirException failureOf(String sql) {
-    WeirException failure = catchThrowableOfType(WeirException.class, () -> node.run(sql));
+    WeirException failure = catchThrowableOfType(WeirException.class, () -> node.rows(sql));
     assertThat(failure)
         .as("failure of %s", sql.substring(0, Math.min(200, sql.length())))
         .isNotNull();

@@ -16,6 +16,7 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.stream.meta.MetaRecords;
 import dev.weir.engine.stream.runner.StreamRunner;
+import dev.weir.server.testing.TestingQueryRunner;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,7 +89,7 @@ class BucketStreamIT {
     assertThat(row.path("rejected_rows").asLong()).isEqualTo(1);
     assertThat(row.path("last_rejection").asText())
         .contains("a.csv", "line 3", "heavy", "rejects/");
-    assertThat(node.run("SELECT message FROM weir_streams.orders WHERE state = 'Rejected'"))
+    assertThat(node.rows("SELECT message FROM weir_streams.orders WHERE state = 'Rejected'"))
         .contains("weight");
     assertThat(
             node.metrics()
@@ -108,12 +109,12 @@ class BucketStreamIT {
     // When the bad file is corrected and the Stream is dropped
     streams.put("orders/m.csv", "id,kg\n8,80\n");
     streams.awaitRows("orders", "SELECT kg FROM orders WHERE id = 8", "[[80]]");
-    assertThat(node.run("DROP STREAM orders")).contains("stream orders dropped");
+    assertThat(node.rows("DROP STREAM orders")).contains("stream orders dropped");
 
     // Then only the rows remain
     assertThat(streams.show("orders")).isEmpty();
-    assertThat(node.run("SELECT count(*) FROM orders")).isEqualTo("[[4]]");
-    assertThat(node.run("SHOW TABLES FROM weir_streams")).doesNotContain("orders");
+    assertThat(node.rows("SELECT count(*) FROM orders")).isEqualTo("[[4]]");
+    assertThat(node.rows("SHOW TABLES FROM weir_streams")).doesNotContain("orders");
   }
 
   @ParameterizedTest
@@ -138,7 +139,7 @@ class BucketStreamIT {
         .isInstanceOfSatisfying(
             WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_RESOURCE))
         .hasMessageContaining(cause);
-    assertThat(node.node().engine().gateway().history(TestingLocal.ADMIN, 100).toString())
+    assertThat(node.node().engine().gateway().history(TestingQueryRunner.ADMIN, 100).toString())
         .doesNotContain("hunter2");
   }
 
@@ -164,15 +165,15 @@ class BucketStreamIT {
     streams.await("log", "phase", "Suspended");
     streams.put("log/b.csv", "n\n100\n");
     streams.put("log/a.csv", "n\n2\n");
-    assertThat(node.run("SELECT sum(n) FROM log")).isEqualTo("[[1]]");
+    assertThat(node.rows("SELECT sum(n) FROM log")).isEqualTo("[[1]]");
     streams.create("log", bucket("log", "", ""));
 
     streams.await("log", "warnings", "not loaded again: log/b.csv");
     streams.await("log", "offsets", "\"loadedFiles\":\"2\"");
-    assertThat(node.run("SELECT sum(n) FROM log")).isEqualTo("[[3]]");
+    assertThat(node.rows("SELECT sum(n) FROM log")).isEqualTo("[[3]]");
     MetaRecords records = new MetaRecords(meta(), "default");
     var before = List.of(records.find("stream", "log"), records.find("stream-status", "log"));
-    assertThat(node.run(TestingStreams.createSql("log", bucket("log", "", ""))))
+    assertThat(node.rows(TestingStreams.createSql("log", bucket("log", "", ""))))
         .contains("unchanged");
     // Another Stream measures several polls and status intervals.
     node.run("CREATE TABLE clock (n BIGINT)");
@@ -215,7 +216,7 @@ class BucketStreamIT {
 
     node.run("DROP TABLE weir_streams.loud");
     streams.await("loud", "error", "lists the loaded files, was dropped");
-    assertThat(node.run("DROP STREAM loud")).contains("stream loud dropped");
+    assertThat(node.rows("DROP STREAM loud")).contains("stream loud dropped");
   }
 
   @Test
@@ -233,7 +234,7 @@ class BucketStreamIT {
     streams.put("owned/a.csv", "n\n1\n");
 
     streams.await("owned", "error", "runs as olga, who is no longer an administrator");
-    assertThat(node.run("SELECT count(*) FROM owned")).isEqualTo("[[0]]");
+    assertThat(node.rows("SELECT count(*) FROM owned")).isEqualTo("[[0]]");
     streams.create("owned", bucket("owned", "", ""));
     streams.awaitRows("owned", "SELECT count(*) FROM owned", "[[1]]");
   }
@@ -282,8 +283,8 @@ class BucketStreamIT {
       }
     }
 
-    assertThat(node.run("SELECT count(*), count(DISTINCT n) FROM raced")).isEqualTo("[[400,400]]");
-    assertThat(node.node().engine().gateway().history(TestingLocal.ADMIN, 1_000))
+    assertThat(node.rows("SELECT count(*), count(DISTINCT n) FROM raced")).isEqualTo("[[400,400]]");
+    assertThat(node.node().engine().gateway().history(TestingQueryRunner.ADMIN, 1_000))
         .as("a runner lost the race")
         .anyMatch(query -> query.error() != null && query.error().code().endsWith("DUPLICATE"));
   }
@@ -326,7 +327,7 @@ class BucketStreamIT {
 
     streams.await("many", "offsets", "100001");
 
-    assertThat(node.run("FROM many")).isEqualTo("[[7]]");
+    assertThat(node.rows("FROM many")).isEqualTo("[[7]]");
     assertThat(new MetaRecords(meta(), "default").find("stream-status", "many").get().json())
         .hasSizeLessThan(1_000);
     node.run("DROP STREAM many");

@@ -33,7 +33,6 @@ import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
 import dev.weir.storage.s3.S3ObjectStore;
 import dev.weir.storage.s3.TestingS3Server;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -66,19 +65,16 @@ class ClusterBackupIT {
   private static final String TOTALS = "SELECT count(*), min(id), max(id) FROM orders";
   private static final BackupRequest KEEP_ALL = new BackupRequest("test", null, null, null);
   private static TestingS3Server s3;
-  private static EmbeddedPostgres postgres;
 
   @TempDir Path temp;
 
   @BeforeAll
-  static void startServers() throws Exception {
+  static void startServer() throws Exception {
     s3 = TestingS3Server.start();
-    postgres = EmbeddedPostgres.start();
   }
 
   @AfterAll
-  static void stopServers() throws Exception {
-    postgres.close();
+  static void stopServer() throws Exception {
     s3.close();
   }
 
@@ -136,7 +132,7 @@ class ClusterBackupIT {
 
     // When the cluster's backup is restored into a directory
     try (TestingLocal local = restoreLocally(backups, id)) {
-      assertThat(local.run(TOTALS)).isEqualTo("[[98,3,100]]");
+      assertThat(local.rows(TOTALS)).isEqualTo("[[98,3,100]]");
       assertThat(authenticate(local.node().meta(), adaToken).getName()).isEqualTo("ada");
       assertThat(authenticate(local.node().meta(), local.node().adminToken()).getAdmin()).isTrue();
       assertThat(auditIds(local.node().metadata().database())).containsAll(audit);
@@ -235,7 +231,7 @@ class ClusterBackupIT {
       log.awaitVisible(repeated);
       long last = repeated.channelOffset();
       assertThat(last).isBetween(beforeBackup, acknowledged.get());
-      assertThat(local.run("SELECT count(*), min(id), max(id) FROM events"))
+      assertThat(local.rows("SELECT count(*), min(id), max(id) FROM events"))
           .isEqualTo("[[%d,2,%d]]".formatted(last - 1, last));
     }
   }
@@ -282,7 +278,7 @@ class ClusterBackupIT {
       assertThat(auditIds(cluster.database())).isNotEmpty();
     }
     try (TestingLocal local = restoreLocally(backups, old.id())) {
-      assertThat(local.run(TOTALS)).isEqualTo("[[97,3,99]]");
+      assertThat(local.rows(TOTALS)).isEqualTo("[[97,3,99]]");
     }
   }
 
@@ -389,7 +385,7 @@ class ClusterBackupIT {
   }
 
   private TestingClusterStores cluster(String namespace, int members) throws Exception {
-    return new TestingClusterStores(namespace, members, temp, s3, postgres);
+    return new TestingClusterStores(namespace, members, temp, s3);
   }
 
   private static ObjectStore open(StorageConfig.S3 bucket) {

@@ -12,6 +12,7 @@ import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.server.testing.TestingQueryRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ class DdlIT {
 
   private static String runAs(String user, String sql) {
     Caller caller = new Caller("default", user, user, List.of(user), false);
-    return TestingLocal.json(
+    return TestingQueryRunner.json(
         node.node()
             .engine()
             .gateway()
@@ -79,17 +80,17 @@ class DdlIT {
         "CREATE TABLE copies.x AS SELECT a, ('x' || a)::INT AS e FROM copies.t WITH NO DATA",
         "CREATE TABLE copies.y AS WITH data AS (FROM copies.t) SELECT a FROM data WITH DATA");
 
-    String original = node.run("SHOW CREATE TABLE copies.t");
-    assertThat(node.run("SHOW CREATE TABLE copies.u"))
+    String original = node.rows("SHOW CREATE TABLE copies.t");
+    assertThat(node.rows("SHOW CREATE TABLE copies.u"))
         .isEqualTo(original.replace("copies.t", "copies.u"));
-    assertThat(node.run("SHOW CREATE TABLE copies.v"))
+    assertThat(node.rows("SHOW CREATE TABLE copies.v"))
         .isEqualTo(original.replace("copies.t", "copies.v"));
     assertThat(
-            node.run(
+            node.rows(
                 "SELECT string_agg(column_name, ' ' ORDER BY ordinal_position) FROM information_schema.columns WHERE table_name = 'w'"))
         .contains("constraint a b like z");
     assertThat(
-            node.run(
+            node.rows(
                 "SELECT (SELECT count(*) FROM copies.u), (SELECT count(e) FROM copies.x), a FROM copies.y"))
         .isEqualTo("[[0,0,7]]");
     addUser("outsider");
@@ -107,10 +108,10 @@ class DdlIT {
         "ALTER TABLE IF EXISTS present ADD COLUMN b INT",
         "ALTER TABLE IF EXISTS present RENAME TO moved");
 
-    assertThat(node.run("ALTER TABLE IF EXISTS present ADD COLUMN c INT"))
+    assertThat(node.rows("ALTER TABLE IF EXISTS present ADD COLUMN c INT"))
         .contains("does not exist");
-    assertThat(node.run("ALTER VIEW IF EXISTS absent RENAME TO other")).contains("does not exist");
-    assertThat(node.run("SELECT count(b) FROM moved")).isEqualTo("[[0]]");
+    assertThat(node.rows("ALTER VIEW IF EXISTS absent RENAME TO other")).contains("does not exist");
+    assertThat(node.rows("SELECT count(b) FROM moved")).isEqualTo("[[0]]");
     assertFails(
         ErrorCode.COLUMN_NOT_FOUND,
         "nope",
@@ -136,11 +137,11 @@ class DdlIT {
 
     objects.forEach(
         object -> run("COMMENT ON " + object + " IS 'it''s " + objects.indexOf(object) + "'"));
-    assertThat(node.run(stored)).isEqualTo("[[[\"it's 1\",\"it's 2\",\"it's 3\",\"it's 4\"]]]");
-    assertThat(node.run("SHOW CREATE NAMESPACE notes")).contains("COMMENT 'it''s 0'");
-    assertThat(node.run("SHOW CREATE TABLE notes.t")).contains("it''s 1", "it''s 2");
-    assertThat(node.run("SHOW CREATE VIEW notes.v")).contains("COMMENT 'it''s 3' AS SELECT");
-    assertThat(node.run("FROM notes.v")).isEqualTo("[[1]]");
+    assertThat(node.rows(stored)).isEqualTo("[[[\"it's 1\",\"it's 2\",\"it's 3\",\"it's 4\"]]]");
+    assertThat(node.rows("SHOW CREATE NAMESPACE notes")).contains("COMMENT 'it''s 0'");
+    assertThat(node.rows("SHOW CREATE TABLE notes.t")).contains("it''s 1", "it''s 2");
+    assertThat(node.rows("SHOW CREATE VIEW notes.v")).contains("COMMENT 'it''s 3' AS SELECT");
+    assertThat(node.rows("FROM notes.v")).isEqualTo("[[1]]");
 
     addUser("reader");
     run("GRANT SELECT ON NAMESPACE notes TO ROLE reader");
@@ -151,8 +152,8 @@ class DdlIT {
                 "administrator",
                 () -> runAs("reader", "COMMENT ON " + object + " IS NULL")));
     objects.forEach(object -> run("COMMENT ON " + object + " IS NULL"));
-    assertThat(node.run(stored)).isEqualTo("[[[null,null,null,null]]]");
-    assertThat(node.run("SHOW CREATE NAMESPACE notes")).doesNotContain("COMMENT");
+    assertThat(node.rows(stored)).isEqualTo("[[[null,null,null,null]]]");
+    assertThat(node.rows("SHOW CREATE NAMESPACE notes")).doesNotContain("COMMENT");
   }
 
   @Test
@@ -174,12 +175,12 @@ class DdlIT {
         ErrorCode.PERMISSION_DENIED,
         "deps.indirect",
         () -> runAs("dropper", "DROP TABLE deps.t CASCADE"));
-    assertThat(node.run("FROM deps.indirect")).isEqualTo("[[1]]");
+    assertThat(node.rows("FROM deps.indirect")).isEqualTo("[[1]]");
 
-    assertThat(node.run("DROP TABLE deps.t CASCADE"))
+    assertThat(node.rows("DROP TABLE deps.t CASCADE"))
         .contains("view deps.direct, view deps.indirect");
-    assertThat(node.run("SHOW TABLES FROM deps")).isEqualTo("[[\"deps\",\"unrelated\",\"VIEW\"]]");
-    assertThat(node.run("SHOW GRANTS")).doesNotContain("deps.t", "deps.direct");
+    assertThat(node.rows("SHOW TABLES FROM deps")).isEqualTo("[[\"deps\",\"unrelated\",\"VIEW\"]]");
+    assertThat(node.rows("SHOW GRANTS")).doesNotContain("deps.t", "deps.direct");
   }
 
   @Test
@@ -195,8 +196,8 @@ class DdlIT {
 
     run("DROP SCHEMA outer_ CASCADE", "DROP SCHEMA IF EXISTS outer_ CASCADE");
 
-    assertThat(node.run("SHOW NAMESPACES")).doesNotContain("inner_", "\"outer_\"");
-    assertThat(node.run("SHOW TABLES FROM outer_2")).isEqualTo("[[\"outer_2\",\"t\",\"TABLE\"]]");
+    assertThat(node.rows("SHOW NAMESPACES")).doesNotContain("inner_", "\"outer_\"");
+    assertThat(node.rows("SHOW TABLES FROM outer_2")).isEqualTo("[[\"outer_2\",\"t\",\"TABLE\"]]");
     assertFails(
         ErrorCode.NAMESPACE_NOT_FOUND,
         "CREATE NAMESPACE",
@@ -205,7 +206,7 @@ class DdlIT {
         "CREATE NAMESPACE outer_",
         "CREATE NAMESPACE outer_.inner_",
         "UNDROP TABLE outer_.inner_.t");
-    assertThat(node.run("FROM outer_.inner_.t")).isEqualTo("[[5]]");
+    assertThat(node.rows("FROM outer_.inner_.t")).isEqualTo("[[5]]");
   }
 
   @Test
@@ -217,18 +218,18 @@ class DdlIT {
         "DROP TABLE twice",
         "VACUUM WAREHOUSE RETAIN 0 HOURS FORCE");
     assertFails(ErrorCode.TABLE_NOT_FOUND, "twice", () -> run("FROM twice"));
-    assertThat(node.run("SHOW DROPPED TABLES FROM default LIKE 'tw%'"))
+    assertThat(node.rows("SHOW DROPPED TABLES FROM default LIKE 'tw%'"))
         .containsPattern("twice.*admin.*twice");
 
     run("UNDROP TABLE TWICE");
-    assertThat(node.run("FROM twice")).contains("new");
+    assertThat(node.rows("FROM twice")).contains("new");
     assertFails(ErrorCode.ALREADY_EXISTS, "RENAME TO", () -> run("UNDROP TABLE twice"));
     run(
         "ALTER TABLE twice RENAME TO newer",
         "UNDROP TABLE twice",
         "INSERT INTO twice VALUES ('more')");
-    assertThat(node.run("FROM twice ORDER BY v")).isEqualTo("[[\"more\"],[\"old\"]]");
-    assertThat(node.run("SHOW DROPPED TABLES LIKE 'twice'")).isEqualTo("[]");
+    assertThat(node.rows("FROM twice ORDER BY v")).isEqualTo("[[\"more\"],[\"old\"]]");
+    assertThat(node.rows("SHOW DROPPED TABLES LIKE 'twice'")).isEqualTo("[]");
   }
 
   @Test
@@ -309,13 +310,13 @@ class DdlIT {
             .currentSnapshot()
             .snapshotId();
     String query = "SELECT count(*), typeof(max(id)) FROM cached";
-    assertThat(node.run(query)).isEqualTo("[[1000,\"INTEGER\"]]");
+    assertThat(node.rows(query)).isEqualTo("[[1000,\"INTEGER\"]]");
     run("DELETE FROM cached WHERE id = 3");
-    assertThat(node.run(query)).isEqualTo("[[999,\"INTEGER\"]]");
+    assertThat(node.rows(query)).isEqualTo("[[999,\"INTEGER\"]]");
 
     run("ALTER TABLE cached ALTER id TYPE BIGINT");
-    assertThat(node.run(query)).isEqualTo("[[999,\"BIGINT\"]]");
+    assertThat(node.rows(query)).isEqualTo("[[999,\"BIGINT\"]]");
     run("RESTORE TABLE cached TO VERSION " + first);
-    assertThat(node.run(query)).isEqualTo("[[1000,\"BIGINT\"]]");
+    assertThat(node.rows(query)).isEqualTo("[[1000,\"BIGINT\"]]");
   }
 }

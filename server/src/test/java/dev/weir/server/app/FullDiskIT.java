@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.TestingDisk;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -60,12 +61,12 @@ class FullDiskIT {
   void shouldRejectAnInsertAtomically() throws IOException {
     disk.leaveFree(20 * MIB);
 
-    assertDiskFull(() -> node.run("INSERT INTO t " + MANY_ROWS));
+    assertDiskFull(() -> node.rows("INSERT INTO t " + MANY_ROWS));
 
     assertNothingHappened();
     disk.leaveFree(ROOM);
     node.run("INSERT INTO t " + MANY_ROWS);
-    assertThat(node.run("SELECT count(*) FROM t")).isEqualTo("[[1001000]]");
+    assertThat(node.rows("SELECT count(*) FROM t")).isEqualTo("[[1001000]]");
   }
 
   @Test
@@ -78,12 +79,12 @@ class FullDiskIT {
     String upload = node.upload(file);
     disk.leaveFree(2 * MIB);
 
-    assertDiskFull(() -> node.run("COPY t FROM '" + upload + "'"));
+    assertDiskFull(() -> node.rows("COPY t FROM '" + upload + "'"));
 
     assertNothingHappened();
     disk.leaveFree(ROOM);
     node.run("COPY t FROM '" + upload + "'");
-    assertThat(node.run("SELECT count(*) FROM t")).isEqualTo("[[1001000]]");
+    assertThat(node.rows("SELECT count(*) FROM t")).isEqualTo("[[1001000]]");
   }
 
   @Test
@@ -92,20 +93,20 @@ class FullDiskIT {
     disk.leaveFree(20 * MIB);
     String sql = "CREATE TABLE u PRIMARY KEY (id) AS " + MANY_ROWS;
 
-    assertDiskFull(() -> node.run(sql));
+    assertDiskFull(() -> node.rows(sql));
 
     assertNothingHappened();
-    assertThat(node.run("SHOW TABLES")).doesNotContain("\"u\"");
+    assertThat(node.rows("SHOW TABLES")).doesNotContain("\"u\"");
     disk.leaveFree(ROOM);
     node.run(sql);
-    assertThat(node.run("SELECT count(*) FROM u")).isEqualTo("[[1000000]]");
+    assertThat(node.rows("SELECT count(*) FROM u")).isEqualTo("[[1000000]]");
   }
 
   @Test
   void shouldRefuseAResultThatDoesNotFit() throws IOException {
     disk.leaveFree(20 * MIB);
 
-    assertDiskFull(() -> node.run(MANY_ROWS));
+    assertDiskFull(() -> node.rows(MANY_ROWS));
 
     assertNothingHappened();
   }
@@ -115,19 +116,19 @@ class FullDiskIT {
     disk.leaveFree(0);
 
     for (int again = 0; again < 3; again++) {
-      assertDiskFull(() -> node.run("INSERT INTO t VALUES (5000, 'x')"));
-      assertDiskFull(() -> node.run("UPDATE t SET s = 'x'"));
-      assertDiskFull(() -> node.run("CREATE TABLE u (id BIGINT PRIMARY KEY)"));
+      assertDiskFull(() -> node.rows("INSERT INTO t VALUES (5000, 'x')"));
+      assertDiskFull(() -> node.rows("UPDATE t SET s = 'x'"));
+      assertDiskFull(() -> node.rows("CREATE TABLE u (id BIGINT PRIMARY KEY)"));
     }
 
     assertNothingHappened();
     disk.leaveFree(ROOM);
     node.run("INSERT INTO t VALUES (5000, 'x')");
     node.run("CREATE TABLE u (id BIGINT PRIMARY KEY)");
-    assertThat(node.run("SELECT count(*) FROM t")).isEqualTo("[[1001]]");
+    assertThat(node.rows("SELECT count(*) FROM t")).isEqualTo("[[1001]]");
     node.close();
     node = new TestingLocal(disk.folder().resolve("data"));
-    assertThat(node.run("SELECT count(*) FROM t")).isEqualTo("[[1001]]");
+    assertThat(node.rows("SELECT count(*) FROM t")).isEqualTo("[[1001]]");
   }
 
   @Test
@@ -137,17 +138,17 @@ class FullDiskIT {
     disk.leaveFree(0);
 
     for (int again = 0; again < 10; again++) {
-      assertDiskFull(() -> node.run("CREATE NAMESPACE full"));
-      assertDiskFull(() -> node.run("DROP TABLE t"));
+      assertDiskFull(() -> node.rows("CREATE NAMESPACE full"));
+      assertDiskFull(() -> node.rows("DROP TABLE t"));
     }
 
     assertNothingHappened();
     disk.leaveFree(ROOM);
     node.run("CREATE NAMESPACE again");
-    assertThat(node.node().metadata().history().list(TestingLocal.ADMIN, 100))
+    assertThat(node.node().metadata().history().list(TestingQueryRunner.ADMIN, 100))
         .filteredOn(query -> query.sql().equals("DROP TABLE t"))
         .hasSize(10);
-    assertThat(node.run("SHOW NAMESPACES")).contains("again").doesNotContain("full");
+    assertThat(node.rows("SHOW NAMESPACES")).contains("again").doesNotContain("full");
   }
 
   private static void assertDiskFull(ThrowingCallable statement) {
@@ -158,7 +159,7 @@ class FullDiskIT {
   }
 
   private void assertNothingHappened() throws IOException {
-    assertThat(node.run("SELECT count(*), min(s), max(s) FROM t"))
+    assertThat(node.rows("SELECT count(*), min(s), max(s) FROM t"))
         .isEqualTo("[[1000,\"kept\",\"kept\"]]");
     assertThat(node.orphans()).isEmpty();
     assertThat(node.staged()).isEmpty();

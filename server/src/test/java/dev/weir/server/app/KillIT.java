@@ -81,7 +81,7 @@ class KillIT {
       // Then
       boolean committed = point == HaltPoint.AFTER_COMMIT;
       assertThat(state(node, "t")).isEqualTo(committed ? write.after() : KilledWrite.BEFORE);
-      assertThat(node.run("SHOW TABLES")).doesNotContain("\"u\"");
+      assertThat(node.rows("SHOW TABLES")).doesNotContain("\"u\"");
       assertNoLeftoverFiles(node);
 
       // And resubmitting the statement produces the intended result
@@ -94,7 +94,7 @@ class KillIT {
           .as("files of the statement")
           .hasSizeGreaterThan(write == KilledWrite.DELETE ? 0 : 1);
       assertNoLeftoverFiles(node);
-      assertThat(node.run("SELECT count(*) FROM t AT (VERSION => " + firstSnapshot(node) + ")"))
+      assertThat(node.rows("SELECT count(*) FROM t AT (VERSION => " + firstSnapshot(node) + ")"))
           .isEqualTo("[[100000]]");
     }
   }
@@ -103,7 +103,7 @@ class KillIT {
       throws IOException {
     String sql = write.sql(node.upload(input));
     if (committed && write == KilledWrite.COPY) {
-      assertThatThrownBy(() -> node.run(sql))
+      assertThatThrownBy(() -> node.rows(sql))
           .isInstanceOfSatisfying(
               WeirException.class,
               failure -> assertThat(failure.code()).isEqualTo(ErrorCode.PRIMARY_KEY_DUPLICATE));
@@ -151,7 +151,7 @@ class KillIT {
 
   private static String state(TestingLocal node, String table) {
     String rows =
-        node.run(
+        node.rows(
             "SELECT count(*)::INTEGER, count(DISTINCT id)::INTEGER, sum(v)::INTEGER FROM " + table);
     return rows.replaceAll("[\\[\\]\"]", "");
   }

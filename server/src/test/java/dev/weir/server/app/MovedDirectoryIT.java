@@ -73,18 +73,18 @@ class MovedDirectoryIT {
 
   private static void assertIntact(Path folder, String snapshot, int rows) throws IOException {
     try (TestingLocal node = new TestingLocal(folder)) {
-      assertThat(node.run(SUM))
+      assertThat(node.rows(SUM))
           .isEqualTo("[[" + rows + "," + (4950 + 1000 * (rows - 100)) + ",10]]");
-      assertThat(node.run("SELECT count(*) FROM t AT (VERSION => " + snapshot + ")"))
+      assertThat(node.rows("SELECT count(*) FROM t AT (VERSION => " + snapshot + ")"))
           .isEqualTo("[[100]]");
-      assertThat(node.run("SELECT min(n) FROM v")).isEqualTo("[[50]]");
-      assertThat(node.run("SELECT count(*), min(id) FROM positions")).isEqualTo("[[8,2]]");
-      assertThat(node.run("SELECT count(*), min(id) FROM vectors")).isEqualTo("[[7,3]]");
+      assertThat(node.rows("SELECT min(n) FROM v")).isEqualTo("[[50]]");
+      assertThat(node.rows("SELECT count(*), min(id) FROM positions")).isEqualTo("[[8,2]]");
+      assertThat(node.rows("SELECT count(*), min(id) FROM vectors")).isEqualTo("[[7,3]]");
       for (String name : List.of("t", "positions", "vectors")) {
         assertReadableByOtherEngines(node, name);
       }
       node.run("INSERT INTO t VALUES (%d, 1000, NULL)".formatted(rows));
-      assertThat(node.run("SELECT count(*) FROM t")).isEqualTo("[[" + (rows + 1) + "]]");
+      assertThat(node.rows("SELECT count(*) FROM t")).isEqualTo("[[" + (rows + 1) + "]]");
     }
   }
 
@@ -181,11 +181,11 @@ class MovedDirectoryIT {
     try (TestingLocal node = new TestingLocal(copy)) {
       node.run("INSERT INTO t VALUES (2)");
       node.run("DELETE FROM t WHERE id = 1");
-      assertThat(node.run("SELECT id FROM t")).isEqualTo("[[2]]");
+      assertThat(node.rows("SELECT id FROM t")).isEqualTo("[[2]]");
     }
 
     try (TestingLocal node = new TestingLocal(original)) {
-      assertThat(node.run("SELECT id FROM t")).isEqualTo("[[1]]");
+      assertThat(node.rows("SELECT id FROM t")).isEqualTo("[[1]]");
     }
   }
 
@@ -222,7 +222,7 @@ class MovedDirectoryIT {
     }
 
     try (TestingLocal node = new TestingLocal(second)) {
-      assertThat(node.run("SELECT id FROM good")).isEqualTo("[[1]]");
+      assertThat(node.rows("SELECT id FROM good")).isEqualTo("[[1]]");
     }
   }
 
@@ -264,7 +264,7 @@ class MovedDirectoryIT {
     }
 
     try (TestingLocal node = new TestingLocal(folder)) {
-      assertThat(node.run("SELECT id FROM t ORDER BY id")).isEqualTo("[[1],[2]]");
+      assertThat(node.rows("SELECT id FROM t ORDER BY id")).isEqualTo("[[1],[2]]");
       assertThat(node.staged()).isEmpty();
     }
   }

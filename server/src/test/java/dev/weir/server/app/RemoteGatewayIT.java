@@ -18,6 +18,7 @@ import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.protocol.grpc.GatewayRpcServer;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.web.compute.GatewayLoad;
 import dev.weir.web.remote.GatewayPods;
 import dev.weir.web.remote.RemoteGateway;
@@ -116,7 +117,7 @@ class RemoteGatewayIT {
 
   @Test
   void shouldRefuseWritesOfAnAdministratorsView() {
-    Caller view = TestingLocal.ADMIN.viewedBy("boss");
+    Caller view = TestingQueryRunner.ADMIN.viewedBy("boss");
     Origin console = Origin.of(Origin.Kind.CONSOLE);
 
     assertThat(remote.run(QueryRequest.of(view, "SHOW TABLES", console)).status().principal())
@@ -134,19 +135,21 @@ class RemoteGatewayIT {
             "SELECT i, repeat('x', 100) FROM range(20000) t(i)",
             "EXPLAIN SELECT name FROM people",
             "SHOW TABLES")) {
-      QueryHandle here = near.run(TestingLocal.request(sql));
-      QueryHandle there = remote.run(TestingLocal.request(sql));
+      QueryHandle here = near.run(TestingQueryRunner.request(sql));
+      QueryHandle there = remote.run(TestingQueryRunner.request(sql));
 
       assertThat(there.status().columns()).isEqualTo(here.status().columns());
       assertThat(rows(there)).as(sql).isEqualTo(rows(here));
       assertThat(arrow(there)).as(sql).isEqualTo(arrow(here));
-      assertThat(rows(remote.runForJson(TestingLocal.request(sql)))).as(sql).isEqualTo(rows(here));
+      assertThat(rows(remote.runForJson(TestingQueryRunner.request(sql))))
+          .as(sql)
+          .isEqualTo(rows(here));
     }
   }
 
   @Test
   void shouldCollectTheReportOfEachGatewayAndNoteOneThatIsGone() throws InterruptedException {
-    QueryHandle running = near.submit(TestingLocal.request(LONG));
+    QueryHandle running = near.submit(TestingQueryRunner.request(LONG));
     GatewayRpcServer gone = startServer(local);
     List<String> ready = addresses(List.of(server.port(), gone.port()));
     gone.close();
@@ -154,7 +157,7 @@ class RemoteGatewayIT {
         new GatewayPods(
             () -> ready, List::of, RemoteGatewayIT::channel, ComponentToken.of(SECRET))) {
       GatewayLoad load =
-          new GatewayLoad(new RemoteGateway(both, TIMEOUT).inspect(TestingLocal.ADMIN));
+          new GatewayLoad(new RemoteGateway(both, TIMEOUT).inspect(TestingQueryRunner.ADMIN));
 
       assertThat(load.queries()).extracting(query -> query.status().id()).contains(running.id());
       assertThat(load.warnings()).singleElement().asString().contains("does not respond");
@@ -167,12 +170,12 @@ class RemoteGatewayIT {
   @Test
   void shouldSendSmallResultsWithTheStatus() throws IOException {
     // Given results whose JSON is small, and large although their Arrow data is small
-    QueryRequest wide = TestingLocal.request("SELECT false, false FROM range(50000)");
+    QueryRequest wide = TestingQueryRunner.request("SELECT false, false FROM range(50000)");
     QueryHandle small;
     QueryHandle large;
     try (GatewayPods closing = pods(SECRET)) {
       QueryGateway gateway = new RemoteGateway(closing, TIMEOUT);
-      small = gateway.runForJson(TestingLocal.request("SELECT id FROM people ORDER BY id"));
+      small = gateway.runForJson(TestingQueryRunner.request("SELECT id FROM people ORDER BY id"));
       large = gateway.runForJson(wide);
       assertThat(rows(large)).isEqualTo(rows(near.run(wide)));
     }
@@ -212,7 +215,7 @@ class RemoteGatewayIT {
         "SELECT name, " + String.join(", ", Collections.nCopies(values.size(), "?")) + " FROM p";
     QueryRequest request =
         new QueryRequest(
-            TestingLocal.ADMIN,
+            TestingQueryRunner.ADMIN,
             sql.replace("FROM p", "FROM people"),
             values,
             List.of(
@@ -235,9 +238,9 @@ class RemoteGatewayIT {
     QueryStatus status = there.status();
     assertThat(status.origin()).isEqualTo(request.origin());
     assertThat(status.principal()).isEqualTo("admin");
-    assertThat(remote.find(there.id(), TestingLocal.ADMIN).orElseThrow().status())
+    assertThat(remote.find(there.id(), TestingQueryRunner.ADMIN).orElseThrow().status())
         .isEqualTo(status);
-    assertThat(remote.history(TestingLocal.ADMIN, 1_000)).contains(status);
+    assertThat(remote.history(TestingQueryRunner.ADMIN, 1_000)).contains(status);
   }
 
   @Test
@@ -245,9 +248,10 @@ class RemoteGatewayIT {
     String sql = "SELECT *\nFROM peopel";
 
     WeirException here =
-        catchThrowableOfType(WeirException.class, () -> near.run(TestingLocal.request(sql)));
+        catchThrowableOfType(WeirException.class, () -> near.run(TestingQueryRunner.request(sql)));
     WeirException there =
-        catchThrowableOfType(WeirException.class, () -> remote.run(TestingLocal.request(sql)));
+        catchThrowableOfType(
+            WeirException.class, () -> remote.run(TestingQueryRunner.request(sql)));
 
     assertThat(there.code()).isEqualTo(here.code()).isEqualTo(ErrorCode.TABLE_NOT_FOUND);
     assertThat(there).hasMessage(here.getMessage());
@@ -255,20 +259,20 @@ class RemoteGatewayIT {
     assertThat(there.position()).isEqualTo(here.position()).isNotNull();
     assertThat(
             catchThrowableOfType(
-                    WeirException.class, () -> remote.describe(TestingLocal.request(sql)))
+                    WeirException.class, () -> remote.describe(TestingQueryRunner.request(sql)))
                 .position())
         .isEqualTo(here.position());
   }
 
   @Test
   void shouldDescribeStatement() {
-    QueryRequest request = TestingLocal.request("SELECT name FROM people WHERE id = ?");
+    QueryRequest request = TestingQueryRunner.request("SELECT name FROM people WHERE id = ?");
     assertThat(remote.describe(request)).isEqualTo(near.describe(request));
   }
 
   @Test
   void shouldReportProgressAndCancel() throws Exception {
-    QueryHandle query = remote.submit(TestingLocal.request(LONG));
+    QueryHandle query = remote.submit(TestingQueryRunner.request(LONG));
     List<QueryStatus> seen = Collections.synchronizedList(new ArrayList<>());
     CountDownLatch runs = new CountDownLatch(1);
     CountDownLatch ended = new CountDownLatch(1);
@@ -297,11 +301,11 @@ class RemoteGatewayIT {
 
   @Test
   void shouldHideQueriesFromOtherUsers() {
-    QueryHandle query = remote.run(TestingLocal.request("SELECT 1"));
+    QueryHandle query = remote.run(TestingQueryRunner.request("SELECT 1"));
     Caller other = new Caller("default", "eve", "Eve", List.of(), false);
 
     assertThat(remote.find(query.id(), other)).isEmpty();
-    assertThat(remote.find("nothing", TestingLocal.ADMIN)).isEmpty();
+    assertThat(remote.find("nothing", TestingQueryRunner.ADMIN)).isEmpty();
   }
 
   @Test
@@ -318,13 +322,13 @@ class RemoteGatewayIT {
             upload("default.sent"),
             new ByteArrayInputStream(csv.toString().getBytes(StandardCharsets.UTF_8)));
 
-    QueryHandle copy = remote.find(taken.id(), TestingLocal.ADMIN).orElseThrow();
+    QueryHandle copy = remote.find(taken.id(), TestingQueryRunner.ADMIN).orElseThrow();
     assertThat(copy.await().state()).isEqualTo(QueryState.SUCCEEDED);
-    assertThat(local.run("SELECT count(*), max(id) FROM sent")).isEqualTo("[[200000,199999]]");
+    assertThat(local.rows("SELECT count(*), max(id) FROM sent")).isEqualTo("[[200000,199999]]");
   }
 
   private static FileUpload upload(String table) {
-    return new FileUpload(TestingLocal.ADMIN, table, "csv", "sent.csv", -1, Map.of());
+    return new FileUpload(TestingQueryRunner.ADMIN, table, "csv", "sent.csv", -1, Map.of());
   }
 
   @Test
@@ -359,19 +363,20 @@ class RemoteGatewayIT {
             return 'x';
           }
         };
-    int before = remote.history(TestingLocal.ADMIN, 1_000).size();
+    int before = remote.history(TestingQueryRunner.ADMIN, 1_000).size();
 
     assertThatThrownBy(() -> uploads.load(upload("default.people"), broken))
         .isInstanceOf(IOException.class)
         .hasMessage("the connection was lost");
 
-    assertThat(remote.history(TestingLocal.ADMIN, 1_000)).hasSize(before);
+    assertThat(remote.history(TestingQueryRunner.ADMIN, 1_000)).hasSize(before);
   }
 
   @Test
   void shouldSurviveReaderDisconnect() throws Exception {
     QueryHandle query =
-        remote.run(TestingLocal.request("SELECT i, repeat('y', 500) FROM range(100000) t(i)"));
+        remote.run(
+            TestingQueryRunner.request("SELECT i, repeat('y', 500) FROM range(100000) t(i)"));
     OutputStream narrow =
         new OutputStream() {
           private int left = 1_000_000;
@@ -393,7 +398,7 @@ class RemoteGatewayIT {
   void shouldRequireInternalToken() {
     try (GatewayPods wrongToken = pods("another token of more than 32 characters")) {
       RemoteGateway stranger = new RemoteGateway(wrongToken, TIMEOUT);
-      assertThatThrownBy(() -> stranger.run(TestingLocal.request("SELECT 1")))
+      assertThatThrownBy(() -> stranger.run(TestingQueryRunner.request("SELECT 1")))
           .isInstanceOfSatisfying(
               WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAUTHENTICATED));
     }
@@ -414,8 +419,8 @@ class RemoteGatewayIT {
                 ComponentToken.of(SECRET))) {
       ready.addAll(List.of(first.port(), second.port()));
       RemoteGateway gateways = new RemoteGateway(both, TIMEOUT);
-      QueryHandle before = gateways.run(TestingLocal.request("SELECT 42"));
-      boolean ofFirst = near.find(before.id(), TestingLocal.ADMIN).isPresent();
+      QueryHandle before = gateways.run(TestingQueryRunner.request("SELECT 42"));
+      boolean ofFirst = near.find(before.id(), TestingQueryRunner.ADMIN).isPresent();
       GatewayRpcServer leaving = ofFirst ? first : second;
       QueryGateway left = (ofFirst ? local : other).node().gateway();
       AtomicInteger running = new AtomicInteger(1);
@@ -433,8 +438,8 @@ class RemoteGatewayIT {
                       Duration.ofMinutes(1)));
       assertThat(begun.await(1, TimeUnit.MINUTES)).isTrue();
       for (int i = 0; i < 5; i++) {
-        QueryHandle next = gateways.run(TestingLocal.request("SELECT 43"));
-        assertThat(left.find(next.id(), TestingLocal.ADMIN)).isEmpty();
+        QueryHandle next = gateways.run(TestingQueryRunner.request("SELECT 43"));
+        assertThat(left.find(next.id(), TestingQueryRunner.ADMIN)).isEmpty();
       }
       for (TestingLocal one : List.of(local, other)) {
         one.run("CREATE TABLE handed (id BIGINT, PRIMARY KEY (id))");
@@ -444,16 +449,16 @@ class RemoteGatewayIT {
               .load(
                   upload("default.handed"),
                   new ByteArrayInputStream("id\n1\n".getBytes(StandardCharsets.UTF_8)));
-      assertThat(left.find(loaded.id(), TestingLocal.ADMIN)).isEmpty();
-      assertThat(gateways.find(loaded.id(), TestingLocal.ADMIN).orElseThrow().await().state())
+      assertThat(left.find(loaded.id(), TestingQueryRunner.ADMIN)).isEmpty();
+      assertThat(gateways.find(loaded.id(), TestingQueryRunner.ADMIN).orElseThrow().await().state())
           .isEqualTo(QueryState.SUCCEEDED);
       ready.remove((Object) leaving.port());
       TimeUnit.MILLISECONDS.sleep(1_100); // the addresses are refreshed once per second
 
       assertThat(rows(before)).isEqualTo("[[42]]");
-      assertThat(rows(gateways.find(before.id(), TestingLocal.ADMIN).orElseThrow()))
+      assertThat(rows(gateways.find(before.id(), TestingQueryRunner.ADMIN).orElseThrow()))
           .isEqualTo("[[42]]");
-      assertThat(gateways.history(TestingLocal.ADMIN, 10)).isNotEmpty();
+      assertThat(gateways.history(TestingQueryRunner.ADMIN, 10)).isNotEmpty();
       assertThat(drained.isDone()).isFalse();
       running.set(0);
       assertThat(drained.get(1, TimeUnit.MINUTES)).isTrue();
@@ -483,7 +488,8 @@ class RemoteGatewayIT {
             List::of,
             RemoteGatewayIT::channel,
             ComponentToken.of(SECRET))) {
-      QueryHandle query = new RemoteGateway(late, TIMEOUT).run(TestingLocal.request("SELECT 1"));
+      QueryHandle query =
+          new RemoteGateway(late, TIMEOUT).run(TestingQueryRunner.request("SELECT 1"));
 
       assertThat(rows(query)).isEqualTo("[[1]]");
     }
@@ -502,7 +508,7 @@ class RemoteGatewayIT {
       assertThatThrownBy(
               () ->
                   new RemoteGateway(none, Duration.ofMillis(500))
-                      .run(TestingLocal.request("SELECT 1")))
+                      .run(TestingQueryRunner.request("SELECT 1")))
           .isInstanceOfSatisfying(
               WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
     }

@@ -19,6 +19,7 @@ import dev.weir.contracts.rows.RowReceipt;
 import dev.weir.contracts.rows.RowStreams;
 import dev.weir.database.audit.AuditRepository;
 import dev.weir.engine.protocol.grpc.GatewayRpcServer;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.web.remote.GatewayPods;
 import dev.weir.web.remote.RemoteRowStreams;
 import io.grpc.Grpc;
@@ -63,7 +64,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RowStreamsIT {
   private static final ComponentToken SECRET =
       ComponentToken.of("0123456789abcdef0123456789abcdef");
-  private static final Caller ADMIN = TestingLocal.ADMIN;
+  private static final Caller ADMIN = TestingQueryRunner.ADMIN;
 
   private TestingLocal local;
   private GatewayRpcServer server;
@@ -119,7 +120,7 @@ class RowStreamsIT {
             new RowReceipt.RejectedRow(2, "TYPE_MISMATCH: column id: 'two' is not a valid BIGINT"));
     assertThat(repeated).isEqualTo(new RowReceipt(0, 0, List.of(), true, false, null));
     assertThat(barrier).isEqualTo(new RowReceipt(0, 0, List.of(), false, true, null));
-    assertThat(local.run("FROM once ORDER BY id"))
+    assertThat(local.rows("FROM once ORDER BY id"))
         .isEqualTo("[[3,\"EU\",null],[4,\"none\",\"new\"]]");
     assertThat(rows.findChannel(ADMIN, "once", "c")).isEqualTo(new ChannelStatus("c", 5L, true));
     assertThat(rows.findChannel(ADMIN, "once", "d").offset()).isNull();
@@ -232,7 +233,7 @@ class RowStreamsIT {
             "2 PERMISSION_DENIED",
             "3 PERMISSION_DENIED",
             "5 PRIMARY_KEY_NULL");
-    assertThat(local.run("FROM filtered ORDER BY id"))
+    assertThat(local.rows("FROM filtered ORDER BY id"))
         .isEqualTo("[[1,\"US\"],[2,\"US\"],[4,\"EU\"]]");
   }
 
@@ -248,7 +249,7 @@ class RowStreamsIT {
       assertThat(put.send("{\"channel\": \"c\", \"offset\": 1}", 9)).contains("\"duplicate\":true");
       assertThat(put.send("{\"operation\": \"delete\", \"wait\": \"visible\"}", 2))
           .contains("\"visible\":true");
-      assertThat(local.run("SELECT id FROM flown ORDER BY id")).isEqualTo("[[1],[3]]");
+      assertThat(local.rows("SELECT id FROM flown ORDER BY id")).isEqualTo("[[1],[3]]");
 
       local.run("DROP USER pilot");
       assertThatThrownBy(() -> put.send("", 4)).hasMessageContaining("UNAUTHENTICATED");
@@ -271,7 +272,7 @@ class RowStreamsIT {
       assertThatThrownBy(put.receipts::read).hasMessageContaining("the gateway is shutting down");
     }
     try (TestingLocal restarted = new TestingLocal(temp)) {
-      TestingAccess.await("the acknowledged row", () -> restarted.run("FROM t").equals("[[1]]"));
+      TestingAccess.await("the acknowledged row", () -> restarted.rows("FROM t").equals("[[1]]"));
     }
   }
 

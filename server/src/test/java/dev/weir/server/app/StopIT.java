@@ -7,6 +7,7 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.server.testing.TestingQueryRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,9 +67,9 @@ class StopIT {
 
   @AfterEach
   void shouldHaveReleasedAllResources() throws IOException {
-    assertThat(node.run("SELECT count(*), count(DISTINCT s) FROM t"))
+    assertThat(node.rows("SELECT count(*), count(DISTINCT s) FROM t"))
         .isEqualTo("[[200000,200000]]");
-    assertThat(node.run("SHOW TABLES")).doesNotContain("\"u\"");
+    assertThat(node.rows("SHOW TABLES")).doesNotContain("\"u\"");
     assertThat(metric("weir_queries_running")).isZero();
     assertThat(metric("weir_queries_queued")).isZero();
     assertThat(metric("weir_sql_connections")).isZero();
@@ -81,7 +82,7 @@ class StopIT {
   @ParameterizedTest
   @EnumSource
   void shouldStopWhenCancelled(StoppableStatement statement) throws Exception {
-    QueryHandle query = submit(TestingLocal.request(statement.sql()));
+    QueryHandle query = submit(TestingQueryRunner.request(statement.sql()));
     Thread.sleep(HEADSTART_MILLIS);
 
     query.cancel();
@@ -110,7 +111,7 @@ class StopIT {
                 () -> {
                   try {
                     node.node().engine().gateway().stream(
-                        TestingLocal.request(StoppableStatement.RESULT.sql()),
+                        TestingQueryRunner.request(StoppableStatement.RESULT.sql()),
                         new Discarding(),
                         handle -> exchange(started, handle));
                   } catch (dev.weir.contracts.error.WeirException cancelled) {
@@ -133,7 +134,7 @@ class StopIT {
   void shouldStopQueuedQuery() throws Exception {
     List<QueryHandle> running = new ArrayList<>();
     while (metric("weir_queries_queued") == 0) {
-      running.add(submit(TestingLocal.request(StoppableStatement.JOIN.sql())));
+      running.add(submit(TestingQueryRunner.request(StoppableStatement.JOIN.sql())));
       Thread.sleep(50);
     }
     QueryHandle waiting = running.removeLast();
@@ -158,7 +159,7 @@ class StopIT {
           reached.countDown();
           awaitUninterruptibly(cancelled);
         };
-    QueryHandle query = submit(TestingLocal.request("INSERT INTO t VALUES (-1, 'late')"));
+    QueryHandle query = submit(TestingQueryRunner.request("INSERT INTO t VALUES (-1, 'late')"));
     reached.await();
 
     // When
@@ -168,7 +169,7 @@ class StopIT {
     beforeCommit = () -> {};
 
     // Then
-    String rows = node.run("SELECT count(*) FROM t WHERE id = -1");
+    String rows = node.rows("SELECT count(*) FROM t WHERE id = -1");
     assertThat(rows).isEqualTo(status.state() == QueryState.SUCCEEDED ? "[[1]]" : "[[0]]");
     assertThat(status.state()).isIn(QueryState.SUCCEEDED, QueryState.CANCELLED);
     node.run("DELETE FROM t WHERE id = -1");
@@ -202,7 +203,7 @@ class StopIT {
   }
 
   private static QueryRequest withTimeout(String sql, int millis) {
-    QueryRequest plain = TestingLocal.request(sql);
+    QueryRequest plain = TestingQueryRunner.request(sql);
     return new QueryRequest(
         plain.caller(),
         sql,

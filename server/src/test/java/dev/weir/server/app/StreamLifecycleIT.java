@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.testing.TestingLogicalPostgres;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.sql.SqlText;
 import dev.weir.storage.PutCondition;
 import dev.weir.storage.s3.TestingS3Server;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -89,7 +89,7 @@ class StreamLifecycleIT {
       // When the connection is dropped first, and the server refuses connections
       node.run("DROP CONNECTION shop");
       allowLogin(false);
-      assertThat(node.run("DROP STREAM items")).contains("is being dropped");
+      assertThat(node.rows("DROP STREAM items")).contains("is being dropped");
       JsonNode dropping = streams.await("items", "error", "rejected the user name");
       assertThat(dropping.path("phase").asText()).isEqualTo("Dropping");
       assertThat(dropping.toString()).doesNotContain(TestingLogicalPostgres.PASSWORD);
@@ -103,7 +103,7 @@ class StreamLifecycleIT {
       new TestingStreams(node).await("items", JsonNode::isEmpty);
       assertThat(slots()).isEmpty();
       assertThat(postgres.rows("SELECT pubname FROM pg_publication")).isEmpty();
-      assertThat(node.run("SELECT count(*) FROM replica.items")).isEqualTo("[[2]]");
+      assertThat(node.rows("SELECT count(*) FROM replica.items")).isEqualTo("[[2]]");
     }
   }
 
@@ -118,7 +118,7 @@ class StreamLifecycleIT {
       allowLogin(false);
 
       var dropped =
-          node.node().engine().gateway().run(TestingLocal.request("DROP STREAM items FORCE"));
+          node.node().engine().gateway().run(TestingQueryRunner.request("DROP STREAM items FORCE"));
 
       assertThat(dropped.status().warnings()).singleElement().asString().contains(slot);
       assertThat(streams.show("items")).isEmpty();
@@ -154,9 +154,8 @@ class StreamLifecycleIT {
   @Test
   void shouldLeaveTheOriginalSlotAloneInACloneAndContinueABucketStreamOnS3() throws Exception {
     try (TestingS3Server s3 = TestingS3Server.start();
-        EmbeddedPostgres metadata = EmbeddedPostgres.start();
-        TestingClusterStores prod = new TestingClusterStores("prod", 1, temp, s3, metadata);
-        TestingClusterStores clone = new TestingClusterStores("clone", 1, temp, s3, metadata)) {
+        TestingClusterStores prod = new TestingClusterStores("prod", 1, temp, s3);
+        TestingClusterStores clone = new TestingClusterStores("clone", 1, temp, s3)) {
       // Given
       prod.run(createConnection(temp.resolve("prod/gateway")));
       prod.run(TestingStreams.createSql("items", replica("")));

@@ -16,6 +16,7 @@ import dev.weir.engine.stream.log.StreamLog.Rejections;
 import dev.weir.engine.write.apply.AppliedChanges;
 import dev.weir.engine.write.apply.ChangeApplier;
 import dev.weir.server.component.Lifecycle;
+import dev.weir.server.testing.TestingQueryRunner;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -78,8 +79,8 @@ class StreamLogIT {
     assertThat(log.append("c", 1, "{'id':2,'v':'repeated'}").duplicate()).isTrue();
     assertFails(ErrorCode.OFFSET_OUT_OF_ORDER, () -> log.append("c", 2, "{'id':2,'v':'late'}"));
     assertThat(objects(log)).hasSize(2);
-    assertThat(local.run("SHOW BACKLOG FROM orders")).matches("\\[\\[4,\\d+,2,[0-9.]+,1,null]]");
-    assertThat(local.run("SHOW CHANNELS FROM orders")).startsWith("[[\"admin\",\"c\",3,false,");
+    assertThat(local.rows("SHOW BACKLOG FROM orders")).matches("\\[\\[4,\\d+,2,[0-9.]+,1,null]]");
+    assertThat(local.rows("SHOW CHANNELS FROM orders")).startsWith("[[\"admin\",\"c\",3,false,");
     assertFails(
         ErrorCode.DEADLINE_EXCEEDED,
         () -> log.log().awaitVisible(log.target(), first, Duration.ZERO));
@@ -92,9 +93,9 @@ class StreamLogIT {
         .map(Rejections.Row::row)
         .containsExactly(2);
     assertThat(log.awaitVisible(second)).contains(new Rejections(0, List.of()));
-    assertThat(local.run("FROM orders ORDER BY id")).isEqualTo("[[1,\"a\"],[2,\"b\"]]");
-    assertThat(local.run("SHOW BACKLOG FROM orders")).isEqualTo("[[0,0,0,0.0,3,null]]");
-    assertThat(local.run("SHOW CHANNELS FROM orders")).startsWith("[[\"admin\",\"c\",3,true,");
+    assertThat(local.rows("FROM orders ORDER BY id")).isEqualTo("[[1,\"a\"],[2,\"b\"]]");
+    assertThat(local.rows("SHOW BACKLOG FROM orders")).isEqualTo("[[0,0,0,0.0,3,null]]");
+    assertThat(local.rows("SHOW CHANNELS FROM orders")).startsWith("[[\"admin\",\"c\",3,true,");
     await(() -> objects(log).isEmpty());
   }
 
@@ -122,7 +123,7 @@ class StreamLogIT {
 
     // Then
     assertThat(log.awaitVisible(receipt)).as("the rejections are unknown").isEmpty();
-    assertThat(local.run("FROM events")).isEqualTo("[]");
+    assertThat(local.rows("FROM events")).isEqualTo("[]");
   }
 
   @Test
@@ -134,24 +135,24 @@ class StreamLogIT {
     Receipt lost = log.append("{'id':2}");
     Files.delete(objects(log).stream().filter(file -> !intact.contains(file)).findAny().get());
     Receipt last = log.append("{'id':3}");
-    assertFails(ErrorCode.BAD_REQUEST, () -> local.run("DISCARD RECORD 1 FROM damaged"));
+    assertFails(ErrorCode.BAD_REQUEST, () -> local.rows("DISCARD RECORD 1 FROM damaged"));
 
     // When
     gateway(applier).start();
 
     // Then the earlier record is applied, and the status names the damaged one
-    await(() -> local.run("SHOW BACKLOG FROM damaged").contains("CORRUPT_DATA_FILE"));
-    assertThat(local.run("SHOW BACKLOG FROM damaged")).contains("DISCARD RECORD 2 FROM");
-    assertThat(local.run("SELECT id FROM damaged")).isEqualTo("[[1]]");
+    await(() -> local.rows("SHOW BACKLOG FROM damaged").contains("CORRUPT_DATA_FILE"));
+    assertThat(local.rows("SHOW BACKLOG FROM damaged")).contains("DISCARD RECORD 2 FROM");
+    assertThat(local.rows("SELECT id FROM damaged")).isEqualTo("[[1]]");
     await(() -> Double.valueOf(1).equals(gauge("weir_log_failing", "default.damaged")));
-    assertFails(ErrorCode.UNAVAILABLE, () -> local.run("DELETE FROM damaged"));
+    assertFails(ErrorCode.UNAVAILABLE, () -> local.rows("DELETE FROM damaged"));
     assertThat(gauge("weir_log_backlog_rows", "default.damaged")).isEqualTo(2);
 
-    assertFails(ErrorCode.BAD_REQUEST, () -> local.run("DISCARD RECORD 3 FROM damaged"));
-    assertThat(local.run("DISCARD RECORD 2 FROM damaged")).isEqualTo("[[1]]");
+    assertFails(ErrorCode.BAD_REQUEST, () -> local.rows("DISCARD RECORD 3 FROM damaged"));
+    assertThat(local.rows("DISCARD RECORD 2 FROM damaged")).isEqualTo("[[1]]");
     assertThat(log.awaitVisible(lost).orElseThrow().count()).isEqualTo(1);
     log.awaitVisible(last);
-    assertThat(local.run("SELECT id FROM damaged ORDER BY id")).isEqualTo("[[1],[3]]");
+    assertThat(local.rows("SELECT id FROM damaged ORDER BY id")).isEqualTo("[[1],[3]]");
   }
 
   @Test
@@ -183,8 +184,8 @@ class StreamLogIT {
 
     // Then
     log.awaitVisible(receipt);
-    assertThat(local.run("SELECT id, w FROM moved")).isEqualTo("[[1,\"a\"]]");
-    assertThat(local.run("FROM moving")).isEqualTo("[]");
+    assertThat(local.rows("SELECT id, w FROM moved")).isEqualTo("[[1,\"a\"]]");
+    assertThat(local.rows("FROM moving")).isEqualTo("[]");
   }
 
   @Test
@@ -200,7 +201,7 @@ class StreamLogIT {
     gateway.start();
     log.awaitVisible(accepted);
     log.awaitVisible(log.append("c", 2, "{'id':2}"));
-    assertThat(local.run("SELECT count(*) FROM crowded")).isEqualTo("[[2]]");
+    assertThat(local.rows("SELECT count(*) FROM crowded")).isEqualTo("[[2]]");
   }
 
   @Test
@@ -224,7 +225,7 @@ class StreamLogIT {
   private static String runAsAda(String sql) {
     Caller ada = new Caller("default", "ada", "Ada", List.of("writers"), false);
     QueryRequest request = QueryRequest.of(ada, sql, Origin.of(Origin.Kind.CONSOLE));
-    return TestingLocal.json(local.node().engine().gateway().run(request));
+    return TestingQueryRunner.json(local.node().engine().gateway().run(request));
   }
 
   @Test
@@ -254,11 +255,11 @@ class StreamLogIT {
 
     local.run("RESTORE TABLE reset TO VERSION " + snapshot);
     log.awaitVisible(log.append("{'id':2}"));
-    assertThat(local.run("SELECT id FROM reset ORDER BY id")).isEqualTo("[[0],[2]]");
+    assertThat(local.rows("SELECT id FROM reset ORDER BY id")).isEqualTo("[[0],[2]]");
 
     local.run("CREATE OR REPLACE TABLE reset (id BIGINT PRIMARY KEY, v VARCHAR)");
     log.awaitVisible(log.append("{'id':3}"));
-    assertThat(local.run("SELECT id FROM reset")).isEqualTo("[[3]]");
+    assertThat(local.rows("SELECT id FROM reset")).isEqualTo("[[3]]");
 
     // An Iceberg client cannot make the applier skip records.
     catalog
@@ -267,7 +268,7 @@ class StreamLogIT {
         .set("weir.stream.log-sequence", "99")
         .commit();
     log.awaitVisible(log.append("{'id':4}"));
-    assertThat(local.run("SELECT id FROM reset ORDER BY id")).isEqualTo("[[3],[4]]");
+    assertThat(local.rows("SELECT id FROM reset ORDER BY id")).isEqualTo("[[3],[4]]");
   }
 
   @Test
@@ -305,7 +306,7 @@ class StreamLogIT {
 
     // Then
     assertThat(failed).isFalse();
-    assertThat(local.run("SELECT count(*), count(DISTINCT id) FROM racing"))
+    assertThat(local.rows("SELECT count(*), count(DISTINCT id) FROM racing"))
         .isEqualTo("[[800,800]]");
   }
 
@@ -349,7 +350,7 @@ class StreamLogIT {
                 local.node().store(),
                 caller -> catalog,
                 changes,
-                TestingLocal.ADMIN,
+                TestingQueryRunner.ADMIN,
                 sharedHolder,
                 metrics),
             limits));

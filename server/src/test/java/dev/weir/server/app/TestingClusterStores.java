@@ -11,6 +11,7 @@ import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.testing.TestingPorts;
+import dev.weir.contracts.testing.TestingPostgresDatabase;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.engine.EngineNode;
 import dev.weir.meta.catalog.WeirCatalog;
@@ -19,17 +20,14 @@ import dev.weir.server.component.GatewayComponent;
 import dev.weir.server.component.Lifecycle;
 import dev.weir.server.component.MetaComponent;
 import dev.weir.server.component.MetadataComponent;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.s3.S3ObjectStore;
 import dev.weir.storage.s3.TestingS3Server;
 import io.prometheus.client.CollectorRegistry;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,12 +54,11 @@ final class TestingClusterStores implements AutoCloseable {
   private @Nullable GatewayComponent gateway;
 
   /**
-   * @param namespace names the directory, the bucket and the database too
+   * @param namespace names the directory and the bucket too
    */
-  TestingClusterStores(
-      String namespace, int size, Path temp, TestingS3Server s3, EmbeddedPostgres postgres)
-      throws IOException, SQLException {
-    this(namespace, size, temp, s3, createDatabase(postgres, namespace));
+  TestingClusterStores(String namespace, int size, Path temp, TestingS3Server s3)
+      throws IOException {
+    this(namespace, size, temp, s3, TestingPostgresDatabase.create().config(4));
   }
 
   /** Uses an existing, empty database. */
@@ -90,23 +87,11 @@ final class TestingClusterStores implements AutoCloseable {
     variables.putAll(variablesOf(BucketVariables.TABLES, bucket));
     mount(PodEnvironment.COMPONENT_TOKEN_FOLDER, "token", COMPONENT_TOKEN);
     mount(PodEnvironment.DATABASE_FOLDER, "username", database.user());
-    if (!database.password().isEmpty()) {
-      mount(PodEnvironment.DATABASE_FOLDER, "password", database.password());
-    }
+    mount(PodEnvironment.DATABASE_FOLDER, "password", database.password());
     for (String folder : List.of(PodEnvironment.STORAGE_FOLDER, BackupEnvironment.STORAGE_FOLDER)) {
       mount(folder, "access-key-id", TestingS3Server.ACCESS_KEY);
       mount(folder, "secret-access-key", TestingS3Server.SECRET_KEY);
     }
-  }
-
-  private static DatabaseConfig createDatabase(EmbeddedPostgres postgres, String name)
-      throws SQLException {
-    try (Connection connection = postgres.getPostgresDatabase().getConnection();
-        Statement statement = connection.createStatement()) {
-      statement.execute("CREATE DATABASE " + name);
-    }
-    return new DatabaseConfig(
-        "jdbc:postgresql://127.0.0.1:" + postgres.getPort() + "/" + name, "postgres", "", null, 4);
   }
 
   private void startMeta(int size) {
@@ -167,7 +152,8 @@ final class TestingClusterStores implements AutoCloseable {
 
   /** Runs a statement as the administrator and returns its rows as JSON. */
   String run(String sql) throws IOException {
-    return TestingLocal.json(gateway().engine().gateway().run(TestingLocal.request(sql)));
+    return TestingQueryRunner.json(
+        gateway().engine().gateway().run(TestingQueryRunner.request(sql)));
   }
 
   GatewayComponent gateway() throws IOException {

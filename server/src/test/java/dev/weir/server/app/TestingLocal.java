@@ -2,19 +2,14 @@ package dev.weir.server.app;
 
 import dev.weir.config.ServerSettings;
 import dev.weir.contracts.config.PodEnvironment;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Origin;
-import dev.weir.contracts.query.QueryHandle;
-import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.QueryGateway;
 import dev.weir.datadir.DataDirectory;
 import dev.weir.engine.load.upload.Upload;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.ObjectStore;
 import io.prometheus.client.CollectorRegistry;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -39,8 +34,7 @@ import org.duckdb.DuckDBDriver;
  * A standalone node with the meta service, engine and history on a data directory, but without
  * HTTP.
  */
-final class TestingLocal implements AutoCloseable {
-  static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
+final class TestingLocal implements TestingQueryRunner, AutoCloseable {
 
   private static final Namespace DEFAULT = Namespace.of("default");
   private static final long ORPHAN_NANOS = 10_000_000_000L;
@@ -84,23 +78,9 @@ final class TestingLocal implements AutoCloseable {
     return metrics;
   }
 
-  static QueryRequest request(String sql) {
-    return QueryRequest.of(ADMIN, sql, Origin.of(Origin.Kind.CONSOLE));
-  }
-
-  /** Runs a statement to completion and returns its rows as JSON. */
-  String run(String sql) {
-    return json(node.engine().gateway().run(request(sql)));
-  }
-
-  static String json(QueryHandle query) {
-    ByteArrayOutputStream rows = new ByteArrayOutputStream();
-    try {
-      query.writeJsonRows(0, 1_000, rows);
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
-    return rows.toString(StandardCharsets.UTF_8);
+  @Override
+  public QueryGateway sql() {
+    return node.engine().gateway();
   }
 
   /** Uploads a file and returns its reference for COPY. */

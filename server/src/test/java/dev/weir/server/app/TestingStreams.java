@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.query.QueryHandle;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.sql.SqlText;
 import dev.weir.storage.PutCondition;
 import java.io.IOException;
@@ -48,8 +49,8 @@ record TestingStreams(TestingLocal node) {
         node.node()
             .engine()
             .gateway()
-            .run(TestingLocal.request("SHOW STREAMS LIKE '" + name + "'"));
-    JsonNode row = TestingApi.json(TestingLocal.json(result)).path(0);
+            .run(TestingQueryRunner.request("SHOW STREAMS LIKE '" + name + "'"));
+    JsonNode row = TestingApi.json(TestingQueryRunner.json(result)).path(0);
     ObjectNode named = TestingApi.JSON.createObjectNode();
     for (int i = 0; i < row.size(); i++) {
       named.set(result.status().columns().get(i).name(), row.get(i));
@@ -73,6 +74,6 @@ record TestingStreams(TestingLocal node) {
   }
 
   void awaitRows(String name, String sql, String rows) {
-    await(name, row -> node.run(sql).equals(rows));
+    await(name, row -> node.rows(sql).equals(rows));
   }
 }

@@ -13,6 +13,7 @@ import dev.weir.contracts.rows.RowBatch;
 import dev.weir.engine.result.JsonCells;
 import dev.weir.report.file.FileOptions;
 import dev.weir.report.file.ResultFile;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.sql.SqlText;
 import dev.weir.types.IcebergTypeMapping;
 import dev.weir.types.PgType;
@@ -153,7 +154,7 @@ final class TestingValuePaths implements AutoCloseable {
 
   private List<?> bindJson(String insert, List<TypeValue> row) throws IOException {
     String json =
-        local.run(
+        local.rows(
             "SELECT "
                 + join(
                     row,
@@ -163,7 +164,7 @@ final class TestingValuePaths implements AutoCloseable {
                             : v.literal() + "::VARCHAR"));
     List<Object> values = Arrays.asList(TestingApi.JSON.readValue(json, Object[][].class)[0]);
     QueryRequest request =
-        TestingLocal.request(insert).withParameters(JsonParameters.convert(values));
+        TestingQueryRunner.request(insert).withParameters(JsonParameters.convert(values));
     return local.node().gateway().run(request).status().warnings();
   }
 
@@ -226,7 +227,7 @@ final class TestingValuePaths implements AutoCloseable {
     boolean readBack = row.stream().allMatch(TypeValue::isValid);
     RowBatch batch =
         new RowBatch(
-            TestingLocal.ADMIN,
+            TestingQueryRunner.ADMIN,
             "t",
             contentType,
             readBack ? Map.of("wait", List.of("visible")) : Map.of());
@@ -247,7 +248,7 @@ final class TestingValuePaths implements AutoCloseable {
 
   /** Returns the JSON of each value of a query's row. */
   List<String> readJson(String query) {
-    return TestingApi.json(local.run(query)).path(0).valueStream().map(Object::toString).toList();
+    return TestingApi.json(local.rows(query)).path(0).valueStream().map(Object::toString).toList();
   }
 
   /** Returns the JSON of each Arrow value, whose schema must be the one that was announced. */
@@ -316,7 +317,7 @@ final class TestingValuePaths implements AutoCloseable {
   }
 
   private QueryHandle run(String sql) {
-    return local.node().gateway().run(TestingLocal.request(sql));
+    return local.node().gateway().run(TestingQueryRunner.request(sql));
   }
 
   private byte[] arrow(String query) throws IOException {

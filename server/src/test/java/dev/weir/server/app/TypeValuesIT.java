@@ -7,6 +7,7 @@ import dev.weir.client.apply.TypeNames;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.server.app.TestingValuePaths.Input;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.types.IcebergTypeMapping;
 import dev.weir.types.SqlType;
 import dev.weir.types.SqlTypeNames;
@@ -138,7 +139,7 @@ class TypeValuesIT {
 
   @Test
   void shouldWarnThatATimeLosesItsOffset() {
-    var request = TestingLocal.request("SELECT [TIMETZ '10:00:00+02'] AS t, now()");
+    var request = TestingQueryRunner.request("SELECT [TIMETZ '10:00:00+02'] AS t, now()");
 
     assertThat(local.node().gateway().run(request).status().warnings())
         .singleElement()
@@ -188,8 +189,11 @@ class TypeValuesIT {
 
     for (String table : List.of("t", "nanos")) {
       List<ResultColumn> queried =
-          node.gateway().run(TestingLocal.request("FROM " + table + " LIMIT 0")).status().columns();
-      assertThat(catalog.findColumns(TestingLocal.ADMIN, "default", table).orElseThrow())
+          node.gateway()
+              .run(TestingQueryRunner.request("FROM " + table + " LIMIT 0"))
+              .status()
+              .columns();
+      assertThat(catalog.findColumns(TestingQueryRunner.ADMIN, "default", table).orElseThrow())
           .extracting(column -> column.type().replace("\"", ""))
           .containsExactlyElementsOf(
               queried.stream().map(column -> column.type().replace("\"", "")).toList());

@@ -8,6 +8,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.server.testing.TestingQueryRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class WriteOrderIT {
 
   private static TestingLocal local;
 
-  private Caller caller = TestingLocal.ADMIN.withSession("test");
+  private Caller caller = TestingQueryRunner.ADMIN.withSession("test");
 
   @BeforeAll
   static void start(@TempDir Path root) throws IOException {
@@ -238,7 +239,8 @@ class WriteOrderIT {
       if (sql.equals("COMMIT")) {
         caller = caller.withTransaction(null);
       }
-      result = TestingLocal.json(local.node().engine().gateway().run(request)).replace("\"", "");
+      result =
+          TestingQueryRunner.json(local.node().engine().gateway().run(request)).replace("\"", "");
       if (sql.equals("BEGIN")) {
         caller = caller.withTransaction(result.substring(2, result.length() - 2));
       }

@@ -1,7 +1,7 @@
 package dev.weir.server.cluster;
 
-import static dev.weir.server.cluster.TestingAccessWarehouse.select;
-import static dev.weir.server.cluster.TestingRestWarehouse.ADMIN;
+import static dev.weir.server.cluster.TestingWarehouse.select;
+import static dev.weir.server.testing.TestingQueryRunner.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -13,6 +13,7 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.server.testing.TestingQueryRunner;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.iceberg.DataFile;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The effect of grants, row filters and column masks on queries, which every engine must share. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class AuthorizationContractTest {
-  TestingAccessWarehouse warehouse;
+  TestingWarehouse warehouse;
   Caller user;
   private @Nullable String cluster;
   private int users;
@@ -41,7 +42,7 @@ abstract class AuthorizationContractTest {
 
   @BeforeAll
   void start(@TempDir Path root) throws Exception {
-    warehouse = new TestingAccessWarehouse(root);
+    warehouse = new TestingWarehouse(root);
     warehouse.administer(
         "CREATE TABLE people (id INTEGER PRIMARY KEY, name VARCHAR, team VARCHAR, salary INTEGER)",
         "INSERT INTO people VALUES (1, 'ada', 'x', 10), (2, 'bob', 'y', 20), (3, 'cyd', 'z', 30), (4, 'dan', NULL, 40)");
@@ -66,11 +67,11 @@ abstract class AuthorizationContractTest {
   }
 
   QueryRequest request(Caller caller, String sql) {
-    return TestingAccessWarehouse.request(caller, sql).withCluster(cluster);
+    return TestingQueryRunner.request(caller, sql).withCluster(cluster);
   }
 
   private String rows(QueryRequest request) {
-    return TestingCluster.json(warehouse.run(request)).replace('"', '\'');
+    return TestingQueryRunner.json(warehouse.run(request)).replace('"', '\'');
   }
 
   String rows(String sql) {

@@ -1,8 +1,8 @@
 package dev.weir.server.cluster;
 
 import static dev.weir.server.cluster.TestingCluster.await;
-import static dev.weir.server.cluster.TestingCluster.json;
-import static dev.weir.server.cluster.TestingCluster.request;
+import static dev.weir.server.testing.TestingQueryRunner.json;
+import static dev.weir.server.testing.TestingQueryRunner.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;

@@ -1,7 +1,7 @@
 package dev.weir.server.cluster;
 
 import static dev.weir.server.cluster.TestingCluster.await;
-import static dev.weir.server.cluster.TestingCluster.json;
+import static dev.weir.server.testing.TestingQueryRunner.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +22,7 @@ import dev.weir.contracts.query.QueryState;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.gateway.EngineGateway;
+import dev.weir.server.testing.TestingQueryRunner;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +98,7 @@ class ClusterLimitsIT {
 
   private static QueryRequest request(String name, String sql, long rowsMax, boolean cache) {
     return new QueryRequest(
-        TestingCluster.ADMIN,
+        TestingQueryRunner.ADMIN,
         sql,
         List.of(),
         List.of(),
@@ -131,7 +132,7 @@ class ClusterLimitsIT {
               Mode.CLUSTER.state("small").running() == 1
                   && Mode.CLUSTER.state("waking").queued() == 1);
 
-      GatewayReport report = gateway.inspect(TestingCluster.ADMIN).getFirst();
+      GatewayReport report = gateway.inspect(TestingQueryRunner.ADMIN).getFirst();
 
       assertThat(report.clusters())
           .filteredOn(share -> !share.isDefault())
@@ -401,7 +402,8 @@ class ClusterLimitsIT {
   @Test
   void shouldRefuseUseClusterWithoutASession() {
     QueryRequest request =
-        QueryRequest.of(TestingCluster.ADMIN, "USE CLUSTER default", Origin.of(Origin.Kind.REST));
+        QueryRequest.of(
+            TestingQueryRunner.ADMIN, "USE CLUSTER default", Origin.of(Origin.Kind.REST));
 
     assertFails(
         () -> Mode.CLUSTER.gateway().run(request),

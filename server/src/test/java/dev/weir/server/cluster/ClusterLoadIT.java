@@ -1,7 +1,7 @@
 package dev.weir.server.cluster;
 
 import static dev.weir.server.cluster.TestingCluster.await;
-import static dev.weir.server.cluster.TestingCluster.json;
+import static dev.weir.server.testing.TestingQueryRunner.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.meta.v1.ComputeNode;

@@ -1,13 +1,14 @@
 package dev.weir.server.cluster;
 
 import static dev.weir.server.cluster.TestingCluster.await;
-import static dev.weir.server.cluster.TestingCluster.json;
+import static dev.weir.server.testing.TestingQueryRunner.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.stream.maintenance.MaintenanceConfig;
 import dev.weir.engine.stream.maintenance.StreamMaintenance;
+import dev.weir.server.testing.TestingQueryRunner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,11 +106,11 @@ class ClusterMaintenanceIT {
           cluster
               .gateway()
               .gateway()
-              .submit(TestingCluster.request("SELECT count(*) FROM t").withCluster("other"));
+              .submit(TestingQueryRunner.request("SELECT count(*) FROM t").withCluster("other"));
       await(() -> !queued.status().stats().tables().isEmpty());
       commitUntilThinned();
       TestingSqlSession session =
-          new TestingSqlSession(TestingCluster.ADMIN, List.of(cluster.gateway().gateway()));
+          new TestingSqlSession(TestingQueryRunner.ADMIN, List.of(cluster.gateway().gateway()));
       session.run("BEGIN", "UPDATE t SET n = 1 WHERE id = -1");
       String seen = session.rows("SELECT max(n) FROM t");
 

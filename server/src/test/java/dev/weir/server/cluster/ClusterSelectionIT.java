@@ -10,6 +10,7 @@ import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.protocol.flight.FlightSqlServer;
 import dev.weir.engine.protocol.flight.MetaRelationCatalog;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -69,7 +70,7 @@ class ClusterSelectionIT {
                 new MetaClient(cluster.meta()),
                 new IcebergMetadataCache(new ObjectStoreFileIO(cluster.store()), 1 << 20)),
             UploadDirectory.open(root.resolve("uploads"), 1 << 20, 0),
-            token -> TestingCluster.ADMIN,
+            token -> TestingQueryRunner.ADMIN,
             cluster.single().allocator(),
             "test");
   }

@@ -10,9 +10,9 @@ import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.contracts.config.TracingConfig;
 import dev.weir.contracts.testing.TestingCollector;
 import dev.weir.contracts.testing.TestingCollector.Span;
+import dev.weir.contracts.testing.TestingPostgresDatabase;
 import dev.weir.engine.protocol.grpc.GatewayRpcServer;
 import dev.weir.server.tracing.TraceExport;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ class ClusterTracingIT {
                 ComponentToken.of(WebProcess.SECRET),
                 cluster.gateway().gateway(),
                 CollaborationIT.NO_UPLOADS);
-        EmbeddedPostgres postgres = EmbeddedPostgres.start()) {
+        TestingPostgresDatabase postgres = TestingPostgresDatabase.create()) {
       Map<String, String> tracing =
           Map.of(TracingConfig.ENDPOINT, collector.url(), TracingConfig.SAMPLING_RATIO, "0");
       TraceExport.start(ServerSettings.of(tracing));
@@ -62,7 +62,7 @@ class ClusterTracingIT {
           WebProcess.start(
               temp.resolve("web"),
               ADMIN,
-              webVariables(tracing, cluster, gateway.port(), postgres.getPort()))) {
+              webVariables(tracing, cluster, gateway.port(), postgres.url()))) {
         web.awaitReady();
         TestingApi api = new TestingApi(URI.create(web.url()), ADMIN);
         api.succeed("CREATE TABLE orders (id INT PRIMARY KEY, note VARCHAR)");
@@ -137,14 +137,13 @@ class ClusterTracingIT {
   }
 
   private static Map<String, String> webVariables(
-      Map<String, String> tracing, TestingCluster cluster, int gatewayPort, int databasePort) {
+      Map<String, String> tracing, TestingCluster cluster, int gatewayPort, String databaseUrl) {
     Map<String, String> variables = new HashMap<>(tracing);
     variables.put(PodEnvironment.META_TARGET, "127.0.0.1:" + cluster.metaPort());
     variables.put(PodEnvironment.META_URL, "http://127.0.0.1:1");
     variables.put(PodEnvironment.GATEWAY_TARGET, "127.0.0.1:" + gatewayPort);
     variables.put(PodEnvironment.GATEWAY_ALL_TARGET, "127.0.0.1:" + gatewayPort);
-    variables.put(
-        PodEnvironment.DATABASE_URL, "jdbc:postgresql://127.0.0.1:" + databasePort + "/postgres");
+    variables.put(PodEnvironment.DATABASE_URL, databaseUrl);
     variables.put(PodEnvironment.STORAGE_ENDPOINT, cluster.bucket().endpoint());
     variables.put(PodEnvironment.STORAGE_BUCKET, cluster.bucket().bucket());
     variables.put(PodEnvironment.STORAGE_PREFIX, cluster.bucket().prefix());

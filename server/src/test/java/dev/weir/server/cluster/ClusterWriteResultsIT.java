@@ -1,7 +1,7 @@
 package dev.weir.server.cluster;
 
-import static dev.weir.server.cluster.TestingCluster.json;
-import static dev.weir.server.cluster.TestingRestWarehouse.ADMIN;
+import static dev.weir.server.testing.TestingQueryRunner.ADMIN;
+import static dev.weir.server.testing.TestingQueryRunner.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,12 +14,13 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.testing.TestingPostgresDatabase;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.meta.rest.RestResponse;
 import dev.weir.server.cluster.TestingRestWarehouse.Gateway;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.PutCondition;
 import io.prometheus.client.CollectorRegistry;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -245,15 +246,15 @@ class ClusterWriteResultsIT {
     Path secret = Files.createDirectories(root.resolve("secrets/pg"));
     Files.writeString(secret.resolve("username"), "postgres");
     Files.writeString(secret.resolve("password"), "postgres");
-    try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
-        Connection connection = postgres.getPostgresDatabase().getConnection();
+    try (TestingPostgresDatabase postgres = TestingPostgresDatabase.create();
+        Connection connection = postgres.connect();
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE stock AS SELECT 1 AS id");
       cluster.rows(
           """
           CREATE CONNECTION pg AS '{"type": "PostgreSQL", "host": "127.0.0.1", "port": %d,
-            "database": "postgres", "secret": "pg", "requireTls": false}'"""
-              .formatted(postgres.getPort()));
+            "database": "%s", "secret": "pg", "requireTls": false}'"""
+              .formatted(postgres.port(), postgres.name()));
       statement.execute("ALTER TABLE stock ADD COLUMN units int DEFAULT 12");
 
       written("CREATE TABLE stock AS FROM pg.public.stock");
@@ -336,7 +337,7 @@ class ClusterWriteResultsIT {
   void shouldCommitOnceWhenTheCatalogsResponseIsLostOrAJobIsResubmitted() {
     cluster.rows("CREATE TABLE counter AS SELECT 0 AS n");
     QueryRequest increment =
-        TestingRestWarehouse.request("UPDATE counter SET n = n + 1").withWriteId("job-1");
+        TestingQueryRunner.request("UPDATE counter SET n = n + 1").withWriteId("job-1");
     warehouse.onNextCommit(
         catalog -> {
           var unused = catalog.get();
@@ -360,7 +361,7 @@ class ClusterWriteResultsIT {
           return committed;
         });
 
-    write.complete(cluster.sql().submit(TestingRestWarehouse.request("INSERT INTO late SELECT 5")));
+    write.complete(cluster.sql().submit(TestingQueryRunner.request("INSERT INTO late SELECT 5")));
 
     ErrorBody.Detail error = write.get().await().error();
     assertThat(error == null ? json(write.get()) : error.code())
@@ -406,7 +407,7 @@ class ClusterWriteResultsIT {
         });
 
     write.complete(
-        cluster.sql().submit(TestingRestWarehouse.request("UPDATE claimed SET n = 1 WHERE n = 0")));
+        cluster.sql().submit(TestingQueryRunner.request("UPDATE claimed SET n = 1 WHERE n = 0")));
 
     assertThat(write.get().await().error()).isNotNull();
     TestingCluster.await(() -> warehouse.node().running() == 0);

@@ -1,8 +1,8 @@
 package dev.weir.server.cluster;
 
 import static dev.weir.server.cluster.TestingCluster.await;
-import static dev.weir.server.cluster.TestingCluster.json;
-import static dev.weir.server.cluster.TestingCluster.request;
+import static dev.weir.server.testing.TestingQueryRunner.json;
+import static dev.weir.server.testing.TestingQueryRunner.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +20,7 @@ import dev.weir.contracts.query.QueryState;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.load.upload.LocalUploads;
 import dev.weir.engine.task.DemandSnapshot;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.DiskFullException;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
@@ -115,7 +116,9 @@ class ClusterWriteSchedulingIT {
     cluster
         .gateway()
         .gateway()
-        .run(QueryRequest.of(TestingCluster.ADMIN, "OPTIMIZE TABLE t", Origin.of(Origin.Kind.JOB)));
+        .run(
+            QueryRequest.of(
+                TestingQueryRunner.ADMIN, "OPTIMIZE TABLE t", Origin.of(Origin.Kind.JOB)));
     assertThat(json(cluster.run("OPTIMIZE TABLE t"))).isEqualTo("[[0,0,0,0]]");
     cluster.run("CREATE TABLE IF NOT EXISTS t AS SELECT 1 AS id");
     cluster.run("CREATE TABLE u (text VARCHAR)");
@@ -125,7 +128,7 @@ class ClusterWriteSchedulingIT {
 
     FileUpload upload =
         new FileUpload(
-            TestingCluster.ADMIN,
+            TestingQueryRunner.ADMIN,
             "default.u",
             "csv",
             "u.csv",

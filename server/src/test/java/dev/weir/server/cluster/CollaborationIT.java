@@ -12,6 +12,7 @@ import dev.weir.contracts.query.FilePreview;
 import dev.weir.contracts.query.FileUpload;
 import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.testing.TestingPostgresDatabase;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.protocol.grpc.GatewayRpcServer;
@@ -27,7 +28,6 @@ import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobMetrics;
 import dev.weir.worker.run.Worker;
 import io.prometheus.client.CollectorRegistry;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,16 +80,10 @@ class CollaborationIT {
                 ComponentToken.of(WebProcess.SECRET),
                 cluster.gateway().gateway(),
                 NO_UPLOADS);
-        EmbeddedPostgres postgres = EmbeddedPostgres.start();
+        TestingPostgresDatabase postgres = TestingPostgresDatabase.create();
         TestingRedis redis = TestingRedis.start(Files.createDirectory(temp.resolve("redis")))) {
       String gateways = "127.0.0.1:" + gateway.port();
-      DatabaseConfig database =
-          new DatabaseConfig(
-              "jdbc:postgresql://127.0.0.1:" + postgres.getPort() + "/postgres",
-              "postgres",
-              "postgres",
-              null,
-              2);
+      DatabaseConfig database = postgres.config(2);
       Map<String, String> variables =
           Map.of(
               PodEnvironment.META_TARGET,

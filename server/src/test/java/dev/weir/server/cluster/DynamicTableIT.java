@@ -15,6 +15,7 @@ import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.stream.meta.MetaRecords;
 import dev.weir.queue.TestingWait;
+import dev.weir.server.testing.TestingQueryRunner;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +70,7 @@ class DynamicTableIT {
   }
 
   private void assertFails(String sql, ErrorCode code, String message) {
-    assertFails(TestingRestWarehouse.ADMIN, sql, code, message);
+    assertFails(TestingQueryRunner.ADMIN, sql, code, message);
   }
 
   private void assertFails(Caller caller, String sql, ErrorCode code, String message) {
@@ -197,7 +198,7 @@ class DynamicTableIT {
             "ALTER DYNAMIC TABLE dynamic SUSPEND")) {
       assertFails(sql, ErrorCode.STATEMENT_NOT_SUPPORTED, "dynamic table");
     }
-    Caller session = TestingRestWarehouse.ADMIN.withSession(UUID.randomUUID().toString());
+    Caller session = TestingQueryRunner.ADMIN.withSession(UUID.randomUUID().toString());
     Caller inTransaction =
         session.withTransaction(gateway.rows(session, "BEGIN").replaceAll("[\\[\\]]", ""));
     assertFails(

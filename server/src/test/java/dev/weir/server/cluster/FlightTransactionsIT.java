@@ -11,6 +11,7 @@ import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.protocol.flight.FlightSqlServer;
 import dev.weir.engine.protocol.flight.MetaRelationCatalog;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests transactions and temporary tables through the Flight SQL client and the JDBC driver. */
 @Timeout(120)
 class FlightTransactionsIT {
-  private static final Caller ADMIN = TestingCluster.ADMIN;
+  private static final Caller ADMIN = TestingQueryRunner.ADMIN;
   private static final Caller CLERK = new Caller("default", "bob", "Bob", List.of(), false);
   private static final CallOption AS_ADMIN = headers("admin");
 

@@ -1,6 +1,6 @@
 package dev.weir.server.cluster;
 
-import static dev.weir.server.cluster.TestingRestWarehouse.request;
+import static dev.weir.server.testing.TestingQueryRunner.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +22,7 @@ import dev.weir.queue.JobState;
 import dev.weir.queue.NewJob;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.database.DatabaseCoordination;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.result.JobResultStore;
 import dev.weir.web.remote.GatewayPods;
 import dev.weir.web.remote.RemoteGateway;
@@ -117,7 +118,7 @@ class GatewayRestartIT {
     awaitTrue(
         () ->
             old.sql()
-                .find(remote.run(request("SELECT 1")).id(), TestingRestWarehouse.ADMIN)
+                .find(remote.run(request("SELECT 1")).id(), TestingQueryRunner.ADMIN)
                 .isPresent());
   }
 

@@ -1,6 +1,6 @@
 package dev.weir.server.cluster;
 
-import static dev.weir.server.cluster.TestingAccessWarehouse.select;
+import static dev.weir.server.cluster.TestingWarehouse.select;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;

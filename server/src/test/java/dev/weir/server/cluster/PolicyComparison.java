@@ -1,7 +1,7 @@
 package dev.weir.server.cluster;
 
-import static dev.weir.server.cluster.TestingAccessWarehouse.request;
-import static dev.weir.server.cluster.TestingAccessWarehouse.select;
+import static dev.weir.server.cluster.TestingWarehouse.select;
+import static dev.weir.server.testing.TestingQueryRunner.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -25,13 +25,13 @@ final class PolicyComparison {
   private static final int FILES = 6;
   private static final int ROWS_PER_FILE = 10;
 
-  private final TestingAccessWarehouse warehouse;
+  private final TestingWarehouse warehouse;
   private final TestingTrinoGrants grants;
   private final RandomPolicies random = new RandomPolicies(SEED);
   private final List<String> differences = new ArrayList<>();
   private long comparedRows;
 
-  PolicyComparison(TestingAccessWarehouse warehouse, TestingTrinoGrants grants) {
+  PolicyComparison(TestingWarehouse warehouse, TestingTrinoGrants grants) {
     this.warehouse = warehouse;
     this.grants = grants;
   }

@@ -8,6 +8,7 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.protocol.postgres.PostgresServer;
+import dev.weir.server.testing.TestingQueryRunner;
 import io.prometheus.client.CollectorRegistry;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ class PostgresTransactionsIT {
             PostgresConfig.defaults(0),
             new PostgresServer.Dependencies(
                 node.gateway(),
-                token -> TestingCluster.ADMIN,
+                token -> TestingQueryRunner.ADMIN,
                 cluster.uploads(),
                 node.allocator(),
                 new CollectorRegistry(),
@@ -150,11 +151,11 @@ class PostgresTransactionsIT {
 
   private static String committed(int from, int to) {
     String sql = "SELECT id FROM t WHERE id BETWEEN " + from + " AND " + to + " ORDER BY id";
-    return TestingCluster.json(node.gateway().run(TestingCluster.request(sql)));
+    return TestingQueryRunner.json(node.gateway().run(TestingQueryRunner.request(sql)));
   }
 
   private static List<String> history() {
-    return node.gateway().history(TestingCluster.ADMIN, 100).stream()
+    return node.gateway().history(TestingQueryRunner.ADMIN, 100).stream()
         .map(QueryStatus::sql)
         .toList();
   }

@@ -21,11 +21,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
 class RestCatalogDdlIT {
-  private TestingSessionWarehouse warehouse;
+  private TestingWarehouse warehouse;
 
   @BeforeAll
   void start(@TempDir Path root) throws IOException {
-    warehouse = new TestingSessionWarehouse(root);
+    warehouse = new TestingWarehouse(root);
   }
 
   @AfterAll

@@ -1,6 +1,6 @@
 package dev.weir.server.cluster;
 
-import static dev.weir.server.cluster.TestingRestWarehouse.request;
+import static dev.weir.server.testing.TestingQueryRunner.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.StorageConfig;

@@ -3,6 +3,7 @@ package dev.weir.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.iceberg.SnapshotTags;
 import dev.weir.worker.maintenance.ReportSnapshots;
 import java.io.IOException;
@@ -26,12 +27,12 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
 class TagsIT {
-  private TestingSessionWarehouse warehouse;
+  private TestingWarehouse warehouse;
   private TestingSqlSession admin;
 
   @BeforeAll
   void start(@TempDir Path root) throws IOException {
-    warehouse = new TestingSessionWarehouse(root);
+    warehouse = new TestingWarehouse(root);
     admin = warehouse.admin();
   }
 
@@ -88,7 +89,7 @@ class TagsIT {
         "ALTER TABLE sales DROP COLUMN email",
         "ALTER TABLE sales RENAME n TO total");
     Instant asOf = Instant.now();
-    TestingSqlSession report = warehouse.open(TestingRestWarehouse.ADMIN.asUnattended());
+    TestingSqlSession report = warehouse.open(TestingQueryRunner.ADMIN.asUnattended());
 
     assertThat(admin.rowsAsOf(asOf, "SELECT *, total FROM sales")).isEqualTo("[[1,1]]");
     admin.run("COMMENT ON TABLE sales IS 'later'");

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
+import dev.weir.server.testing.TestingQueryRunner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -27,12 +28,12 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
 class TemporaryTableIT {
-  private TestingSessionWarehouse warehouse;
+  private TestingWarehouse warehouse;
   private TestingSqlSession other;
 
   @BeforeAll
   void start(@TempDir Path root) throws IOException {
-    warehouse = new TestingSessionWarehouse(root);
+    warehouse = new TestingWarehouse(root);
     other = warehouse.admin();
   }
 
@@ -115,7 +116,7 @@ class TemporaryTableIT {
     session.fails("ALTER TABLE pad RENAME TO default.pad", PERMISSION_DENIED);
     session.fails("CREATE NAMESPACE pg_temp", STATEMENT_NOT_SUPPORTED);
     warehouse
-        .open(TestingRestWarehouse.ADMIN.withSession(session.caller().session()))
+        .open(TestingQueryRunner.ADMIN.withSession(session.caller().session()))
         .fails("FROM pad", TABLE_NOT_FOUND);
 
     session.run("DISCARD TEMP").fails("FROM pad", TABLE_NOT_FOUND);
@@ -139,7 +140,7 @@ class TemporaryTableIT {
             "GRANT SELECT ON brief TO ROLE readers")) {
       session.fails(refused, STATEMENT_NOT_SUPPORTED);
     }
-    assertThatThrownBy(() -> warehouse.withoutSession("CREATE TEMP TABLE t AS SELECT 1 AS a"))
+    assertThatThrownBy(() -> warehouse.rows("CREATE TEMP TABLE t AS SELECT 1 AS a"))
         .hasMessageContaining("needs a session");
   }
 

@@ -12,10 +12,7 @@ import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Origin;
-import dev.weir.contracts.query.QueryHandle;
-import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.tracing.GrpcTracing;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.EngineNode;
@@ -37,6 +34,7 @@ import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.meta.MetaNode;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import dev.weir.storage.s3.S3ObjectStore;
@@ -44,13 +42,11 @@ import dev.weir.storage.s3.TestingS3Server;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.prometheus.client.CollectorRegistry;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -69,8 +65,7 @@ import org.jspecify.annotations.Nullable;
  * A bucket, a meta service, a gateway and any number of compute nodes, connected over ports like
  * pods. Also provides an all-in-one node for comparison.
  */
-final class TestingCluster implements AutoCloseable {
-  static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
+final class TestingCluster implements TestingQueryRunner, AutoCloseable {
   static final String TOKEN = "token-of-the-components-of-a-test";
   static final int RUNNING_MAX = 4;
   private static final int THREADS = 2;
@@ -356,24 +351,9 @@ final class TestingCluster implements AutoCloseable {
         id, root.resolve("compute-" + id), bucket, meta.grpcPort().orElseThrow(), variables);
   }
 
-  static QueryRequest request(String sql) {
-    return QueryRequest.of(ADMIN, sql, Origin.of(Origin.Kind.CONSOLE));
-  }
-
-  /** Runs a statement to completion as an administrator. */
-  QueryHandle run(String sql) {
-    return gateway.gateway().run(request(sql));
-  }
-
-  /** Returns a query's rows as JSON. */
-  static String json(QueryHandle query) {
-    ByteArrayOutputStream rows = new ByteArrayOutputStream();
-    try {
-      query.writeJsonRows(0, 10_000, rows);
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
-    return rows.toString(StandardCharsets.UTF_8);
+  @Override
+  public QueryGateway sql() {
+    return gateway.gateway();
   }
 
   /** Waits until the condition holds, relying on the test's own timeout. */

@@ -22,6 +22,7 @@ import dev.weir.engine.transaction.ScopedCatalogs;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.engine.write.table.TableAccess;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import io.prometheus.client.CollectorRegistry;
@@ -97,7 +98,7 @@ final class TestingDynamicGateway implements AutoCloseable {
         new DynamicTables(
             calls,
             records,
-            TestingRestWarehouse.ADMIN,
+            TestingQueryRunner.ADMIN,
             io,
             sessions,
             data,
@@ -140,7 +141,7 @@ final class TestingDynamicGateway implements AutoCloseable {
 
   /** Returns a statement's rows as JSON without quotes. */
   String rows(String sql) {
-    return rows(TestingRestWarehouse.ADMIN, sql);
+    return rows(TestingQueryRunner.ADMIN, sql);
   }
 
   String rows(Caller caller, String sql) {

@@ -11,11 +11,7 @@ import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FinishedQuery;
-import dev.weir.contracts.query.Origin;
-import dev.weir.contracts.query.QueryGateway;
-import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.GatewayNode;
@@ -38,12 +34,12 @@ import dev.weir.engine.write.table.TableAccess;
 import dev.weir.meta.MetaNode;
 import dev.weir.meta.rest.RestRequest;
 import dev.weir.meta.rest.RestResponse;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.config.ObjectStores;
 import dev.weir.storage.config.StorageProperties;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import io.prometheus.client.CollectorRegistry;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -72,7 +68,6 @@ import org.duckdb.DuckDBDriver;
  * Tests can intercept the commits.
  */
 final class TestingRestWarehouse implements AutoCloseable {
-  static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
   static final ComponentToken TOKEN = ComponentToken.of("0123456789abcdef0123456789abcdef");
 
   private static final long MEMORY_BYTES = 256L << 20;
@@ -169,7 +164,7 @@ final class TestingRestWarehouse implements AutoCloseable {
         query,
         headers,
         exchange.getRequestBody().readAllBytes(),
-        ADMIN);
+        TestingQueryRunner.ADMIN);
   }
 
   /** Returns the compute node of {@link #startCluster}. */
@@ -202,21 +197,6 @@ final class TestingRestWarehouse implements AutoCloseable {
     return MetaServiceGrpc.newBlockingStub(meta.inProcessChannel());
   }
 
-  static QueryRequest request(String sql) {
-    return QueryRequest.of(ADMIN, sql, Origin.of(Origin.Kind.CONSOLE));
-  }
-
-  /** Runs a statement and returns its rows as JSON. */
-  static String rows(QueryGateway gateway, String sql) {
-    ByteArrayOutputStream rows = new ByteArrayOutputStream();
-    try {
-      gateway.run(request(sql)).writeJsonRows(0, 1_000, rows);
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
-    return rows.toString(StandardCharsets.UTF_8);
-  }
-
   /**
    * Starts a gateway that runs queries itself, with an empty disk; it is closed with the warehouse.
    */
@@ -247,7 +227,7 @@ final class TestingRestWarehouse implements AutoCloseable {
   }
 
   /** A gateway of the warehouse. */
-  final class Gateway {
+  final class Gateway implements TestingQueryRunner {
     private final UploadDirectory uploads;
     private final EngineNode engine;
     private WriteServices data;
@@ -310,12 +290,9 @@ final class TestingRestWarehouse implements AutoCloseable {
       return data.scheduled().applier(ADMIN);
     }
 
-    SqlGateway sql() {
+    @Override
+    public SqlGateway sql() {
       return (SqlGateway) engine.gateway();
-    }
-
-    String rows(String sql) {
-      return TestingRestWarehouse.rows(sql(), sql);
     }
 
     /** Opens the gRPC server for web servers and workers. */

@@ -1,5 +1,6 @@
 package dev.weir.server.cluster;
 
+import static dev.weir.server.testing.TestingQueryRunner.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -10,10 +11,7 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.weir.server.testing.TestingQueryRunner;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -34,7 +32,7 @@ final class TestingSqlSession {
   }
 
   QueryHandle submit(String sql) {
-    QueryRequest request = QueryRequest.of(caller, sql, Origin.of(Origin.Kind.CONSOLE));
+    QueryRequest request = TestingQueryRunner.request(caller, sql);
     if (sql.equals("COMMIT") || sql.equals("ROLLBACK")) {
       caller = caller.withTransaction(null);
     }
@@ -74,15 +72,5 @@ final class TestingSqlSession {
     assertThat(failure).as(sql).isNotNull();
     assertThat(failure.code()).as("%s: %s", sql, failure.getMessage()).isEqualTo(code);
     return failure.getMessage();
-  }
-
-  private static String json(QueryHandle result) {
-    ByteArrayOutputStream rows = new ByteArrayOutputStream();
-    try {
-      result.writeJsonRows(0, 1_000, rows);
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
-    return rows.toString(StandardCharsets.UTF_8);
   }
 }

@@ -10,6 +10,7 @@ import dev.weir.engine.stream.dynamic.DynamicTables;
 import dev.weir.engine.stream.meta.MetaRecords;
 import dev.weir.engine.stream.runner.StreamStatements;
 import dev.weir.engine.write.table.MetaServiceCalls;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import io.prometheus.client.CollectorRegistry;
@@ -28,7 +29,7 @@ final class TestingStreamHandlers implements Backlogs {
         new DynamicTables(
             new MetaServiceCalls(meta),
             records,
-            TestingRestWarehouse.ADMIN,
+            TestingQueryRunner.ADMIN,
             new ObjectStoreFileIO(store),
             sessions,
             data,

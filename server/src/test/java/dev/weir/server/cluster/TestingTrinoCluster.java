@@ -16,6 +16,7 @@ import dev.weir.contracts.trino.TrinoProperties;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.task.DemandSnapshot;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.s3.TestingS3Server;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -104,7 +105,7 @@ final class TestingTrinoCluster implements AutoCloseable {
   }
 
   static QueryRequest request(String sql) {
-    return QueryRequest.of(TestingCluster.ADMIN, sql, Origin.of(Origin.Kind.REST))
+    return QueryRequest.of(TestingQueryRunner.ADMIN, sql, Origin.of(Origin.Kind.REST))
         .withCluster(NAME);
   }
 
@@ -113,7 +114,7 @@ final class TestingTrinoCluster implements AutoCloseable {
   }
 
   String rows(QueryRequest request) {
-    return TestingCluster.json(gateway().run(request));
+    return TestingQueryRunner.json(gateway().run(request));
   }
 
   /** Asserts that a statement has the same rows on both engines, and returns them. */

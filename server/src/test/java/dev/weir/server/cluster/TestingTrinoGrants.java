@@ -12,6 +12,7 @@ import dev.weir.engine.analyzer.resolve.RelationResolver;
 import dev.weir.engine.analyzer.syntax.SyntaxConverter;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.trino.access.TrinoAccess;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -30,7 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class TestingTrinoGrants implements AutoCloseable {
   private static final long CACHE_BYTES = 1 << 20;
 
-  private final TestingAccessWarehouse warehouse;
+  private final TestingWarehouse warehouse;
   private final Connection duck = DriverManager.getConnection("jdbc:duckdb:");
   private final StatementParser parser =
       new StatementParser(this::convertSyntax, FunctionPolicy.standard());
@@ -40,7 +41,7 @@ final class TestingTrinoGrants implements AutoCloseable {
   private final TestingTrino trino;
   private final TestingTrinoClient client;
 
-  TestingTrinoGrants(TestingAccessWarehouse warehouse, Path folder) throws Exception {
+  TestingTrinoGrants(TestingWarehouse warehouse, Path folder) throws Exception {
     this.warehouse = warehouse;
     resolver =
         new RelationResolver(
@@ -100,7 +101,7 @@ final class TestingTrinoGrants implements AutoCloseable {
     return gateway
         .open(
             new QueryContext(
-                "query", TestingAccessWarehouse.request(caller, sql), Instant.now(), deadline),
+                "query", TestingQueryRunner.request(caller, sql), Instant.now(), deadline),
             resolver.resolve(caller, parser.parse(sql), "default", Pin.NOW),
             Set.of("query_max_run_time"))
         .headers();

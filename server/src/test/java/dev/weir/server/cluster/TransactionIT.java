@@ -33,12 +33,12 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
 class TransactionIT {
-  private TestingSessionWarehouse warehouse;
+  private TestingWarehouse warehouse;
   private TestingSqlSession other;
 
   @BeforeAll
   void start(@TempDir Path root) throws IOException {
-    warehouse = new TestingSessionWarehouse(root);
+    warehouse = new TestingWarehouse(root);
     other = warehouse.admin();
   }
 
@@ -113,8 +113,7 @@ class TransactionIT {
         .singleElement()
         .asString()
         .contains("No transaction");
-    assertThatThrownBy(() -> warehouse.withoutSession("BEGIN"))
-        .hasMessageContaining("needs a session");
+    assertThatThrownBy(() -> warehouse.rows("BEGIN")).hasMessageContaining("needs a session");
   }
 
   @Test

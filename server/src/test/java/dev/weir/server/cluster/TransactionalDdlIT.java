@@ -34,12 +34,12 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
 class TransactionalDdlIT {
-  private TestingSessionWarehouse warehouse;
+  private TestingWarehouse warehouse;
   private TestingSqlSession other;
 
   @BeforeAll
   void start(@TempDir Path root) throws IOException {
-    warehouse = new TestingSessionWarehouse(root);
+    warehouse = new TestingWarehouse(root);
     other = warehouse.admin();
   }
 

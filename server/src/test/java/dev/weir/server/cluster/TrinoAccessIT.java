@@ -1,7 +1,7 @@
 package dev.weir.server.cluster;
 
-import static dev.weir.server.cluster.TestingAccessWarehouse.select;
-import static dev.weir.server.cluster.TestingRestWarehouse.ADMIN;
+import static dev.weir.server.cluster.TestingWarehouse.select;
+import static dev.weir.server.testing.TestingQueryRunner.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,13 +32,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TrinoAccessIT {
   @TempDir static Path root;
-  private static TestingAccessWarehouse warehouse;
+  private static TestingWarehouse warehouse;
   private static TestingTrinoGrants grants;
   private static Caller ada;
 
   @BeforeAll
   static void start() throws Exception {
-    warehouse = new TestingAccessWarehouse(root);
+    warehouse = new TestingWarehouse(root);
     grants = new TestingTrinoGrants(warehouse, root.resolve("trino"));
     warehouse.administer(
         "CREATE TABLE t (id INTEGER PRIMARY KEY, region VARCHAR, pin VARCHAR) PARTITION BY (pin)",

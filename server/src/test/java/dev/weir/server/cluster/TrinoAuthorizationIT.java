@@ -1,6 +1,6 @@
 package dev.weir.server.cluster;
 
-import static dev.weir.server.cluster.TestingAccessWarehouse.select;
+import static dev.weir.server.cluster.TestingWarehouse.select;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
@@ -8,6 +8,7 @@ import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.TrinoCluster;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.testing.TestingTrino;
+import dev.weir.server.testing.TestingQueryRunner;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ class TrinoAuthorizationIT extends AuthorizationContractTest {
   void shouldCloseATableWhosePolicyCannotBeTranslated() {
     grant(select("people").setRowFilter("regexp_matches(team, 'x')"));
     String sql = "SELECT id FROM people";
-    assertThat(TestingCluster.json(warehouse.run(TestingAccessWarehouse.request(user, sql))))
+    assertThat(TestingQueryRunner.json(warehouse.run(TestingQueryRunner.request(user, sql))))
         .isEqualTo("[[1]]");
     assertThat(assertFails(sql, ErrorCode.PERMISSION_DENIED))
         .hasMessageContainingAll("default.people", "the row filter", "the function regexp_matches");

@@ -17,6 +17,7 @@ import dev.weir.contracts.query.TableFilter.Operator;
 import dev.weir.contracts.query.TableUse;
 import dev.weir.contracts.trino.TrinoProperties;
 import dev.weir.engine.task.DemandSnapshot;
+import dev.weir.server.testing.TestingQueryRunner;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -218,7 +219,7 @@ class TrinoClusterIT {
     onNative("CREATE SCHEMA \"Sales\"", "CREATE TABLE \"Sales\".\"Orders\" AS SELECT 7 AS n");
     QueryRequest inSales =
         new QueryRequest(
-            TestingCluster.ADMIN,
+            TestingQueryRunner.ADMIN,
             "SELECT n, current_schema, current_user, current_timezone() FROM orders",
             List.of(),
             List.of(),
@@ -432,7 +433,7 @@ class TrinoClusterIT {
     big.trino().addWorker();
 
     assertThat(query.await().error()).isNull();
-    assertThat(TestingCluster.json(query)).isEqualTo("[[10000]]");
+    assertThat(TestingQueryRunner.json(query)).isEqualTo("[[10000]]");
   }
 
   @Test
@@ -444,14 +445,14 @@ class TrinoClusterIT {
     TestingCluster.await(() -> big.demand().held() == 1);
     // Neither a check nor an invalid query waits for the cluster.
     QueryRequest check =
-        QueryRequest.of(TestingCluster.ADMIN, "TABLE typed", Origin.of(Origin.Kind.DASHBOARD));
+        QueryRequest.of(TestingQueryRunner.ADMIN, "TABLE typed", Origin.of(Origin.Kind.DASHBOARD));
     assertThat(big.gateway().describe(check.withCluster("big")).tables())
         .containsExactly("default.typed");
     big.fail(request("TABLE missing"), ErrorCode.TABLE_NOT_FOUND);
     big.trino().coordinator().restart();
 
     assertThat(query.await().error()).isNull();
-    assertThat(TestingCluster.json(query)).isEqualTo("[[10000]]");
+    assertThat(TestingQueryRunner.json(query)).isEqualTo("[[10000]]");
   }
 
   @Test
@@ -483,7 +484,7 @@ class TrinoClusterIT {
 
   /** Returns the request of a background job, whose deadline outlasts the start of a process. */
   private static QueryRequest job(String sql) {
-    return QueryRequest.of(TestingCluster.ADMIN, sql, Origin.of(Origin.Kind.JOB))
+    return QueryRequest.of(TestingQueryRunner.ADMIN, sql, Origin.of(Origin.Kind.JOB))
         .withCluster("big");
   }
 }

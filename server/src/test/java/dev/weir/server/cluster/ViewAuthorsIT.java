@@ -10,6 +10,7 @@ import dev.weir.contracts.meta.ViewAuthors;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
+import dev.weir.server.testing.TestingQueryRunner;
 import io.prometheus.client.CollectorRegistry;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The limits that the authors of views put on unattended queries and writes on a compute node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ViewAuthorsIT {
-  private static final Caller JOB = TestingRestWarehouse.ADMIN.asUnattended();
+  private static final Caller JOB = TestingQueryRunner.ADMIN.asUnattended();
 
   private TestingRestWarehouse warehouse;
   private TestingDynamicGateway gateway;

@@ -34,6 +34,11 @@ public final class TestingMySqlServer implements AutoCloseable {
       GRANT ALL ON *.* TO 'owner'@'%' WITH GRANT OPTION;
       """;
 
+  private static final SharedServer<TestingMySqlServer> MARIADB =
+      new SharedServer<>(TestingMySqlServer::startMariaDb, TestingMySqlServer::close);
+  private static final SharedServer<TestingMySqlServer> MYSQL =
+      new SharedServer<>(TestingMySqlServer::startMySql, TestingMySqlServer::close);
+
   private final Path folder;
   private final List<String> command;
   private final int port = TestingPorts.findFree();
@@ -43,6 +48,16 @@ public final class TestingMySqlServer implements AutoCloseable {
   private TestingMySqlServer(Path folder, List<String> command) {
     this.folder = folder;
     this.command = command;
+  }
+
+  /** Returns the JVM's shared MariaDB, or skips the test. The caller must not close it. */
+  public static TestingMySqlServer sharedMariaDb() {
+    return MARIADB.get();
+  }
+
+  /** Returns the JVM's shared MySQL, or skips the test. The caller must not close it. */
+  public static TestingMySqlServer sharedMySql() {
+    return MYSQL.get();
   }
 
   /** Starts the installed MariaDB with its files in {@code folder}, or skips the test. */
@@ -73,7 +88,7 @@ public final class TestingMySqlServer implements AutoCloseable {
    * Starts MySQL with its files in {@code folder}. It is installed from conda-forge at first use;
    * without micromamba, the test is skipped.
    */
-  public static TestingMySqlServer startMySql(Path folder) throws Exception {
+  private static TestingMySqlServer startMySql(Path folder) throws Exception {
     List<String> command = command(installMySql(folder).resolve("bin/mysqld"), folder);
     command.addAll(List.of("--skip-log-bin", "--innodb-doublewrite=OFF"));
     run(process(folder, command, "--initialize-insecure"), folder);

@@ -1,14 +1,12 @@
 package dev.weir.database.activity;
 
 import dev.weir.contracts.testing.TestingMySqlServer;
-import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the contract against a real MariaDB server. */
 class MariaDbQueryHistoryIT extends InnoDbQueryHistoryContractTest {
   @BeforeAll
-  static void startServer(@TempDir Path folder) throws Exception {
-    openOn(TestingMySqlServer.startMariaDb(folder));
+  static void createDatabase() throws Exception {
+    openOn(TestingMySqlServer.sharedMariaDb());
   }
 }

@@ -1,16 +1,14 @@
 package dev.weir.database.activity;
 
 import dev.weir.contracts.testing.TestingMySqlServer;
-import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the contract against a real MySQL server. */
 @Tag("long")
 class MySqlQueryHistoryIT extends InnoDbQueryHistoryContractTest {
   @BeforeAll
-  static void startServer(@TempDir Path folder) throws Exception {
-    openOn(TestingMySqlServer.startMySql(folder));
+  static void createDatabase() throws Exception {
+    openOn(TestingMySqlServer.sharedMySql());
   }
 }

@@ -7,11 +7,11 @@ import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.testing.TestingMySqlServer;
+import dev.weir.contracts.testing.TestingPostgresDatabase;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.TestingUnboundContent;
 import dev.weir.database.backup.DatabaseRestore.Placement;
 import dev.weir.database.jdbc.JdbcStatements;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -19,11 +19,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,9 +29,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,23 +39,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests dumps and restores between H2 and the database servers. */
 class DatabaseDumpIT {
   private static final Placement IN_PLACE = new Placement(null, null);
-  private static EmbeddedPostgres server;
-  @TempDir static Path serverFolder;
-  private static final Map<String, TestingMySqlServer> INNODB = new HashMap<>();
 
   private final List<MetadataDatabase> opened = new ArrayList<>();
   @TempDir Path temp;
-
-  @BeforeAll
-  static void startServer() throws IOException {
-    server = EmbeddedPostgres.start();
-  }
-
-  @AfterAll
-  static void stopServer() throws IOException {
-    server.close();
-    INNODB.values().forEach(TestingMySqlServer::close);
-  }
 
   @AfterEach
   void closeDatabases() {
@@ -295,16 +277,11 @@ class DatabaseDumpIT {
   }
 
   private MetadataDatabase innoDb(String product) throws Exception {
-    if (!INNODB.containsKey(product)) {
-      Path folder = serverFolder.resolve(product);
-      INNODB.put(
-          product,
-          product.equals("MySQL")
-              ? TestingMySqlServer.startMySql(folder)
-              : TestingMySqlServer.startMariaDb(folder));
-    }
-    TestingMySqlServer started = INNODB.get(product);
-    opened.add(MetadataDatabase.open(started.config(started.createDatabase())));
+    TestingMySqlServer server =
+        product.equals("MySQL")
+            ? TestingMySqlServer.sharedMySql()
+            : TestingMySqlServer.sharedMariaDb();
+    opened.add(MetadataDatabase.open(server.config(server.createDatabase())));
     return opened.getLast();
   }
 
@@ -313,14 +290,8 @@ class DatabaseDumpIT {
     return opened.getLast();
   }
 
-  private MetadataDatabase postgres() throws SQLException {
-    String name = "d" + UUID.randomUUID().toString().replace("-", "");
-    try (Connection connection = server.getPostgresDatabase().getConnection();
-        Statement statement = connection.createStatement()) {
-      statement.execute("CREATE DATABASE " + name);
-    }
-    String url = "jdbc:postgresql://127.0.0.1:" + server.getPort() + "/" + name;
-    opened.add(MetadataDatabase.open(new DatabaseConfig(url, "postgres", "", null, 4)));
+  private MetadataDatabase postgres() {
+    opened.add(MetadataDatabase.open(TestingPostgresDatabase.create().config(4)));
     return opened.getLast();
   }
 }

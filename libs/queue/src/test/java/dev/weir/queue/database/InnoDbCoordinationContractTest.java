@@ -20,22 +20,19 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
-/** The contract on MySQL or MariaDB. A subclass starts the server and calls {@link #openOn}. */
+/** The contract on MySQL or MariaDB. A subclass selects the server and calls {@link #openOn}. */
 abstract class InnoDbCoordinationContractTest extends CoordinationContractTest {
-  private static TestingMySqlServer server;
   private static MetadataDatabase database;
 
-  static void openOn(TestingMySqlServer started) throws SQLException {
-    server = started;
+  static void openOn(TestingMySqlServer server) throws SQLException {
     database = MetadataDatabase.open(server.config(server.createDatabase()));
   }
 
   @AfterAll
-  static void stopServer() {
-    try (TestingMySqlServer _ = server;
-        MetadataDatabase _ = database) {
-      // Either is null if the server is not installed.
-      server = null;
+  static void closeDatabase() {
+    // Null if the server is not installed.
+    if (database != null) {
+      database.close();
       database = null;
     }
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.testing.TestingPorts;
+import dev.weir.contracts.testing.TestingPostgresDatabase;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.queue.Coordination;
@@ -11,7 +12,6 @@ import dev.weir.queue.CoordinationContractTest;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.TestingPrograms;
 import dev.weir.queue.TestingWait;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,21 +32,21 @@ class PgBouncerCoordinationIT extends CoordinationContractTest {
   private static final Deque<AutoCloseable> OPENED = new ArrayDeque<>();
 
   @TempDir static Path folder;
-  private static EmbeddedPostgres server;
+  private static TestingPostgresDatabase postgres;
   private static MetadataDatabase database;
 
   @BeforeAll
   static void startServers() throws IOException {
     List<String> command = new ArrayList<>(List.of(TestingPrograms.require("pgbouncer")));
-    server = EmbeddedPostgres.start();
-    OPENED.push(server);
+    postgres = TestingPostgresDatabase.create();
+    OPENED.push(postgres);
     int port = TestingPorts.findFree();
     Path settings =
         Files.writeString(
             folder.resolve("pgbouncer.ini"),
             """
             [databases]
-            postgres = host=127.0.0.1 port=%d user=postgres
+            %s = host=127.0.0.1 port=%d user=postgres
             [pgbouncer]
             listen_addr = 127.0.0.1
             listen_port = %d
@@ -56,7 +56,7 @@ class PgBouncerCoordinationIT extends CoordinationContractTest {
             default_pool_size = 4
             server_round_robin = 1
             """
-                .formatted(server.getPort(), port));
+                .formatted(postgres.name(), postgres.port(), port));
     if (System.getProperty("user.name").equals("root")) {
       // PgBouncer refuses to run as root.
       command.addAll(List.of("--user", "nobody"));
@@ -78,7 +78,7 @@ class PgBouncerCoordinationIT extends CoordinationContractTest {
   }
 
   private static MetadataDatabase open(int port) {
-    String url = "jdbc:postgresql://127.0.0.1:" + port + "/postgres";
+    String url = "jdbc:postgresql://127.0.0.1:" + port + "/" + postgres.name();
     return MetadataDatabase.open(new DatabaseConfig(url, "postgres", "any", null, 12));
   }
 
@@ -101,7 +101,7 @@ class PgBouncerCoordinationIT extends CoordinationContractTest {
 
   @Test
   void shouldDetectThePooler() {
-    try (MetadataDatabase direct = open(server.getPort())) {
+    try (MetadataDatabase direct = open(postgres.port())) {
       assertThat(direct.isProxied()).isFalse();
       assertThat(database.isProxied()).isTrue();
     }

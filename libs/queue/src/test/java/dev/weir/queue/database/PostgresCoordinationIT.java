@@ -1,39 +1,27 @@
 package dev.weir.queue.database;
 
-import dev.weir.contracts.config.DatabaseConfig;
+import dev.weir.contracts.testing.TestingPostgresDatabase;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.CoordinationContractTest;
 import dev.weir.queue.QueueLimits;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
 /** Runs the contract against a real PostgreSQL server. */
 class PostgresCoordinationIT extends CoordinationContractTest {
-  private static EmbeddedPostgres server;
   private static MetadataDatabase database;
 
   @BeforeAll
-  static void startServer() throws IOException {
-    server = EmbeddedPostgres.start();
-    database =
-        MetadataDatabase.open(
-            new DatabaseConfig(
-                "jdbc:postgresql://127.0.0.1:" + server.getPort() + "/postgres",
-                "postgres",
-                "any",
-                null,
-                12));
+  static void createDatabase() {
+    database = MetadataDatabase.open(TestingPostgresDatabase.create().config(12));
   }
 
   @AfterAll
-  static void stopServer() throws IOException {
+  static void closeDatabase() {
     database.close();
-    server.close();
   }
 
   @Override

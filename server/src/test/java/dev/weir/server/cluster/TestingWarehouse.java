@@ -1,10 +1,16 @@
 package dev.weir.server.cluster;
 
 import dev.weir.contracts.config.StorageConfig;
+import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
+import dev.weir.contracts.meta.v1.Principal;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.PutPrincipalRequest;
+import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.TableUse;
 import dev.weir.engine.gateway.SqlGateway;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.ObjectInfo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,14 +24,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Two gateways over a real meta node whose clock a test can advance. */
-final class TestingSessionWarehouse implements AutoCloseable {
+/**
+ * Two gateways over a real meta node whose clock a test can advance, with shortcuts for sessions,
+ * users and roles. Statements without a session run on the first gateway.
+ */
+final class TestingWarehouse implements TestingQueryRunner, AutoCloseable {
   private final AtomicLong advancedMillis = new AtomicLong();
   private final Path objects;
   private final TestingRestWarehouse rest;
+  private final TestingRestWarehouse.Gateway gateway;
   private final List<SqlGateway> gateways;
 
-  TestingSessionWarehouse(Path root) throws IOException {
+  TestingWarehouse(Path root) throws IOException {
     objects = root.resolve("objects");
     Clock clock =
         new Clock() {
@@ -46,8 +56,14 @@ final class TestingSessionWarehouse implements AutoCloseable {
         };
     rest =
         new TestingRestWarehouse(root, StorageConfig.folder(objects.toString()), Map.of(), clock);
-    gateways = List.of(rest.startGateway().sql(), rest.startGateway().sql());
+    gateway = rest.startGateway();
+    gateways = List.of(gateway.sql(), rest.startGateway().sql());
     admin().run("CREATE NAMESPACE IF NOT EXISTS default");
+  }
+
+  @Override
+  public SqlGateway sql() {
+    return gateway.sql();
   }
 
   TestingRestWarehouse rest() {
@@ -59,7 +75,7 @@ final class TestingSessionWarehouse implements AutoCloseable {
   }
 
   TestingSqlSession admin() {
-    return open(TestingRestWarehouse.ADMIN);
+    return open(ADMIN);
   }
 
   /** Opens a session, or continues the caller's. */
@@ -75,9 +91,38 @@ final class TestingSessionWarehouse implements AutoCloseable {
             .getPrincipals(0));
   }
 
-  /** Runs a statement without a session and returns its rows as JSON. */
-  String withoutSession(String sql) {
-    return TestingRestWarehouse.rows(gateways.getFirst(), sql);
+  TestingRestWarehouse.Gateway gateway() {
+    return gateway;
+  }
+
+  /** Runs statements as the administrator on the native engine. */
+  void administer(String... statements) {
+    for (String sql : statements) {
+      run(sql);
+    }
+  }
+
+  Caller createUser(String name) {
+    Principal principal = Principal.newBuilder().setTenant("default").setName(name).build();
+    return Caller.of(
+        rest.meta().putPrincipal(PutPrincipalRequest.newBuilder().setPrincipal(principal).build()));
+  }
+
+  /** Creates or replaces a role with one member. */
+  void putRole(String name, Caller member, Grant.Builder... grants) {
+    Role.Builder role =
+        Role.newBuilder().setTenant("default").setName(name).addMembers(member.principal());
+    List.of(grants).forEach(role::addGrants);
+    var unused = rest.meta().putRole(role.build());
+  }
+
+  long currentSnapshot(String table) {
+    return rest.table(table).currentSnapshot().snapshotId();
+  }
+
+  /** Returns a grant of SELECT on a table of the default namespace. */
+  static Grant.Builder select(String table) {
+    return Grant.newBuilder().setObject("default." + table).addPrivileges(Privilege.SELECT);
   }
 
   /** Runs VACUUM as if every file were older than its retention. */
