@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-public class RowChangeExecutorIT {
+class RowChangeExecutorIT {
   @TempDir Path folder;
   private TestingStatements db;
 
