@@ -1,9 +1,6 @@
 package dev.weir.bench;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.weir.contracts.files.BundledResources;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,13 +47,6 @@ public final class BenchQueries {
   }
 
   private static String load(String resource) {
-    try (InputStream in = BenchQueries.class.getResourceAsStream(resource)) {
-      if (in == null) {
-        throw new IllegalStateException("resource " + resource + " is missing");
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
+    return BundledResources.text(BenchQueries.class, resource).strip();
   }
 }

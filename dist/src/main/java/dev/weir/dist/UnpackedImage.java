@@ -1,11 +1,11 @@
 package dev.weir.dist;
 
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.e2e.cluster.image.ContainerImage;
 import dev.weir.e2e.cluster.image.Layer;
 import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -91,11 +91,7 @@ public record UnpackedImage(ContainerImage image, Path folder) {
 
   /** Creates a directory that is writable by the image's user. */
   public void createWritableDirectory(String path) {
-    try {
-      chown(Files.createDirectories(file(path)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> chown(Files.createDirectories(file(path))));
   }
 
   /** Copies a file into the image and makes the image's user its owner. */

@@ -2,6 +2,7 @@ package dev.weir.dist;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.BundledResources;
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.InputHash;
 import dev.weir.e2e.cluster.image.BaseImages;
@@ -10,7 +11,6 @@ import dev.weir.e2e.cluster.image.Layer;
 import dev.weir.e2e.cluster.image.LayerWriter;
 import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -205,7 +205,7 @@ public final class WeirImages {
    * Returns a PostgreSQL image that accepts the same environment variables as the official image.
    */
   public ContainerImage postgres() {
-    byte[] script = resource("postgres.sh");
+    byte[] script = BundledResources.bytes(WeirImages.class, "postgres.sh");
     Layer layer =
         Layer.require(
             binaries.cache(),
@@ -242,14 +242,6 @@ public final class WeirImages {
           layer.file(path, entry.getMode() & MODE_BITS, entry.getSize(), packed);
         }
       }
-    }
-  }
-
-  private static byte[] resource(String name) {
-    try (InputStream content = WeirImages.class.getResourceAsStream(name)) {
-      return Objects.requireNonNull(content, name).readAllBytes();
-    } catch (IOException e) {
-      throw new IllegalStateException(e);
     }
   }
 }

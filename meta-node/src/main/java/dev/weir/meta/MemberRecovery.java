@@ -2,8 +2,8 @@ package dev.weir.meta;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.meta.raft.LogRebuilder;
-import dev.weir.meta.state.StateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,22 +80,22 @@ public final class MemberRecovery {
     Path next = folder.resolveSibling(folder.getFileName() + ".recovering");
     Path former = folder.resolveSibling(folder.getFileName() + ".before-" + attempt);
     if (!isPrepared(next, attempt)) {
-      StateDirectories.delete(next);
+      FileTrees.delete(next);
       Files.createDirectories(next);
       if (survivor && Files.exists(folder) && LogRebuilder.rebuild(folder, next)) {
         Files.createFile(next.resolve(FOUNDER));
       }
       // Written last, because it marks the directory as complete.
-      StateDirectories.sync(next);
+      FileTrees.sync(next);
       Files.writeString(
           next.resolve(ATTEMPT), attempt, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
-      StateDirectories.sync(next);
+      FileTrees.sync(next);
     }
     if (Files.exists(folder)) {
       Files.move(folder, former, StandardCopyOption.ATOMIC_MOVE);
     }
     Files.move(next, folder, StandardCopyOption.ATOMIC_MOVE);
-    StateDirectories.sync(folder.getParent());
+    FileTrees.sync(folder.getParent());
     LOG.warn(
         "left the old meta group for a recovery: survivor={} formerState={}", survivor, former);
   }

@@ -1,6 +1,7 @@
 package dev.weir.meta;
 
 import dev.weir.contracts.component.ComponentTls;
+import dev.weir.contracts.component.GracefulShutdown;
 import dev.weir.contracts.component.KeepAlive;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
@@ -105,21 +106,9 @@ final class MetaGrpcServers implements AutoCloseable {
   @Override
   public void close() {
     channel.shutdown();
-    stop(local);
+    GracefulShutdown.stop(local, STOP_SECONDS);
     if (network != null) {
-      stop(network);
-    }
-  }
-
-  private static void stop(Server server) {
-    server.shutdown();
-    try {
-      if (!server.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-        server.shutdownNow();
-      }
-    } catch (InterruptedException e) {
-      server.shutdownNow();
-      Thread.currentThread().interrupt();
+      GracefulShutdown.stop(network, STOP_SECONDS);
     }
   }
 }

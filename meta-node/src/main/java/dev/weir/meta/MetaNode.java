@@ -217,14 +217,6 @@ public final class MetaNode implements AutoCloseable {
   }
 
   /**
-   * Returns the first administrator's token if this node created the first tenant while starting as
-   * a single-member group; otherwise returns empty. The token cannot be retrieved any other way.
-   */
-  public Optional<String> firstToken() {
-    return bootstrap.token();
-  }
-
-  /**
    * Creates a tenant and its administrator, unless the tenant exists.
    *
    * @return the administrator's token if the tenant was created; otherwise empty

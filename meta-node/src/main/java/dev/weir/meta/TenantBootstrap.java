@@ -5,9 +5,7 @@ import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.task.Retries;
 import dev.weir.meta.service.TenantStore;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,17 +17,15 @@ final class TenantBootstrap implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TenantBootstrap.class);
 
   private final AtomicBoolean stopped = new AtomicBoolean();
-  private final @Nullable String token;
 
-  private TenantBootstrap(@Nullable String token) {
-    this.token = token;
-  }
+  private TenantBootstrap() {}
 
   static TenantBootstrap start(TenantStore tenants, MetaConfig config) {
     if (config.isSingleNode()) {
-      return new TenantBootstrap(tenants.create(config.bootstrap()).orElse(null));
+      tenants.create(config.bootstrap());
+      return new TenantBootstrap();
     }
-    TenantBootstrap waiting = new TenantBootstrap(null);
+    TenantBootstrap waiting = new TenantBootstrap();
     Thread.ofVirtual()
         .name("meta-bootstrap")
         .start(() -> waiting.createUntilDone(tenants, config.bootstrap()));
@@ -55,10 +51,6 @@ final class TenantBootstrap implements AutoCloseable {
           e.getMessage());
       return false;
     }
-  }
-
-  Optional<String> token() {
-    return Optional.ofNullable(token);
   }
 
   @Override

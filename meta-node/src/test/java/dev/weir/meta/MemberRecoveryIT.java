@@ -3,10 +3,10 @@ package dev.weir.meta;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.RaftNode;
-import dev.weir.meta.state.StateDirectories;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.v1.PrincipalRecord;
 import java.nio.file.Files;
@@ -60,7 +60,7 @@ class MemberRecoveryIT {
       IntStream.range(0, 12).forEach(i -> write(node, "user" + i));
       index = node.status().appliedIndex();
     }
-    StateDirectories.delete(folder.resolve("state"));
+    FileTrees.delete(folder.resolve("state"));
     String id = MemberId.of(folder, "lake-meta-0");
 
     // When the process dies between moving the old directory and the new one

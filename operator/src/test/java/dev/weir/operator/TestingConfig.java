@@ -24,6 +24,7 @@ public final class TestingConfig {
         false,
         Duration.ofSeconds(2),
         null,
-        null);
+        null,
+        false);
   }
 }

@@ -1,10 +1,10 @@
 package dev.weir.web;
 
 import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.session.InvitationRepository;
 import dev.weir.web.audit.AuditService;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import dev.weir.web.connection.ConnectionService;
 import dev.weir.web.console.ClusterService;
 import dev.weir.web.job.JobService;
@@ -27,7 +27,7 @@ public record AdminServices(
     AuditService audit) {
 
   static AdminServices create(WebConfig config, WebNode.Ports ports, SharedServices shared) {
-    MetaServiceInvoker meta = shared.meta();
+    MetaServiceCalls meta = shared.meta();
     AuditLog audit = ports.audit();
     InvitationRepository invitations = new InvitationRepository(ports.database());
     return new AdminServices(

@@ -5,6 +5,7 @@ import dev.weir.content.ContentWriter;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.query.QuerySource;
 import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
@@ -17,7 +18,6 @@ import dev.weir.database.content.StoredContent;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.database.lineage.ContentUseRepository;
 import dev.weir.web.catalog.CatalogService;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import dev.weir.web.content.ContentChanges;
 import dev.weir.web.content.ContentHealth;
 import dev.weir.web.content.ContentIndex;
@@ -29,7 +29,7 @@ import java.time.InstantSource;
 /** The stateful objects, mostly caches, that several groups of services must share. */
 record SharedServices(
     InstantSource clock,
-    MetaServiceInvoker meta,
+    MetaServiceCalls meta,
     WarehouseSettingsCache settings,
     UserDirectory users,
     OutputGuard guard,
@@ -44,7 +44,7 @@ record SharedServices(
 
   static SharedServices create(WebConfig config, WebNode.Ports ports, InstantSource clock) {
     MetadataDatabase database = ports.database();
-    MetaServiceInvoker meta = new MetaServiceInvoker(ports.meta());
+    MetaServiceCalls meta = new MetaServiceCalls(ports.meta());
     UserDirectory users = new UserDirectory(ports.meta());
     OutputGuard guard = new OutputGuard(ports.meta());
     OwnershipStore owners = new OwnershipStore(ports.meta());

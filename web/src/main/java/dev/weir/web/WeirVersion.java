@@ -1,8 +1,8 @@
 package dev.weir.web;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.weir.contracts.files.BundledResources;
+import dev.weir.contracts.files.UncheckedIo;
+import java.io.StringReader;
 import java.util.Properties;
 
 /** The Weir version of this build. */
@@ -13,15 +13,9 @@ public final class WeirVersion {
   private WeirVersion() {}
 
   private static String load() {
-    try (InputStream in = WeirVersion.class.getResourceAsStream("version.properties")) {
-      if (in == null) {
-        throw new IllegalStateException("version.properties is missing from the web jar");
-      }
-      Properties properties = new Properties();
-      properties.load(in);
-      return properties.getProperty("version");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    String text = BundledResources.text(WeirVersion.class, "version.properties");
+    Properties properties = new Properties();
+    UncheckedIo.run(() -> properties.load(new StringReader(text)));
+    return properties.getProperty("version");
   }
 }

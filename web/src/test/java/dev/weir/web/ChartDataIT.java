@@ -100,7 +100,11 @@ class ChartDataIT {
             node.content()
                 .dashboards()
                 .charts()
-                .read(warehouse.ada(), "on-time", "days", new ChartDataRequest(week, null, null, 4))
+                .read(
+                    warehouse.ada(),
+                    "on-time",
+                    "days",
+                    new ChartDataRequest(week, null, null, 4, null))
                 .json());
 
     // Then
@@ -139,7 +143,11 @@ class ChartDataIT {
         node.content()
             .dashboards()
             .charts()
-            .read(warehouse.ada(), "on-time", "total", new ChartDataRequest(null, null, true, null))
+            .read(
+                warehouse.ada(),
+                "on-time",
+                "total",
+                new ChartDataRequest(null, null, true, null, null))
             .cacheHit();
 
     // Then
@@ -205,7 +213,11 @@ class ChartDataIT {
     return node.content()
         .dashboards()
         .charts()
-        .read(warehouse.ada(), "on-time", chart, new ChartDataRequest(filters, null, null, null));
+        .read(
+            warehouse.ada(),
+            "on-time",
+            chart,
+            new ChartDataRequest(filters, null, null, null, null));
   }
 
   private JsonNode rows(String chart, Map<String, FilterValue> filters) throws IOException {

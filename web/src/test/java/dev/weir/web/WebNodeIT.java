@@ -565,7 +565,11 @@ class WebNodeIT {
     return node.content()
         .dashboards()
         .charts()
-        .read(warehouse.ada(), "on-time", chart, new ChartDataRequest(filters, null, null, null));
+        .read(
+            warehouse.ada(),
+            "on-time",
+            chart,
+            new ChartDataRequest(filters, null, null, null, null));
   }
 
   private List<SearchHit> search(String text) {

@@ -111,18 +111,11 @@ public record CellStatement(
 
   /** Returns the request that runs this statement for a notebook. */
   public QueryRequest request(Caller caller, NotebookSpec spec, Origin origin) {
-    return new QueryRequest(
-        caller,
-        sql,
-        parameters,
-        List.of(),
-        spec.namespace(),
-        origin,
-        spec.computeClusterRef() == null ? null : spec.computeClusterRef().name(),
-        null,
-        0,
-        ROWS_MAX,
-        true);
+    return QueryRequest.of(caller, sql, origin)
+        .withParameters(parameters)
+        .withDefaultNamespace(spec.namespace())
+        .withCluster(spec.computeClusterRef() == null ? null : spec.computeClusterRef().name())
+        .withRowsMax(ROWS_MAX);
   }
 
   /**
@@ -161,18 +154,9 @@ public record CellStatement(
     try {
       Object unused =
           describer.apply(
-              new QueryRequest(
-                  caller,
-                  "SELECT * FROM " + SqlText.name(name),
-                  List.of(),
-                  List.of(),
-                  namespace,
-                  Origin.of(Origin.Kind.SYSTEM),
-                  null,
-                  null,
-                  0,
-                  0,
-                  true));
+              QueryRequest.of(
+                      caller, "SELECT * FROM " + SqlText.name(name), Origin.of(Origin.Kind.SYSTEM))
+                  .withDefaultNamespace(namespace));
       return true;
     } catch (WeirException e) {
       if (e.code().httpStatus() >= 500) {

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import dev.weir.contracts.files.BundledResources;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.kind.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.Map;
 
@@ -25,15 +25,8 @@ public final class Schemas {
 
   /** Returns the complete CustomResourceDefinition as YAML. */
   public static String crdYaml(Kind kind) {
-    String file = FOLDER + kind.plural() + "." + ApiGroup.NAME + ".yaml";
-    try (InputStream in = Schemas.class.getResourceAsStream(file)) {
-      if (in == null) {
-        throw new IllegalStateException(file + " is not on the class path");
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return BundledResources.text(
+        Schemas.class, FOLDER + kind.plural() + "." + ApiGroup.NAME + ".yaml");
   }
 
   /**

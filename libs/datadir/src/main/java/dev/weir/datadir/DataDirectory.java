@@ -2,6 +2,7 @@ package dev.weir.datadir;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.UncheckedIo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -215,11 +216,7 @@ public record DataDirectory(Path root) {
 
   /** Replaces the stored administrator's token. */
   public void replaceAdminToken(String token) {
-    try {
-      writeAtomically(tokenFile(), token + "\n", "rw-------");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> writeAtomically(tokenFile(), token + "\n", "rw-------"));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.weir.datadir;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.contracts.json.JsonMappers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -67,20 +68,14 @@ public record ProcessRecord(
 
   /** Writes the record. The caller must hold the data directory lock. */
   public void write(DataDirectory folder) {
-    try {
-      DataDirectory.writeAtomically(
-          folder.processFile(), JSON.writeValueAsString(this) + "\n", "rw-r--r--");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(
+        () ->
+            DataDirectory.writeAtomically(
+                folder.processFile(), JSON.writeValueAsString(this) + "\n", "rw-r--r--"));
   }
 
   /** Deletes the record. The caller must hold the data directory lock. */
   public static void remove(DataDirectory folder) {
-    try {
-      Files.deleteIfExists(folder.processFile());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Files.deleteIfExists(folder.processFile()));
   }
 }

@@ -1,12 +1,12 @@
 package dev.weir.meta.access;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
 import dev.weir.meta.raft.MetaLog;
+import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateStore;
 import dev.weir.meta.state.StateView;
@@ -112,23 +112,19 @@ public final class AccessDirectory {
     if (pointer == null) {
       return null;
     }
-    try {
-      TokenPointer token = TokenPointer.parseFrom(pointer.value());
-      byte[] stored =
-          Objects.requireNonNull(view.find(StateKeys.token(token.getTenant(), token.getTokenId())))
-              .value();
-      TokenRecord record = TokenRecord.parseFrom(stored);
-      TokenOwner owner =
-          new TokenOwner(
-              token.getTenant(),
-              token.getTokenId(),
-              record.getPrincipal(),
-              record.getExpiresMillis());
-      putBounded(owners, hash, owner);
-      return owner;
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("a token record is corrupt", e);
-    }
+    TokenPointer token = RecordParser.parse(pointer.value(), TokenPointer.parser());
+    byte[] stored =
+        Objects.requireNonNull(view.find(StateKeys.token(token.getTenant(), token.getTokenId())))
+            .value();
+    TokenRecord record = RecordParser.parse(stored, TokenRecord.parser());
+    TokenOwner owner =
+        new TokenOwner(
+            token.getTenant(),
+            token.getTokenId(),
+            record.getPrincipal(),
+            record.getExpiresMillis());
+    putBounded(owners, hash, owner);
+    return owner;
   }
 
   /**
@@ -161,13 +157,10 @@ public final class AccessDirectory {
           ErrorCode.UNAUTHENTICATED,
           "principal '" + principal + "' does not exist in tenant '" + tenant + "'");
     }
-    try {
-      Loaded loaded = load(view, tenant, principal, PrincipalRecord.parseFrom(found.value()));
-      putBounded(subjects, key, loaded);
-      return loaded.subject();
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("an access record is corrupt", e);
-    }
+    Loaded loaded =
+        load(view, tenant, principal, RecordParser.parse(found.value(), PrincipalRecord.parser()));
+    putBounded(subjects, key, loaded);
+    return loaded.subject();
   }
 
   /**
@@ -200,29 +193,24 @@ public final class AccessDirectory {
     if (found == null) {
       return null;
     }
-    try {
-      RoleRecord role = RoleRecord.parseFrom(found.value());
-      String roleId = Ids.of(name, role.getGeneration());
-      Subject subject =
-          new Subject(
-              Principal.newBuilder()
-                  .setTenant(key.tenant())
-                  .setName(key.principal())
-                  .setId(Caller.ROLE_PREFIX + roleId)
-                  .setDisplayName("Guest")
-                  .addRoles(name)
-                  .putRoleRevisions(roleId, role.getRevision())
-                  .build(),
-              role.getGrantsList().stream().map(grant -> ResolvedGrant.of(name, grant)).toList());
-      putBounded(subjects, key, new Loaded(subject, GroupMembership.NONE));
-      return subject;
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("an access record is corrupt", e);
-    }
+    RoleRecord role = RecordParser.parse(found.value(), RoleRecord.parser());
+    String roleId = Ids.of(name, role.getGeneration());
+    Subject subject =
+        new Subject(
+            Principal.newBuilder()
+                .setTenant(key.tenant())
+                .setName(key.principal())
+                .setId(Caller.ROLE_PREFIX + roleId)
+                .setDisplayName("Guest")
+                .addRoles(name)
+                .putRoleRevisions(roleId, role.getRevision())
+                .build(),
+            role.getGrantsList().stream().map(grant -> ResolvedGrant.of(name, grant)).toList());
+    putBounded(subjects, key, new Loaded(subject, GroupMembership.NONE));
+    return subject;
   }
 
-  private Loaded load(StateView view, String tenant, String principal, PrincipalRecord record)
-      throws InvalidProtocolBufferException {
+  private Loaded load(StateView view, String tenant, String principal, PrincipalRecord record) {
     Principal.Builder user =
         Principal.newBuilder()
             .setTenant(tenant)
@@ -245,7 +233,7 @@ public final class AccessDirectory {
     Map<String, Long> revisions = new HashMap<>();
     List<ResolvedGrant> grants = new ArrayList<>();
     for (StateView.Entry entry : view.scan(StateKeys.roles(tenant), FROM_FIRST, ROLES_MAX)) {
-      RoleRecord role = RoleRecord.parseFrom(entry.value().value());
+      RoleRecord role = RecordParser.parse(entry.value().value(), RoleRecord.parser());
       String name = StateKeys.nameOf(entry.key());
       boolean byGroup = groups.names().contains(name);
       if (role.getMembersList().contains(principal) || (byGroup && !groups.expired())) {

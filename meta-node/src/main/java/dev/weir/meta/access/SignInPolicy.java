@@ -1,9 +1,9 @@
 package dev.weir.meta.access;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.v1.OidcSettings;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;
@@ -30,12 +30,10 @@ public record SignInPolicy(
     if (known != null && known.version == version) {
       return known;
     }
-    try {
-      return of(
-          WarehouseSettings.parseFrom(stored == null ? new byte[0] : stored.value()), version);
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("the warehouse settings are corrupt", e);
-    }
+    return of(
+        RecordParser.parse(
+            stored == null ? new byte[0] : stored.value(), WarehouseSettings.parser()),
+        version);
   }
 
   private static SignInPolicy of(WarehouseSettings settings, long version) {

@@ -1,7 +1,7 @@
 package dev.weir.meta.catalog;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
+import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;
@@ -39,31 +39,23 @@ public final class CatalogRecords {
 
   /** Parses an entry from a scan over relations. */
   public static RelationRecord relationOf(StateView.Entry entry) {
-    return parse(entry.value().value(), RelationRecord.parser());
+    return RecordParser.parse(entry.value().value(), RelationRecord.parser());
   }
 
   /** Parses an entry from a scan over namespaces. */
   public static NamespaceRecord namespaceOf(StateView.Entry entry) {
-    return parse(entry.value().value(), NamespaceRecord.parser());
+    return RecordParser.parse(entry.value().value(), NamespaceRecord.parser());
   }
 
   /** Parses an entry from a scan over roles. */
   static RoleRecord roleOf(StateView.Entry entry) {
-    return parse(entry.value().value(), RoleRecord.parser());
+    return RecordParser.parse(entry.value().value(), RoleRecord.parser());
   }
 
   private static <T> @Nullable Versioned<T> parse(
       @Nullable Versioned<byte[]> stored, Parser<T> parser) {
     return stored == null
         ? null
-        : new Versioned<>(stored.changedAt(), parse(stored.value(), parser));
-  }
-
-  private static <T> T parse(byte[] value, Parser<T> parser) {
-    try {
-      return parser.parseFrom(value);
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("a catalog record is corrupt", e);
-    }
+        : new Versioned<>(stored.changedAt(), RecordParser.parse(stored.value(), parser));
   }
 }

@@ -1,12 +1,12 @@
 package dev.weir.meta.raft;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.meta.state.StateStore;
 import dev.weir.meta.state.v1.Outcome;
 import dev.weir.meta.state.v1.Transaction;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -178,11 +178,7 @@ final class MetaStateMachine extends BaseStateMachine {
   }
 
   private RaftServer.Division division(RaftServer server) {
-    try {
-      return server.getDivision(getGroupId());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.call(() -> server.getDivision(getGroupId()));
   }
 
   @Override

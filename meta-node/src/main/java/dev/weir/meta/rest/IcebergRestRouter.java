@@ -1,7 +1,6 @@
 package dev.weir.meta.rest;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.weir.contracts.tracing.Tracing;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.access.Subject;
@@ -9,6 +8,7 @@ import dev.weir.meta.catalog.CatalogContext;
 import dev.weir.meta.catalog.CatalogPolicies;
 import dev.weir.meta.raft.ConditionalWrite.RequestId;
 import dev.weir.meta.raft.MetaLog;
+import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.Request;
@@ -186,10 +186,8 @@ public final class IcebergRestRouter {
 
   private @Nullable ByteString fingerprintOf(String tenant, RequestId id) {
     Versioned<byte[]> found = log.read(view -> view.find(StateKeys.request(tenant, id.id())));
-    try {
-      return found == null ? null : Request.parseFrom(found.value()).getFingerprint();
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("a request record is corrupt", e);
-    }
+    return found == null
+        ? null
+        : RecordParser.parse(found.value(), Request.parser()).getFingerprint();
   }
 }

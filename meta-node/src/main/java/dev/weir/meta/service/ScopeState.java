@@ -8,6 +8,7 @@ import dev.weir.contracts.meta.v1.Scope;
 import dev.weir.meta.catalog.CatalogCommit;
 import dev.weir.meta.catalog.CatalogContext;
 import dev.weir.meta.raft.ConditionalWrite;
+import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;

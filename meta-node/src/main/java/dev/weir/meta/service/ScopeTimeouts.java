@@ -1,6 +1,7 @@
 package dev.weir.meta.service;
 
 import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;

@@ -14,6 +14,7 @@ import dev.weir.contracts.meta.v1.TransactionNote;
 import dev.weir.meta.catalog.PublishedVersions;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
+import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;

@@ -7,6 +7,7 @@ import dev.weir.contracts.meta.v1.PrivilegeChange;
 import dev.weir.contracts.meta.v1.RolePrivileges;
 import dev.weir.meta.access.ObjectName;
 import dev.weir.meta.catalog.CatalogCommit;
+import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;

@@ -1,6 +1,7 @@
 package dev.weir.meta.service;
 
 import dev.weir.meta.raft.ConditionalWrite;
+import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.meta.state.v1.SessionRecord;

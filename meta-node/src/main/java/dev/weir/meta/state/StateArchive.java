@@ -1,5 +1,6 @@
 package dev.weir.meta.state;
 
+import dev.weir.contracts.files.FileTrees;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -43,7 +44,7 @@ final class StateArchive {
       file.getFD().sync();
     }
     Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
-    StateDirectories.sync(target.toAbsolutePath().getParent());
+    FileTrees.sync(target.toAbsolutePath().getParent());
   }
 
   static void unpack(Path archive, Path folder) throws IOException {
@@ -62,7 +63,7 @@ final class StateArchive {
         copy(in, target, in.readLong());
       }
     }
-    StateDirectories.sync(folder);
+    FileTrees.sync(folder);
   }
 
   private static void copy(InputStream in, Path target, long length) throws IOException {

@@ -3,6 +3,7 @@ package dev.weir.meta.state;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.meta.state.v1.Applied;
 import dev.weir.meta.state.v1.Outcome;
 import dev.weir.meta.state.v1.Transaction;
@@ -149,26 +150,26 @@ public final class StateStore implements AutoCloseable {
   /** Atomically writes the whole state to the file {@code target}. */
   public void archive(Path target) throws IOException {
     Path copy = folder.resolveSibling(folder.getFileName() + ".checkpoint");
-    StateDirectories.delete(copy);
+    FileTrees.delete(copy);
     try (Checkpoint checkpoint = Checkpoint.create(openDatabase().rocks())) {
       checkpoint.createCheckpoint(copy.toString());
       StateArchive.pack(copy, target);
     } catch (RocksDBException e) {
       throw new IOException("cannot create a checkpoint of " + folder, e);
     } finally {
-      StateDirectories.delete(copy);
+      FileTrees.delete(copy);
     }
   }
 
   /** Replaces the whole state with the contents of an archive. */
   public void restore(Path archive) throws IOException {
     Path unpacked = folder.resolveSibling(folder.getFileName() + ".restore");
-    StateDirectories.delete(unpacked);
+    FileTrees.delete(unpacked);
     StateArchive.unpack(archive, unpacked);
     lock.writeLock().lock();
     try {
       close();
-      StateDirectories.delete(folder);
+      FileTrees.delete(folder);
       Files.move(unpacked, folder);
       StateDatabase restored = openDatabase(folder);
       database = restored;

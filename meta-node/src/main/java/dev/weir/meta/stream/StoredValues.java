@@ -1,7 +1,7 @@
 package dev.weir.meta.stream;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;
 import java.util.List;
@@ -25,11 +25,7 @@ final class StoredValues {
 
   @SuppressWarnings("unchecked")
   static <T extends Message> T parse(byte[] value, T empty) {
-    try {
-      return (T) empty.getParserForType().parseFrom(value);
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("a record of the meta state is corrupt", e);
-    }
+    return (T) RecordParser.parse(value, empty.getParserForType());
   }
 
   /** Returns all entries under a prefix, whose number the caller must bound. */

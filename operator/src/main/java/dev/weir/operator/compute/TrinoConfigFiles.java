@@ -1,6 +1,7 @@
 package dev.weir.operator.compute;
 
 import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.files.BundledResources;
 import dev.weir.contracts.trino.TrinoProperties;
 import dev.weir.crds.cluster.Autoscaling;
 import dev.weir.crds.cluster.TrinoPropertyFile;
@@ -10,12 +11,7 @@ import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.warehouse.StorageSettings;
 import dev.weir.operator.warehouse.WeirPods;
 import io.fabric8.kubernetes.api.model.Quantity;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -232,11 +228,6 @@ final class TrinoConfigFiles {
   }
 
   private static String readScript(String name) {
-    try (InputStream script = TrinoConfigFiles.class.getResourceAsStream("trino/" + name)) {
-      return new String(
-          Objects.requireNonNull(script, name).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return BundledResources.text(TrinoConfigFiles.class, "trino/" + name);
   }
 }

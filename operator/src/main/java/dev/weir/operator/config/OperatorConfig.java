@@ -116,40 +116,6 @@ public record OperatorConfig(
     watchedNamespaces = Set.copyOf(watchedNamespaces);
   }
 
-  /** Creates a configuration for a cluster that is not OpenShift. */
-  public OperatorConfig(
-      String imageRepository,
-      String imageTag,
-      String minioImage,
-      String postgresImage,
-      String redisImage,
-      String openSearchImage,
-      String trinoImage,
-      Set<String> watchedNamespaces,
-      String namespace,
-      String pod,
-      boolean leaderElection,
-      Duration scaleDownWindow,
-      @Nullable URI npmRegistry,
-      @Nullable WebhookConfig webhook) {
-    this(
-        imageRepository,
-        imageTag,
-        minioImage,
-        postgresImage,
-        redisImage,
-        openSearchImage,
-        trinoImage,
-        watchedNamespaces,
-        namespace,
-        pod,
-        leaderElection,
-        scaleDownWindow,
-        npmRegistry,
-        webhook,
-        false);
-  }
-
   /**
    * Reads the configuration from environment variables.
    *
@@ -184,7 +150,8 @@ public record OperatorConfig(
         !"false".equals(environment.get(LEADER_ELECTION)),
         Duration.ofSeconds(scaleDownSeconds(environment.get(SCALE_DOWN_SECONDS))),
         registry(environment.getOrDefault(NPM_REGISTRY, "").strip()),
-        WebhookConfig.of(environment));
+        WebhookConfig.of(environment),
+        false);
   }
 
   /** Returns a copy for the detected platform. */

@@ -75,7 +75,8 @@ class OperatorConfigTest {
                 false,
                 Duration.ofSeconds(90),
                 URI.create("https://registry.example.com/npm"),
-                new WebhookConfig("127.0.0.1", 7444, URI.create("https://192.0.2.7:7444"))));
+                new WebhookConfig("127.0.0.1", 7444, URI.create("https://192.0.2.7:7444")),
+                false));
   }
 
   @Test

@@ -137,7 +137,8 @@ class PermissionsIT {
             true,
             plain.scaleDownWindow(),
             plain.npmRegistry(),
-            new WebhookConfig("127.0.0.1", webhook.getPort(), webhook));
+            new WebhookConfig("127.0.0.1", webhook.getPort(), webhook),
+            false);
     // An invalid Secret, which the operator must replace.
     admin
         .resource(

@@ -68,7 +68,8 @@ public final class RunningOperator implements AutoCloseable {
         false,
         plain.scaleDownWindow(),
         plain.npmRegistry(),
-        null);
+        null,
+        false);
   }
 
   /** Returns the configuration of an operator that runs in {@code namespace} with a webhook. */
@@ -88,7 +89,8 @@ public final class RunningOperator implements AutoCloseable {
         plain.leaderElection(),
         plain.scaleDownWindow(),
         plain.npmRegistry(),
-        webhook);
+        webhook,
+        false);
   }
 
   /** Returns the number of successful reconciles of a kind. */

@@ -2,6 +2,7 @@ package dev.weir.server.component;
 
 import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.component.ComponentToken;
+import dev.weir.contracts.component.GracefulShutdown;
 import dev.weir.contracts.component.KeepAlive;
 import dev.weir.contracts.meta.MetaRetryPolicy;
 import dev.weir.contracts.meta.v1.GetStatusRequest;
@@ -162,14 +163,6 @@ public final class MetaConnection implements AutoCloseable {
   @Override
   public void close() {
     reconnects.close();
-    channel.shutdown();
-    try {
-      if (!channel.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-        channel.shutdownNow();
-      }
-    } catch (InterruptedException e) {
-      channel.shutdownNow();
-      Thread.currentThread().interrupt();
-    }
+    GracefulShutdown.stop(channel, CLOSE_SECONDS);
   }
 }

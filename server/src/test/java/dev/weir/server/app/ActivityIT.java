@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.apply.WarehouseSettingsFactory;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
@@ -37,7 +38,6 @@ import dev.weir.web.api.catalog.ColumnProfileResponse;
 import dev.weir.web.api.compute.StreamOverview;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.catalog.ColumnProfiler;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import dev.weir.web.compute.StreamOverviewService;
 import dev.weir.web.rows.NamedRows;
 import dev.weir.web.usage.PriceService;
@@ -116,7 +116,7 @@ class ActivityIT {
             prices,
             new ContentRepository(database),
             InstantSource.system());
-    catalog = new CatalogService(new MetaServiceInvoker(node.meta()), node.catalog());
+    catalog = new CatalogService(new MetaServiceCalls(node.meta()), node.catalog());
   }
 
   @AfterAll

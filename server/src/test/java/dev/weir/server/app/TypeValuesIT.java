@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.client.apply.TypeNames;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.server.app.TestingValuePaths.Input;
 import dev.weir.server.testing.TestingQueryRunner;
@@ -13,7 +14,6 @@ import dev.weir.types.SqlType;
 import dev.weir.types.SqlTypeNames;
 import dev.weir.types.Storage;
 import dev.weir.web.catalog.CatalogService;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -184,8 +184,7 @@ class TypeValuesIT {
         .buildTable(TableIdentifier.of("default", "nanos"), nanos)
         .withProperty("format-version", "3")
         .create();
-    CatalogService catalog =
-        new CatalogService(new MetaServiceInvoker(node.meta()), node.catalog());
+    CatalogService catalog = new CatalogService(new MetaServiceCalls(node.meta()), node.catalog());
 
     for (String table : List.of("t", "nanos")) {
       List<ResultColumn> queried =

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.session.InvitationRepository;
 import dev.weir.web.api.access.InvitationSecret;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import dev.weir.web.user.InvitationService;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -129,7 +129,7 @@ class UsersIT {
     InstantSource later = InstantSource.offset(InstantSource.system(), Duration.ofDays(8));
     InvitationService nextWeek =
         new InvitationService(
-            new MetaServiceInvoker(meta), new InvitationRepository(database), audit, "", later);
+            new MetaServiceCalls(meta), new InvitationRepository(database), audit, "", later);
 
     assertThatThrownBy(() -> nextWeek.accept(new InvitationSecret(ofDroppedUser)))
         .hasMessage("This invitation has expired.");

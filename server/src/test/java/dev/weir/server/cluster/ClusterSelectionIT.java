@@ -70,6 +70,7 @@ class ClusterSelectionIT {
                 new MetaClient(cluster.meta()),
                 new IcebergMetadataCache(new ObjectStoreFileIO(cluster.store()), 1 << 20)),
             UploadDirectory.open(root.resolve("uploads"), 1 << 20, 0),
+            null,
             token -> TestingQueryRunner.ADMIN,
             cluster.single().allocator(),
             "test");

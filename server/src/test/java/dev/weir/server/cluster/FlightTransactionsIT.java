@@ -63,6 +63,7 @@ class FlightTransactionsIT {
                 new MetaClient(cluster.meta()),
                 new IcebergMetadataCache(new ObjectStoreFileIO(cluster.store()), 1 << 20)),
             cluster.uploads(),
+            null,
             token -> token.equals("admin") ? ADMIN : CLERK,
             node.allocator(),
             "0-test");

@@ -53,7 +53,9 @@ class StoreRestartIT {
             10_000,
             2,
             bucket.partBytes(),
-            outageWaitMillis);
+            outageWaitMillis,
+            null,
+            null);
     warehouse = new TestingRestWarehouse(root, StorageConfig.s3(config), client);
     gateway = warehouse.startGateway();
     gateway.rows("CREATE TABLE t (id BIGINT, v BIGINT, PRIMARY KEY (id))");

@@ -71,7 +71,9 @@ class StreamedDynamicTableIT {
             10_000,
             2,
             bucket.partBytes(),
-            0));
+            0,
+            null,
+            null));
   }
 
   private static double streamed(TestingDynamicGateway gateway) {

@@ -2,6 +2,7 @@ package dev.weir.server.cluster;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.WriteConfig;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
@@ -20,7 +21,6 @@ import dev.weir.engine.stream.dynamic.DynamicTables;
 import dev.weir.engine.stream.meta.MetaRecords;
 import dev.weir.engine.transaction.ScopedCatalogs;
 import dev.weir.engine.write.table.CatalogProvider;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.ObjectStore;

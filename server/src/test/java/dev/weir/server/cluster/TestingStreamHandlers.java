@@ -1,5 +1,6 @@
 package dev.weir.server.cluster;
 
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.LogStatus;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.engine.command.Backlogs;
@@ -9,7 +10,6 @@ import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.stream.dynamic.DynamicTables;
 import dev.weir.engine.stream.meta.MetaRecords;
 import dev.weir.engine.stream.runner.StreamStatements;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;

@@ -40,7 +40,9 @@ final class JobStatus {
             List.of(),
             stats(job),
             error(job),
-            job.createdEpochMillis())
+            job.createdEpochMillis(),
+            List.of(),
+            null)
         .withAccess(job.errorAccess());
   }
 

@@ -2,6 +2,7 @@ package dev.weir.web.catalog;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.validation.Suggestion;
@@ -26,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  * metadata, cached by metadata location. Thread-safe.
  */
 public final class CatalogService {
-  private final MetaServiceInvoker meta;
+  private final MetaServiceCalls meta;
   private final RelationMetadataCache metadata;
 
-  public CatalogService(MetaServiceInvoker meta, CatalogAccess catalog) {
+  public CatalogService(MetaServiceCalls meta, CatalogAccess catalog) {
     this.meta = meta;
     this.metadata = new RelationMetadataCache(catalog);
   }
@@ -52,11 +53,6 @@ public final class CatalogService {
                         entry.getKey(), visible.docs().get(entry.getKey()), entry.getValue()))
             .toList(),
         visible.version());
-  }
-
-  /** Counts the tables and views visible to the caller. */
-  public int count(Caller caller) {
-    return visible(caller).relations().size();
   }
 
   /** Returns whether the table or view exists and is visible to the caller. */

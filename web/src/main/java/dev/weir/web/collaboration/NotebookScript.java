@@ -2,11 +2,9 @@ package dev.weir.web.collaboration;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.BundledResources;
 import dev.weir.database.notebook.NotebookDocument;
 import dev.weir.database.notebook.NotebookEdit;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -236,7 +234,9 @@ final class NotebookScript implements AutoCloseable {
     global.putMember("weirRandom", random);
     global.putMember("weirDecode", decode);
     global.putMember("weirEncode", encode);
-    context.eval(Source.newBuilder("js", script(), SCRIPT).buildLiteral());
+    context.eval(
+        Source.newBuilder("js", BundledResources.text(NotebookScript.class, SCRIPT), SCRIPT)
+            .buildLiteral());
     return global.getMember("weirNotebook");
   }
 
@@ -248,16 +248,6 @@ final class NotebookScript implements AutoCloseable {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {
       throw new IllegalArgumentException("the notebook document contains invalid UTF-8", e);
-    }
-  }
-
-  private static String script() {
-    try (InputStream in = NotebookScript.class.getResourceAsStream(SCRIPT)) {
-      return new String(
-          Objects.requireNonNull(in, SCRIPT + " is missing from the build").readAllBytes(),
-          StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

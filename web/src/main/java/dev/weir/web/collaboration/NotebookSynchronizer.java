@@ -1,6 +1,5 @@
 package dev.weir.web.collaboration;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +9,7 @@ import dev.weir.content.ContentWriter;
 import dev.weir.content.Slug;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.task.Retries;
@@ -244,11 +244,7 @@ final class NotebookSynchronizer {
   }
 
   private static ObjectNode json(String text) {
-    try {
-      return (ObjectNode) JSON.readTree(text);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the notebook script returned invalid JSON", e);
-    }
+    return (ObjectNode) InternalJson.readTree(JSON, text);
   }
 
   private static WeirException contention(String slug) {

@@ -1,6 +1,7 @@
 package dev.weir.web.compute;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
 import dev.weir.contracts.query.CacheUsage;
 import dev.weir.contracts.query.Caller;
@@ -16,7 +17,6 @@ import dev.weir.web.api.compute.ClusterNode;
 import dev.weir.web.api.compute.ClusterOverview;
 import dev.weir.web.api.compute.ClusterState;
 import dev.weir.web.api.compute.ComputeResponse;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import dev.weir.web.usage.UsageService;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,12 +33,12 @@ public final class ComputeService {
   private static final String LOCAL_NODE = "local";
 
   private final QueryGateway gateway;
-  private final MetaServiceInvoker meta;
+  private final MetaServiceCalls meta;
   private final UsageService usage;
   private final JobQueue jobs;
 
   public ComputeService(
-      QueryGateway gateway, MetaServiceInvoker meta, UsageService usage, JobQueue jobs) {
+      QueryGateway gateway, MetaServiceCalls meta, UsageService usage, JobQueue jobs) {
     this.gateway = gateway;
     this.meta = meta;
     this.usage = usage;

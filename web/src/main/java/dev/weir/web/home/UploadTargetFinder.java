@@ -1,5 +1,6 @@
 package dev.weir.web.home;
 
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.Privilege;
@@ -9,7 +10,6 @@ import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.query.Caller;
 import dev.weir.web.api.home.UploadTargets;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,9 +19,9 @@ public final class UploadTargetFinder {
   /** Below the number of names that meta resolves in one call. */
   private static final int NAMES_PER_CALL = 100;
 
-  private final MetaServiceInvoker meta;
+  private final MetaServiceCalls meta;
 
-  public UploadTargetFinder(MetaServiceInvoker meta) {
+  public UploadTargetFinder(MetaServiceCalls meta) {
     this.meta = meta;
   }
 

@@ -95,18 +95,10 @@ final class QueryTools {
   }
 
   private static QueryRequest request(ToolCall call) {
-    return new QueryRequest(
-        call.caller(),
-        call.text("sql"),
-        List.of(),
-        List.of(),
-        call.findText("namespace"),
-        ORIGIN,
-        call.findText("cluster"),
-        null,
-        0,
-        call.integer("limit"),
-        true);
+    return QueryRequest.of(call.caller(), call.text("sql"), ORIGIN)
+        .withDefaultNamespace(call.findText("namespace"))
+        .withCluster(call.findText("cluster"))
+        .withRowsMax(call.integer("limit"));
   }
 
   private ToolResult run(ToolCall call, QueryRequest request, @Nullable String generatedSql) {

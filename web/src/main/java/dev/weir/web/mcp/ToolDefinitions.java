@@ -2,11 +2,9 @@ package dev.weir.web.mcp;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.files.BundledResources;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.validation.QuerySchema;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.yaml.snakeyaml.Yaml;
@@ -20,14 +18,10 @@ final class ToolDefinitions {
   /** Returns the definitions by tool name, in the order in which clients list them. */
   static Map<String, JsonNode> load() {
     Map<String, JsonNode> tools = new LinkedHashMap<>();
-    try (InputStream in = ToolDefinitions.class.getResourceAsStream("tools.yaml")) {
-      // Jackson's YAML parser does not resolve aliases.
-      Object parsed = new Yaml().load(in);
-      JsonNode all = JsonMappers.STRICT.valueToTree(parsed);
-      all.forEach(tool -> tools.put(tool.path("name").asText(), tool));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    // Jackson's YAML parser does not resolve aliases.
+    Object parsed = new Yaml().load(BundledResources.text(ToolDefinitions.class, "tools.yaml"));
+    JsonNode all = JsonMappers.STRICT.valueToTree(parsed);
+    all.forEach(tool -> tools.put(tool.path("name").asText(), tool));
     ObjectNode query = QuerySchema.load().deepCopy();
     query.remove("description");
     // Some language model APIs reject a schema with keywords that JSON Schema does not define.

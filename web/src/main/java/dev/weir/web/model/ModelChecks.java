@@ -232,18 +232,9 @@ final class ModelChecks {
 
   /** Returns the request for a statement that inspects a source. */
   static QueryRequest request(Caller caller, QuerySource source, String sql) {
-    return new QueryRequest(
-        caller,
-        sql,
-        List.of(),
-        List.of(),
-        source.namespace(),
-        Origin.PREVIEW,
-        null,
-        null,
-        0,
-        1,
-        true);
+    return QueryRequest.of(caller, sql, Origin.PREVIEW)
+        .withDefaultNamespace(source.namespace())
+        .withRowsMax(1);
   }
 
   private Optional<StatementDescription> describe(String path, Supplier<String> sql) {

@@ -2,6 +2,7 @@ package dev.weir.web.owner;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.DroppedTable;
 import dev.weir.contracts.meta.v1.ListClosedTablesRequest;
 import dev.weir.contracts.meta.v1.ListDroppedTablesRequest;
@@ -18,7 +19,6 @@ import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import dev.weir.web.content.ManagedTrash;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,15 +34,12 @@ import java.util.function.BiConsumer;
  */
 public final class OwnershipService {
   private final OwnershipStore owners;
-  private final MetaServiceInvoker meta;
+  private final MetaServiceCalls meta;
   private final ContentRepository content;
   private final ManagedTrash trash;
 
   public OwnershipService(
-      OwnershipStore owners,
-      MetaServiceInvoker meta,
-      ContentRepository content,
-      ManagedTrash trash) {
+      OwnershipStore owners, MetaServiceCalls meta, ContentRepository content, ManagedTrash trash) {
     this.owners = owners;
     this.meta = meta;
     this.content = content;

@@ -4,6 +4,7 @@ import dev.failsafe.Failsafe;
 import dev.failsafe.FailsafeException;
 import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.component.GatewayDraining;
+import dev.weir.contracts.error.Causes;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -86,14 +87,6 @@ final class GatewayFailover {
   }
 
   private static boolean wasNotAccepted(StatusException failure) {
-    if (GatewayDraining.isCauseOf(failure)) {
-      return true;
-    }
-    for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
-      if (cause instanceof ConnectException) {
-        return true;
-      }
-    }
-    return false;
+    return GatewayDraining.isCauseOf(failure) || Causes.contains(failure, ConnectException.class);
   }
 }

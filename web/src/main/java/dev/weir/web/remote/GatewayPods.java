@@ -1,6 +1,7 @@
 package dev.weir.web.remote;
 
 import dev.weir.contracts.component.ComponentToken;
+import dev.weir.contracts.component.GracefulShutdown;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.v1.QueryDoorGrpc;
 import dev.weir.contracts.query.v1.QueryDoorGrpc.QueryDoorBlockingV2Stub;
@@ -107,14 +108,7 @@ public final class GatewayPods implements AutoCloseable {
   public synchronized void close() {
     open.values().forEach(ManagedChannel::shutdown);
     for (ManagedChannel channel : open.values()) {
-      try {
-        if (!channel.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-          channel.shutdownNow();
-        }
-      } catch (InterruptedException e) {
-        channel.shutdownNow();
-        Thread.currentThread().interrupt();
-      }
+      GracefulShutdown.stop(channel, CLOSE_SECONDS);
     }
     open.clear();
   }

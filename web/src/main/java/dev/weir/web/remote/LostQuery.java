@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
+import java.util.List;
 
 /** Builds the failed status of a query whose gateway was lost. Pure functions. */
 final class LostQuery {
@@ -21,7 +22,9 @@ final class LostQuery {
             last.columns(),
             last.stats(),
             ErrorBody.of(reason, last.id()).error(),
-            last.submittedEpochMillis())
+            last.submittedEpochMillis(),
+            List.of(),
+            null)
         .withAccess(OutputAccess.PUBLIC);
   }
 }

@@ -3,6 +3,7 @@ package dev.weir.web.role;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
@@ -16,7 +17,6 @@ import dev.weir.sql.SqlText;
 import dev.weir.web.api.access.RoleCheck;
 import dev.weir.web.api.access.RoleCheck.GrantCheck;
 import dev.weir.web.api.access.RoleRequest;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import dev.weir.web.sql.ResultRows;
 import dev.weir.web.user.Administrators;
 import java.time.Duration;
@@ -43,10 +43,10 @@ public final class RoleChecker {
   private static final Set<ErrorCode> TRANSIENT =
       Set.of(ErrorCode.UNAVAILABLE, ErrorCode.DEADLINE_EXCEEDED, ErrorCode.QUEUE_FULL);
 
-  private final MetaServiceInvoker meta;
+  private final MetaServiceCalls meta;
   private final QueryGateway gateway;
 
-  public RoleChecker(MetaServiceInvoker meta, QueryGateway gateway) {
+  public RoleChecker(MetaServiceCalls meta, QueryGateway gateway) {
     this.meta = meta;
     this.gateway = gateway;
   }

@@ -2,6 +2,7 @@ package dev.weir.web.role;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ClosedTable;
 import dev.weir.contracts.meta.v1.DeleteRoleRequest;
 import dev.weir.contracts.meta.v1.ListClosedTablesRequest;
@@ -11,7 +12,6 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.access.RoleRequest;
 import dev.weir.web.api.access.RoleResponse;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import dev.weir.web.user.Administrators;
 import java.util.Comparator;
 import java.util.List;
@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 public final class RoleService {
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
 
-  private final MetaServiceInvoker meta;
+  private final MetaServiceCalls meta;
   private final AuditLog audit;
 
-  public RoleService(MetaServiceInvoker meta, AuditLog audit) {
+  public RoleService(MetaServiceCalls meta, AuditLog audit) {
     this.meta = meta;
     this.audit = audit;
   }

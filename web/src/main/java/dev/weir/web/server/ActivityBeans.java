@@ -1,5 +1,6 @@
 package dev.weir.web.server;
 
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
@@ -14,7 +15,6 @@ import dev.weir.database.content.ContentRepository;
 import dev.weir.queue.Coordination;
 import dev.weir.web.DataServices;
 import dev.weir.web.catalog.ColumnProfiler;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import dev.weir.web.compute.ComputeService;
 import dev.weir.web.compute.StreamOverviewService;
 import dev.weir.web.history.ActivityService;
@@ -68,7 +68,7 @@ public class ActivityBeans {
       MetaServiceBlockingStub meta,
       UsageService usage,
       Coordination coordination) {
-    return new ComputeService(gateway, new MetaServiceInvoker(meta), usage, coordination.jobs());
+    return new ComputeService(gateway, new MetaServiceCalls(meta), usage, coordination.jobs());
   }
 
   @Produces

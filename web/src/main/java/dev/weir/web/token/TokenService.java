@@ -2,6 +2,7 @@ package dev.weir.web.token;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.CreateTokenRequest;
 import dev.weir.contracts.meta.v1.CreateTokenResponse;
 import dev.weir.contracts.meta.v1.ListTokensRequest;
@@ -12,7 +13,6 @@ import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.access.NewTokenResponse;
 import dev.weir.web.api.access.TokenRequest;
 import dev.weir.web.api.access.TokenResponse;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -27,10 +27,10 @@ public final class TokenService {
   private static final Duration LIFETIME = Duration.ofDays(30);
   private static final Duration LIFETIME_MAX = Duration.ofDays(3_650);
 
-  private final MetaServiceInvoker meta;
+  private final MetaServiceCalls meta;
   private final AuditLog audit;
 
-  public TokenService(MetaServiceInvoker meta, AuditLog audit) {
+  public TokenService(MetaServiceCalls meta, AuditLog audit) {
     this.meta = meta;
     this.audit = audit;
   }

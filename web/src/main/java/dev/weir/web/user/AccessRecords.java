@@ -2,6 +2,7 @@ package dev.weir.web.user;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.ListTokensRequest;
@@ -9,15 +10,14 @@ import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TokenInfo;
 import dev.weir.contracts.query.Caller;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import java.util.List;
 import java.util.Optional;
 
 /** Reads a tenant's users, roles and tokens from the meta service. Thread-safe. */
 final class AccessRecords {
-  private final MetaServiceInvoker meta;
+  private final MetaServiceCalls meta;
 
-  AccessRecords(MetaServiceInvoker meta) {
+  AccessRecords(MetaServiceCalls meta) {
     this.meta = meta;
   }
 

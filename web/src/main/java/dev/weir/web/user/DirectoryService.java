@@ -2,12 +2,12 @@ package dev.weir.web.user;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
 import dev.weir.web.api.access.DirectoryResponse;
 import dev.weir.web.api.access.DirectoryResponse.DirectoryRole;
 import dev.weir.web.api.access.DirectoryResponse.DirectoryUser;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -21,7 +21,7 @@ public final class DirectoryService {
 
   private final AccessRecords records;
 
-  public DirectoryService(MetaServiceInvoker meta) {
+  public DirectoryService(MetaServiceCalls meta) {
     this.records = new AccessRecords(meta);
   }
 

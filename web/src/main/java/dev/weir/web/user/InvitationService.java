@@ -3,6 +3,7 @@ package dev.weir.web.user;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.hash.Sha256;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.CreateTokenRequest;
 import dev.weir.contracts.meta.v1.CreateTokenResponse;
 import dev.weir.contracts.meta.v1.Principal;
@@ -19,7 +20,6 @@ import dev.weir.web.api.access.InvitationRequest;
 import dev.weir.web.api.access.InvitationSecret;
 import dev.weir.web.api.access.NewInvitationResponse;
 import dev.weir.web.api.access.NewTokenResponse;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +46,7 @@ public final class InvitationService {
   private static final Duration TOKEN_LIFETIME = Duration.ofDays(365);
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  private final MetaServiceInvoker meta;
+  private final MetaServiceCalls meta;
   private final AccessRecords records;
   private final InvitationRepository invitations;
   private final AuditLog audit;
@@ -59,7 +59,7 @@ public final class InvitationService {
    * @param publicUrl base URL of the web app, without a trailing slash
    */
   public InvitationService(
-      MetaServiceInvoker meta,
+      MetaServiceCalls meta,
       InvitationRepository invitations,
       AuditLog audit,
       String publicUrl,

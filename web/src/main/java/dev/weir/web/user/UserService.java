@@ -2,6 +2,7 @@ package dev.weir.web.user;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
 import dev.weir.contracts.meta.v1.ChangeRoleRequest;
 import dev.weir.contracts.meta.v1.DeletePrincipalRequest;
@@ -18,7 +19,6 @@ import dev.weir.database.session.SessionRepository;
 import dev.weir.web.api.access.NewUserRequest;
 import dev.weir.web.api.access.UserChange;
 import dev.weir.web.api.access.UserResponse;
-import dev.weir.web.catalog.MetaServiceInvoker;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class UserService {
   private static final String OPERATION = "manage users";
 
-  private final MetaServiceInvoker meta;
+  private final MetaServiceCalls meta;
   private final AccessRecords records;
   private final InvitationRepository invitations;
   private final SessionRepository sessions;
@@ -44,7 +44,7 @@ public final class UserService {
   private final InstantSource clock;
 
   public UserService(
-      MetaServiceInvoker meta, MetadataDatabase database, AuditLog audit, InstantSource clock) {
+      MetaServiceCalls meta, MetadataDatabase database, AuditLog audit, InstantSource clock) {
     this.meta = meta;
     this.records = new AccessRecords(meta);
     this.invitations = new InvitationRepository(database);

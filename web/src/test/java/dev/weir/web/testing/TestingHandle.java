@@ -75,7 +75,9 @@ final class TestingHandle implements QueryHandle {
             status.columns(),
             stats(stats.truncated(), true),
             null,
-            status.submittedEpochMillis()),
+            status.submittedEpochMillis(),
+            List.of(),
+            null),
         json);
   }
 
@@ -125,7 +127,9 @@ final class TestingHandle implements QueryHandle {
         columns,
         stats(truncated, hit),
         null,
-        SNAPSHOT_MILLIS);
+        SNAPSHOT_MILLIS,
+        List.of(),
+        null);
   }
 
   private static QueryStats stats(boolean truncated, boolean hit) {

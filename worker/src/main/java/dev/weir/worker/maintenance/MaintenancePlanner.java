@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.MetaErrors;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Relation;
@@ -20,7 +20,6 @@ import dev.weir.storage.iceberg.RangeMerges;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.SnapshotTags;
 import dev.weir.storage.iceberg.ThinnedHistory;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -72,7 +71,7 @@ public final class MaintenancePlanner {
   /** A table is also maintained if delete files remove at least this share of its rows. */
   private static final double DELETED_SHARE_MIN = 0.05;
 
-  private final MetaServiceBlockingStub meta;
+  private final MetaServiceCalls meta;
   private final Supplier<Catalog> catalog;
   private final JobQueue queue;
   private final Map<String, Need> needsByTable = new HashMap<>();
@@ -90,7 +89,7 @@ public final class MaintenancePlanner {
 
   public MaintenancePlanner(
       MetaServiceBlockingStub meta, Supplier<Catalog> catalog, JobQueue queue) {
-    this.meta = meta;
+    this.meta = new MetaServiceCalls(meta);
     this.catalog = catalog;
     this.queue = queue;
   }
@@ -169,20 +168,11 @@ public final class MaintenancePlanner {
   }
 
   private List<Relation> tables() {
-    try {
-      return meta
-          .listRelations(
-              ListRelationsRequest.newBuilder()
-                  .setTenant(TENANT)
-                  .setPrincipal(ADMINISTRATOR)
-                  .build())
-          .getRelationsList()
-          .stream()
-          .filter(relation -> relation.getKind() == RelationKind.TABLE)
-          .toList();
-    } catch (StatusRuntimeException e) {
-      throw MetaErrors.fromStatus(e);
-    }
+    ListRelationsRequest request =
+        ListRelationsRequest.newBuilder().setTenant(TENANT).setPrincipal(ADMINISTRATOR).build();
+    return meta.call(stub -> stub.listRelations(request)).getRelationsList().stream()
+        .filter(relation -> relation.getKind() == RelationKind.TABLE)
+        .toList();
   }
 
   private long need(Relation relation, Instant now) {

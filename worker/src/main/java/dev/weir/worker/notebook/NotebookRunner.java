@@ -1,12 +1,12 @@
 package dev.weir.worker.notebook;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
@@ -219,18 +219,10 @@ public final class NotebookRunner implements JobHandler {
   }
 
   private static JsonNode read(String json) {
-    try {
-      return JSON.readTree(json);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the stored job arguments or notebook are not valid JSON", e);
-    }
+    return InternalJson.readTree(JSON, json);
   }
 
   private static NotebookSpec spec(JsonNode resource) {
-    try {
-      return JSON.treeToValue(resource.path("spec"), NotebookSpec.class);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("failed to parse a stored notebook", e);
-    }
+    return InternalJson.read(JSON, resource.path("spec"), NotebookSpec.class);
   }
 }

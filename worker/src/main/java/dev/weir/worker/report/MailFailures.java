@@ -1,5 +1,6 @@
 package dev.weir.worker.report;
 
+import dev.weir.contracts.error.Causes;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import jakarta.mail.AuthenticationFailedException;
@@ -45,7 +46,7 @@ final class MailFailures {
    */
   static WeirException ofLogin(
       String host, AuthenticationFailedException failure, int code, boolean oauth) {
-    if (code / 100 == 4 || code < 0 || isNetworkFailure(failure)) {
+    if (code / 100 == 4 || code < 0 || Causes.contains(failure, IOException.class)) {
       String reason =
           code / 100 == 4
               ? String.valueOf(failure.getMessage()).strip()
@@ -142,15 +143,6 @@ final class MailFailures {
             ? "Check the recipient's email address."
             : "Check the sender address and the mail server's policy.",
         failure);
-  }
-
-  private static boolean isNetworkFailure(Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof IOException) {
-        return true;
-      }
-    }
-    return false;
   }
 
   static String reason(MessagingException failure) {

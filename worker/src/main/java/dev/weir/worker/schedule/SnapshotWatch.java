@@ -1,12 +1,11 @@
 package dev.weir.worker.schedule;
 
-import dev.weir.contracts.meta.MetaErrors;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.query.Ids;
-import io.grpc.StatusRuntimeException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -15,10 +14,10 @@ import java.util.stream.Collectors;
 final class SnapshotWatch {
   private static final String DEFAULT_NAMESPACE = "default";
 
-  private final MetaServiceBlockingStub meta;
+  private final MetaServiceCalls meta;
 
   SnapshotWatch(MetaServiceBlockingStub meta) {
-    this.meta = meta;
+    this.meta = new MetaServiceCalls(meta);
   }
 
   /**
@@ -31,14 +30,10 @@ final class SnapshotWatch {
             .setTenant(plan.key().tenant())
             .setPrincipal(Ids.name(plan.authorId()));
     plan.after().forEach(table -> request.addNames(name(table)));
-    try {
-      return meta.resolve(request.build()).getRelationsList().stream()
-          .filter(Relation::hasSnapshotId)
-          .map(relation -> relation.getUuid() + "@" + relation.getSnapshotId())
-          .collect(Collectors.joining(" "));
-    } catch (StatusRuntimeException e) {
-      throw MetaErrors.fromStatus(e);
-    }
+    return meta.call(stub -> stub.resolve(request.build())).getRelationsList().stream()
+        .filter(Relation::hasSnapshotId)
+        .map(relation -> relation.getUuid() + "@" + relation.getSnapshotId())
+        .collect(Collectors.joining(" "));
   }
 
   private static TableName name(String table) {

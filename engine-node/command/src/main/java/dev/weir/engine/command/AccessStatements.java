@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.ChangeRoleRequest;
 import dev.weir.contracts.meta.v1.DeletePrincipalRequest;
@@ -22,7 +23,6 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.AccessCommand;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.engine.write.table.NearestName;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.sql.SqlText;

@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.owner.Ownership;
 import dev.weir.contracts.owner.OwnershipStore;
@@ -38,7 +39,6 @@ import dev.weir.engine.write.dml.QueryColumns;
 import dev.weir.engine.write.dml.StatementParameters;
 import dev.weir.engine.write.file.WriteResult;
 import dev.weir.engine.write.table.CatalogProvider;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.WriteStep;
 import dev.weir.storage.StorageFailures;

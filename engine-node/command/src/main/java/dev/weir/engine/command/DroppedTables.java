@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.DroppedTable;
 import dev.weir.contracts.meta.v1.DroppedTableRequest;
 import dev.weir.contracts.meta.v1.ListDroppedTablesRequest;
@@ -16,7 +17,6 @@ import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.analyzer.parse.LikePattern;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.engine.write.table.TableAccess;
 import java.time.Instant;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.v1.ListChannelsRequest;
 import dev.weir.contracts.meta.v1.ListChannelsResponse;
@@ -21,7 +22,6 @@ import dev.weir.contracts.query.Ids;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.LogCommand;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.engine.write.table.TableAccess;
 import java.time.Instant;
 import org.slf4j.Logger;

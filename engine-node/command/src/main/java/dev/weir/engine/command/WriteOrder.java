@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.LogStatus;
 import dev.weir.contracts.meta.v1.PreparedTransaction;
@@ -11,7 +12,6 @@ import dev.weir.engine.analyzer.command.Sources;
 import dev.weir.engine.analyzer.command.Target;
 import dev.weir.engine.analyzer.command.Target.Backlog;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

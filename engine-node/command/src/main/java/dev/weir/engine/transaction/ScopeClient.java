@@ -2,6 +2,7 @@ package dev.weir.engine.transaction;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.DropRelationsRequest;
 import dev.weir.contracts.meta.v1.LoadPointerRequest;
@@ -11,7 +12,6 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.StageChangeRequest;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.query.Caller;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import java.util.List;
 import java.util.Set;
 import org.apache.iceberg.catalog.Namespace;

@@ -2,10 +2,10 @@ package dev.weir.engine.transaction;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.Scope;
 import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.analyzer.command.CommandRunner;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import java.time.Duration;
 
 /** Keeps a transaction and a session's temporary tables from expiring while a statement runs. */

@@ -2,6 +2,7 @@ package dev.weir.engine.transaction;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.CommitTransactionRequest;
 import dev.weir.contracts.meta.v1.Pointer;
@@ -16,7 +17,6 @@ import dev.weir.engine.write.ddl.TableReplacement;
 import dev.weir.engine.write.ddl.TransactionRebase;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.IcebergCatalogCalls;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.storage.iceberg.StreamOptions;
 import java.time.Instant;
 import java.util.ArrayList;

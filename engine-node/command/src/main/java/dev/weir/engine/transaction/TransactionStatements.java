@@ -2,6 +2,7 @@ package dev.weir.engine.transaction;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.AddTransactionNoteRequest;
 import dev.weir.contracts.meta.v1.RollbackTransactionResponse;
@@ -16,7 +17,6 @@ import dev.weir.engine.analyzer.command.SessionCommand;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.ddl.TransactionRebase;
 import dev.weir.engine.write.table.CatalogProvider;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import org.jspecify.annotations.Nullable;
 
 /** Runs BEGIN, COMMIT, ROLLBACK and DISCARD TEMP. Thread-safe. */

@@ -1,6 +1,7 @@
 package dev.weir.engine.write;
 
 import dev.weir.contracts.config.WriteConfig;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
@@ -20,7 +21,6 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.write.apply.ChangeApplier;
 import dev.weir.engine.write.table.CatalogProvider;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.storage.ObjectStore;
 import java.io.IOException;

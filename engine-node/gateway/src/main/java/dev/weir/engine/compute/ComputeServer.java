@@ -2,6 +2,7 @@ package dev.weir.engine.compute;
 
 import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.component.ComponentToken;
+import dev.weir.contracts.component.GracefulShutdown;
 import dev.weir.contracts.component.KeepAlive;
 import dev.weir.contracts.config.ComputeConfig;
 import dev.weir.contracts.config.EngineConfig;
@@ -140,15 +141,7 @@ public final class ComputeServer implements AutoCloseable {
     lease.drain();
     tasks.drain(config.drainMillisMax());
     lease.close();
-    server.shutdown();
-    try {
-      if (!server.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-        server.shutdownNow();
-      }
-    } catch (InterruptedException e) {
-      server.shutdownNow();
-      Thread.currentThread().interrupt();
-    }
+    GracefulShutdown.stop(server, STOP_SECONDS);
     tasks.close();
     endpoint.close();
   }

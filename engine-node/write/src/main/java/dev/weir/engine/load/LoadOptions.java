@@ -162,18 +162,6 @@ public record LoadOptions(
     };
   }
 
-  private static IfExists existing(String value) {
-    for (IfExists known : IfExists.values()) {
-      if (known.name().equalsIgnoreCase(value)) {
-        return known;
-      }
-    }
-    throw new WeirException(
-        ErrorCode.BAD_REQUEST,
-        "if_exists cannot be " + value,
-        "if_exists must be append (the default), fail or replace.");
-  }
-
   private static IfExists existing(String value, FileOption.Tool tool) {
     for (IfExists known : IfExists.values()) {
       if (known.name().equalsIgnoreCase(value)) {

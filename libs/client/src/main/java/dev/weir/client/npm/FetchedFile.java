@@ -2,10 +2,10 @@ package dev.weir.client.npm;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.contracts.hash.Sha256;
 import dev.weir.crds.table.TableLoad;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -55,12 +55,8 @@ public record FetchedFile(Path path, boolean temporary) implements AutoCloseable
 
   @Override
   public void close() {
-    try {
-      if (temporary) {
-        Files.deleteIfExists(path);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    if (temporary) {
+      UncheckedIo.run(() -> Files.deleteIfExists(path));
     }
   }
 }

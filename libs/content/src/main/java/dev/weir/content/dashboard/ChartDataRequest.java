@@ -19,14 +19,4 @@ public record ChartDataRequest(
     @Nullable String asOf,
     @Nullable Boolean refresh,
     @Nullable Integer rowsMax,
-    @Nullable List<ChartMark> crossFilters) {
-
-  /** Creates a request without cross-filters. */
-  public ChartDataRequest(
-      @Nullable Map<String, FilterValue> filters,
-      @Nullable String asOf,
-      @Nullable Boolean refresh,
-      @Nullable Integer rowsMax) {
-    this(filters, asOf, refresh, rowsMax, null);
-  }
-}
+    @Nullable List<ChartMark> crossFilters) {}

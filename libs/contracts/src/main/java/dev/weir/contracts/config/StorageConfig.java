@@ -67,35 +67,6 @@ public record StorageConfig(Kind kind, @Nullable String folder, @Nullable S3 s3)
      */
     public static final long OUTAGE_WAIT_MILLIS = 45_000;
 
-    /** Creates settings without encryption and web identity. */
-    public S3(
-        String endpoint,
-        String region,
-        String bucket,
-        String prefix,
-        boolean pathStyle,
-        String credentialsRef,
-        long connectTimeoutMillis,
-        long requestTimeoutMillis,
-        int attemptsMax,
-        int partBytes,
-        long outageWaitMillis) {
-      this(
-          endpoint,
-          region,
-          bucket,
-          prefix,
-          pathStyle,
-          credentialsRef,
-          connectTimeoutMillis,
-          requestTimeoutMillis,
-          attemptsMax,
-          partBytes,
-          outageWaitMillis,
-          null,
-          null);
-    }
-
     /** Returns bucket settings with the default timeouts and limits. */
     public static S3 of(
         String endpoint,
@@ -115,7 +86,9 @@ public record StorageConfig(Kind kind, @Nullable String folder, @Nullable S3 s3)
           REQUEST_TIMEOUT_MILLIS,
           ATTEMPTS_MAX,
           PART_BYTES,
-          OUTAGE_WAIT_MILLIS);
+          OUTAGE_WAIT_MILLIS,
+          null,
+          null);
     }
 
     public S3 withEncryption(@Nullable StorageEncryption value) {

@@ -1,13 +1,15 @@
 package dev.weir.contracts.files;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Deletes directory trees. Symbolic links are deleted, not followed. */
+/** Deletes and syncs directories. Symbolic links are deleted, not followed. */
 public final class FileTrees {
   private FileTrees() {}
 
@@ -29,6 +31,13 @@ public final class FileTrees {
           Files.deleteIfExists(path);
         }
       }
+    }
+  }
+
+  /** Flushes the content of a file, or the entries of a directory, to disk. */
+  public static void sync(Path path) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+      channel.force(true);
     }
   }
 }

@@ -10,7 +10,6 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
-import io.grpc.StatusRuntimeException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,10 +32,10 @@ public final class UserDirectory {
   private static final Pattern EMAIL =
       Pattern.compile("[\\w.!#$%&'*+/=?^`{|}~-]+@[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
 
-  private final MetaServiceBlockingStub meta;
+  private final MetaServiceCalls meta;
 
   public UserDirectory(MetaServiceBlockingStub meta) {
-    this.meta = meta;
+    this.meta = new MetaServiceCalls(meta);
   }
 
   /** Returns all users, sorted by name. */
@@ -166,19 +165,13 @@ public final class UserDirectory {
   }
 
   private ListPrincipalsResponse principals(String tenant, String name) {
-    try {
-      return meta.listPrincipals(
-          ListPrincipalsRequest.newBuilder().setTenant(tenant).setName(name).build());
-    } catch (StatusRuntimeException e) {
-      throw MetaErrors.fromStatus(e);
-    }
+    ListPrincipalsRequest request =
+        ListPrincipalsRequest.newBuilder().setTenant(tenant).setName(name).build();
+    return meta.call(stub -> stub.listPrincipals(request));
   }
 
   private ListRolesResponse roles(String tenant) {
-    try {
-      return meta.listRoles(ListRolesRequest.newBuilder().setTenant(tenant).build());
-    } catch (StatusRuntimeException e) {
-      throw MetaErrors.fromStatus(e);
-    }
+    ListRolesRequest request = ListRolesRequest.newBuilder().setTenant(tenant).build();
+    return meta.call(stub -> stub.listRoles(request));
   }
 }

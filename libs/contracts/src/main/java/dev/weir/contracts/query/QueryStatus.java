@@ -59,33 +59,6 @@ public record QueryStatus(
     warnings = warnings == null ? List.of() : List.copyOf(warnings);
   }
 
-  /** Creates a status without warnings, for a query whose output is not stored. */
-  public QueryStatus(
-      String id,
-      String sql,
-      String principal,
-      Origin origin,
-      QueryState state,
-      @Nullable String statementKind,
-      List<ResultColumn> columns,
-      QueryStats stats,
-      ErrorBody.@Nullable Detail error,
-      long submittedEpochMillis) {
-    this(
-        id,
-        sql,
-        principal,
-        origin,
-        state,
-        statementKind,
-        columns,
-        stats,
-        error,
-        submittedEpochMillis,
-        List.of(),
-        null);
-  }
-
   /** Returns a copy with the ID and submission time of the job under which the result is stored. */
   public QueryStatus ofJob(String jobId, long submitted) {
     return with(

@@ -471,7 +471,9 @@ abstract class QueryHistoryContractTest {
                 List.of(),
                 null),
             error == null ? null : new ErrorBody.Detail(error, "the cause", null, 1, 2, 3, id),
-            millis),
+            millis,
+            List.of(),
+            null),
         null);
   }
 }

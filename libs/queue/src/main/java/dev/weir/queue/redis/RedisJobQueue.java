@@ -1,5 +1,6 @@
 package dev.weir.queue.redis;
 
+import dev.weir.contracts.files.BundledResources;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.queue.Claim;
 import dev.weir.queue.Job;
@@ -16,15 +17,10 @@ import dev.weir.queue.QueueLimits;
 import dev.weir.queue.RecoveryGrace;
 import dev.weir.queue.Topics;
 import dev.weir.queue.WakeupSignal;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -35,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A job queue in Redis. The state transitions are implemented in {@code jobs.lua}. Thread-safe. */
 final class RedisJobQueue implements JobQueue, AutoCloseable {
-  private static final String SCRIPT = script("jobs.lua");
+  private static final String SCRIPT = BundledResources.text(RedisJobQueue.class, "jobs.lua");
 
   /** Topic on which the script announces new jobs. */
   private static final String TOPIC = "jobs";
@@ -60,15 +56,6 @@ final class RedisJobQueue implements JobQueue, AutoCloseable {
     this.limits = limits;
     this.grace = new RecoveryGrace(limits);
     this.subscription = topics.subscribe(TOPIC, unused -> wakeup.signal());
-  }
-
-  private static String script(String name) {
-    try (InputStream text =
-        Objects.requireNonNull(RedisJobQueue.class.getResourceAsStream(name), name)) {
-      return new String(text.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private List<String> call(String name, Object... arguments) {

@@ -26,19 +26,10 @@ public final class RowCounter {
    */
   public static @Nullable Long count(QueryGateway gateway, QueryRequest query) {
     QueryRequest counting =
-        new QueryRequest(
-                query.caller(),
-                "SELECT count(*) FROM (\n" + withoutTerminator(query.sql()) + "\n)",
-                query.parameters(),
-                query.filters(),
-                query.defaultNamespace(),
-                query.origin(),
-                query.cluster(),
-                query.asOf(),
-                TIMEOUT_MILLIS,
-                1,
-                query.useCache())
-            .withTimeZone(query.timeZone());
+        query
+            .withSql("SELECT count(*) FROM (\n" + withoutTerminator(query.sql()) + "\n)")
+            .withTimeoutMillis(TIMEOUT_MILLIS)
+            .withRowsMax(1);
     ByteArrayOutputStream json = new ByteArrayOutputStream();
     try {
       gateway.runForJson(counting).writeJsonRows(0, 1, json);

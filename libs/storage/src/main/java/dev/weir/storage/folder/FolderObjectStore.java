@@ -1,5 +1,6 @@
 package dev.weir.storage.folder;
 
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectKeys;
 import dev.weir.storage.ObjectStore;
@@ -236,7 +237,7 @@ public final class FolderObjectStore implements ObjectStore {
     }
     for (Path remaining = current; remaining != null; remaining = remaining.getParent()) {
       if (Files.isDirectory(remaining)) {
-        Durability.syncDirectory(remaining);
+        FileTrees.sync(remaining);
         return;
       }
     }

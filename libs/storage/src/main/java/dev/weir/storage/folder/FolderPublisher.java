@@ -1,6 +1,7 @@
 package dev.weir.storage.folder;
 
 import dev.failsafe.RetryPolicy;
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.contracts.task.Retries;
 import dev.weir.storage.DiskFullException;
 import dev.weir.storage.ObjectInfo;
@@ -42,7 +43,7 @@ final class FolderPublisher {
   ObjectInfo publish(String key, Path source, PutCondition condition) throws IOException {
     Path target = layout.fileOf(key);
     etags.stamp(source);
-    Durability.syncFile(source);
+    FileTrees.sync(source);
     ObjectInfo info =
         locks.withLock(
             key,
@@ -108,7 +109,7 @@ final class FolderPublisher {
 
   private void syncParent(Path target) throws IOException {
     try {
-      Durability.syncDirectory(target.getParent());
+      FileTrees.sync(target.getParent());
     } catch (NoSuchFileException removed) {
       // The object and its directory were deleted concurrently, so there is nothing to sync.
       return;

@@ -1,9 +1,8 @@
 package dev.weir.storage.iceberg;
 
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.storage.ObjectKeys;
 import dev.weir.storage.ObjectStore;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -66,10 +65,6 @@ final class LocationRelocator {
   }
 
   private boolean exists(String key) {
-    try {
-      return ObjectKeys.isKey(key) && !store.list(key, "", 1).isEmpty();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.call(() -> ObjectKeys.isKey(key) && !store.list(key, "", 1).isEmpty());
   }
 }

@@ -28,7 +28,9 @@ class StoragePropertiesTest {
           2,
           3,
           5 * 1024 * 1024,
-          4);
+          4,
+          null,
+          null);
 
   @Test
   void shouldReadBackEverySetting() {
@@ -84,7 +86,19 @@ class StoragePropertiesTest {
             ObjectStores.open(
                 StorageConfig.s3(
                     new StorageConfig.S3(
-                        "localhost", "", "Bucket_", "/x", true, "plain:secret", 0, 0, 0, 1, -1))),
+                        "localhost",
+                        "",
+                        "Bucket_",
+                        "/x",
+                        true,
+                        "plain:secret",
+                        0,
+                        0,
+                        0,
+                        1,
+                        -1,
+                        null,
+                        null))),
         "endpoint",
         "region",
         "bucket",

@@ -146,7 +146,9 @@ class S3ObjectStoreIT extends ObjectStoreContractTest {
                 500,
                 2,
                 known.partBytes(),
-                StorageConfig.S3.OUTAGE_WAIT_MILLIS)),
+                StorageConfig.S3.OUTAGE_WAIT_MILLIS,
+                null,
+                null)),
         "opening the object store");
   }
 
@@ -172,7 +174,9 @@ class S3ObjectStoreIT extends ObjectStoreContractTest {
         config.requestTimeoutMillis(),
         config.attemptsMax(),
         config.partBytes(),
-        config.outageWaitMillis());
+        config.outageWaitMillis(),
+        null,
+        null);
   }
 
   private static StorageConfig.S3 withBucket(StorageConfig.S3 config, String bucket) {
@@ -187,6 +191,8 @@ class S3ObjectStoreIT extends ObjectStoreContractTest {
         config.requestTimeoutMillis(),
         config.attemptsMax(),
         config.partBytes(),
-        config.outageWaitMillis());
+        config.outageWaitMillis(),
+        null,
+        null);
   }
 }

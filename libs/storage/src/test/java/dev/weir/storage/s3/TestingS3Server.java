@@ -82,7 +82,9 @@ public final class TestingS3Server implements AutoCloseable {
         10_000,
         4,
         5 * 1024 * 1024,
-        0);
+        0,
+        null,
+        null);
   }
 
   @Override

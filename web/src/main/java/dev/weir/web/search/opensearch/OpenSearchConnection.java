@@ -8,9 +8,9 @@ import dev.weir.contracts.config.SearchConfig;
 import dev.weir.contracts.config.TrustedCertificates;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.UncheckedIo;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -231,10 +231,6 @@ final class OpenSearchConnection implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      transport.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(transport::close);
   }
 }

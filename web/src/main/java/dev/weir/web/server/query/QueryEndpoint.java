@@ -7,6 +7,7 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.StatementDescription;
+import dev.weir.web.server.http.Callers;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
@@ -83,7 +84,7 @@ public class QueryEndpoint {
               content = @Content(schema = @Schema(implementation = SubmitQuery.class)))
           InputStream body)
       throws IOException {
-    var caller = RequestCaller.of(request);
+    var caller = Callers.of(request);
     SubmitQuery query = RequestBodies.read(body, SubmitQuery.class);
     QueryRequest queryRequest = QueryRequests.of(caller, query);
     boolean async = Boolean.TRUE.equals(query.async());
@@ -100,7 +101,7 @@ public class QueryEndpoint {
       @Context ContainerRequestContext request,
       @QueryParam("limit") @DefaultValue("100") int limit) {
     requireBetween("limit", limit, 1, LISTED_MAX);
-    return gateway.history(RequestCaller.of(request), limit);
+    return gateway.history(Callers.of(request), limit);
   }
 
   /** Returns a query's status, optionally waiting for the query to finish. */
@@ -236,7 +237,7 @@ public class QueryEndpoint {
               content = @Content(schema = @Schema(implementation = DescribeStatement.class)))
           InputStream body)
       throws IOException {
-    var caller = RequestCaller.of(request);
+    var caller = Callers.of(request);
     DescribeStatement statement = RequestBodies.read(body, DescribeStatement.class);
     return gateway.describe(QueryRequests.of(caller, statement));
   }
@@ -264,7 +265,7 @@ public class QueryEndpoint {
               content = @Content(schema = @Schema(implementation = WarmQueries.class)))
           InputStream body)
       throws IOException {
-    var caller = RequestCaller.of(request);
+    var caller = Callers.of(request);
     WarmQueries queries = RequestBodies.read(body, WarmQueries.class);
     // Validate the original text first, so that error positions are not shifted by the EXPLAIN
     // prefix.
@@ -287,7 +288,7 @@ public class QueryEndpoint {
 
   private QueryHandle find(ContainerRequestContext request, String id) {
     return gateway
-        .find(id, RequestCaller.of(request))
+        .find(id, Callers.of(request))
         .orElseThrow(
             () ->
                 new WeirException(

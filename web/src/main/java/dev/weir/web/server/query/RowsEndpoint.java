@@ -6,6 +6,7 @@ import dev.weir.contracts.rows.ChannelStatus;
 import dev.weir.contracts.rows.RowBatch;
 import dev.weir.contracts.rows.RowReceipt;
 import dev.weir.contracts.rows.RowStreams;
+import dev.weir.web.server.http.Callers;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
@@ -109,7 +110,7 @@ public class RowsEndpoint {
     String mediaType =
         Objects.requireNonNullElse(request.getHeaderString(HttpHeaders.CONTENT_TYPE), "");
     return rows.send(
-        new RowBatch(RequestCaller.of(request), table, mediaType, uri.getQueryParameters()), body);
+        new RowBatch(Callers.of(request), table, mediaType, uri.getQueryParameters()), body);
   }
 
   /** Returns the offsets of a channel. */
@@ -122,6 +123,6 @@ public class RowsEndpoint {
       @Context ContainerRequestContext request,
       @PathParam("table") String table,
       @PathParam("channel") String channel) {
-    return rows.findChannel(RequestCaller.of(request), table, channel);
+    return rows.findChannel(Callers.of(request), table, channel);
   }
 }

@@ -5,6 +5,7 @@ import dev.weir.contracts.query.FilePreview;
 import dev.weir.contracts.query.FileUpload;
 import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.web.server.http.Callers;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
@@ -145,7 +146,7 @@ public class UploadEndpoint {
     List<String> transaction = options.remove("transaction");
     Caller caller =
         QueryRequests.inSession(
-            RequestCaller.of(request),
+            Callers.of(request),
             session == null ? null : session.getLast(),
             transaction == null ? null : transaction.getLast());
     return new FileUpload(caller, table, format, fileName, bytes, options);

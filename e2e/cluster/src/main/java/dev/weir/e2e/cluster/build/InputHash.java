@@ -1,12 +1,13 @@
 package dev.weir.e2e.cluster.build;
 
+import dev.weir.contracts.files.UncheckedIo;
+import dev.weir.contracts.hash.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 public final class InputHash {
   private static final int CHARACTERS = 20;
 
-  private final MessageDigest digest = newDigest();
+  private final MessageDigest digest = Sha256.newDigest();
 
   /** Adds a string, such as a version, flag or package name. */
   public InputHash add(String text) {
@@ -47,11 +48,7 @@ public final class InputHash {
 
   /** Adds the content of a file. */
   public InputHash addFile(Path file) {
-    try {
-      return add(Files.readAllBytes(file));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.call(() -> add(Files.readAllBytes(file)));
   }
 
   /** Returns the first 80 bits of the hash, hex-encoded. */
@@ -68,13 +65,5 @@ public final class InputHash {
     digest.update((bytes.length + ":").getBytes(StandardCharsets.US_ASCII));
     digest.update(bytes);
     return this;
-  }
-
-  private static MessageDigest newDigest() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

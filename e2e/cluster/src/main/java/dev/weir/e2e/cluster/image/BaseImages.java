@@ -1,10 +1,9 @@
 package dev.weir.e2e.cluster.image;
 
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.DebianPackages;
 import dev.weir.e2e.cluster.build.InputHash;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -60,11 +59,8 @@ public final class BaseImages {
 
   /** Returns the input hash of a layer that contains a cached executable. */
   static InputHash hash(Path program) {
-    try {
-      // The name of the executable's cache entry already includes the hash of its inputs.
-      return new InputHash().add(program.toRealPath().getParent().getFileName().toString());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    // The name of the executable's cache entry already includes the hash of its inputs.
+    return UncheckedIo.call(
+        () -> new InputHash().add(program.toRealPath().getParent().getFileName().toString()));
   }
 }

@@ -1,7 +1,8 @@
 package dev.weir.e2e.cluster.image;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.hash.Sha256;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,7 +52,7 @@ public final class ImageArchive {
             "layers",
             "diff_ids",
             image.layers().stream().map(layer -> "sha256:" + layer.digest()).toList()));
-    return json(sorted(whole));
+    return InternalJson.writeBytes(JSON, sorted(whole));
   }
 
   /** Returns a string that identifies the image by reference and content. */
@@ -77,7 +78,7 @@ public final class ImageArchive {
       tar.file(
           "manifest.json",
           LayerWriter.FILE_MODE,
-          json(images.stream().map(ImageArchive::manifest).toList()));
+          InternalJson.writeBytes(JSON, images.stream().map(ImageArchive::manifest).toList()));
     }
   }
 
@@ -97,7 +98,7 @@ public final class ImageArchive {
   }
 
   private static String digest(byte[] content) {
-    return HexFormat.of().formatHex(Layer.sha256().digest(content));
+    return HexFormat.of().formatHex(Sha256.newDigest().digest(content));
   }
 
   private static String nameOf(Layer layer) {
@@ -121,13 +122,5 @@ public final class ImageArchive {
           return value;
         });
     return sorted;
-  }
-
-  private static byte[] json(Object value) {
-    try {
-      return JSON.writeValueAsBytes(value);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

@@ -1,15 +1,15 @@
 package dev.weir.e2e.cluster.image;
 
+import dev.weir.contracts.files.UncheckedIo;
+import dev.weir.contracts.hash.Sha256;
 import dev.weir.e2e.cluster.build.BuildCache;
 import dev.weir.e2e.cluster.build.InputHash;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -39,28 +39,17 @@ public record Layer(Path tar, String digest) {
               String digest = write(target.resolve(TAR), content);
               Files.writeString(target.resolve(DIGEST), digest);
             });
-    try {
-      return new Layer(entry.resolve(TAR), Files.readString(entry.resolve(DIGEST)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.call(
+        () -> new Layer(entry.resolve(TAR), Files.readString(entry.resolve(DIGEST))));
   }
 
   /** Writes a layer to a file and returns its digest. */
   public static String write(Path tar, Content content) throws IOException {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Sha256.newDigest();
     try (OutputStream file = Files.newOutputStream(tar);
         LayerWriter writer = new LayerWriter(new DigestOutputStream(file, digest))) {
       content.write(writer);
     }
     return HexFormat.of().formatHex(digest.digest());
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

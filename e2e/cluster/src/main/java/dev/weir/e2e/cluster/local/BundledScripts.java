@@ -1,9 +1,7 @@
 package dev.weir.e2e.cluster.local;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.weir.contracts.files.BundledResources;
+import dev.weir.contracts.files.UncheckedIo;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -12,22 +10,11 @@ final class BundledScripts {
   private BundledScripts() {}
 
   static String read(String name) {
-    try (InputStream file = BundledScripts.class.getResourceAsStream(name)) {
-      if (file == null) {
-        throw new IllegalStateException(name + " is not in the jar");
-      }
-      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return BundledResources.text(BundledScripts.class, name);
   }
 
   /** Extracts a script to a directory so that bash can run it. */
   static Path unpack(String name, Path folder) {
-    try {
-      return Files.writeString(folder.resolve(name), read(name));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.call(() -> Files.writeString(folder.resolve(name), read(name)));
   }
 }

@@ -1,9 +1,8 @@
 package dev.weir.e2e.cluster.local;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.contracts.json.JsonMappers;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,18 +18,10 @@ record ClusterDescription(List<String> nodes, int port) {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   static ClusterDescription read(Path file) {
-    try {
-      return JSON.readValue(file.toFile(), ClusterDescription.class);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.call(() -> JSON.readValue(file.toFile(), ClusterDescription.class));
   }
 
   void write(Path file) {
-    try {
-      Files.write(file, JSON.writeValueAsBytes(this));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Files.write(file, JSON.writeValueAsBytes(this)));
   }
 }

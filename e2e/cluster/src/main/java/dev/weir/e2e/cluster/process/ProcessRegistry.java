@@ -1,5 +1,6 @@
 package dev.weir.e2e.cluster.process;
 
+import dev.weir.contracts.files.UncheckedIo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -68,10 +69,6 @@ public final class ProcessRegistry {
   public void stop(ClusterProcess record) {
     record.kill();
     Poller.until(record.name() + " to exit", () -> !record.isRunning());
-    try {
-      Files.deleteIfExists(folder.resolve(record.name()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Files.deleteIfExists(folder.resolve(record.name())));
   }
 }

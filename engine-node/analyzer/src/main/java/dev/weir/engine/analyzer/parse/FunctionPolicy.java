@@ -1,11 +1,6 @@
 package dev.weir.engine.analyzer.parse;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.weir.contracts.files.BundledResources;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -84,26 +79,18 @@ public final class FunctionPolicy {
 
   private static FunctionPolicy load() {
     Map<String, Set<String>> sections = new HashMap<>();
-    try (InputStream in = FunctionPolicy.class.getResourceAsStream(RESOURCE)) {
-      if (in == null) {
-        throw new IllegalStateException(RESOURCE + " is not on the class path");
-      }
-      BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-      Set<String> section = new HashSet<>();
-      for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-        if (line.startsWith("[")) {
-          section =
-              sections.computeIfAbsent(line.substring(1, line.length() - 1), k -> new HashSet<>());
-        } else if (!line.startsWith("#")) {
-          for (String name : line.trim().split("\\s+")) {
-            if (!name.isEmpty()) {
-              section.add(name.toLowerCase(Locale.ROOT));
-            }
+    Set<String> section = new HashSet<>();
+    for (String line : BundledResources.text(FunctionPolicy.class, RESOURCE).lines().toList()) {
+      if (line.startsWith("[")) {
+        section =
+            sections.computeIfAbsent(line.substring(1, line.length() - 1), k -> new HashSet<>());
+      } else if (!line.startsWith("#")) {
+        for (String name : line.trim().split("\\s+")) {
+          if (!name.isEmpty()) {
+            section.add(name.toLowerCase(Locale.ROOT));
           }
         }
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
     return new FunctionPolicy(sections);
   }

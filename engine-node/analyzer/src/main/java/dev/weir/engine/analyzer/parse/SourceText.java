@@ -1,7 +1,6 @@
 package dev.weir.engine.analyzer.parse;
 
 import dev.weir.contracts.error.SourcePosition;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Statement text that converts DuckDB's UTF-8 byte offsets to character indexes, lines and columns.
@@ -36,11 +35,6 @@ public final class SourceText {
       index += Character.charCount(codePoint);
     }
     return index;
-  }
-
-  /** Returns the length of the text in UTF-8 bytes. */
-  public int byteLength() {
-    return ascii ? text.length() : text.getBytes(StandardCharsets.UTF_8).length;
   }
 
   /** Returns the position of the range from {@code start} to {@code end}, which may be empty. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.StatementParser;
@@ -110,11 +111,7 @@ public record ViewDefinition(
 
   /** Serializes the value of the {@link #ORDERED} property for a new view. */
   public static String serializeOrdered(Map<String, List<String>> ordered) {
-    try {
-      return JSON.writeValueAsString(ordered);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e);
-    }
+    return InternalJson.write(JSON, ordered);
   }
 
   private static @Nullable TableReference loneStar(ParsedStatement statement) {

@@ -1,5 +1,6 @@
 package dev.weir.engine.cache.file;
 
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.contracts.tracing.Tracing;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -96,11 +97,7 @@ final class HedgedRequests implements AutoCloseable {
     try {
       return CompletableFuture.supplyAsync(
           () -> {
-            try {
-              return request.run();
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
+            return UncheckedIo.call(request::run);
           },
           Tracing.wrap(threads));
     } catch (RejectedExecutionException closed) {

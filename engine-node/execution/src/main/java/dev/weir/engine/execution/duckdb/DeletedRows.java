@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.RemovalCause;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.planner.FileRead;
 import dev.weir.engine.planner.PlannedTable;
@@ -12,7 +13,6 @@ import dev.weir.sql.SqlText;
 import dev.weir.storage.StorageFailures;
 import dev.weir.types.SqlTypeNames;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -105,11 +105,7 @@ public final class DeletedRows {
   }
 
   private static void delete(Positions positions) {
-    try {
-      Files.deleteIfExists(positions.file());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Files.deleteIfExists(positions.file()));
   }
 
   /**

@@ -144,6 +144,18 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
     return connection;
   }
 
+  /** Runs a statement on a pooled connection, which is discarded if the statement fails. */
+  void runPooled(String sql) throws SQLException {
+    DuckDBConnection connection = borrow();
+    boolean usable = false;
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+      usable = true;
+    } finally {
+      release(connection, usable);
+    }
+  }
+
   /**
    * Opens a connection outside the pool. Its results are materialized, so one statement may run
    * while the result of another is open. The caller must close it.

@@ -16,7 +16,6 @@ import dev.weir.engine.federation.ExternalSession;
 import dev.weir.engine.federation.ExternalTableColumns;
 import dev.weir.engine.planner.HotScan;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +87,7 @@ public final class ExternalTableFetcher {
     @Override
     public void close() {
       try {
-        run("DETACH " + name);
+        engine.runPooled("DETACH " + name);
       } catch (SQLException e) {
         throw DuckErrors.plain(e);
       }
@@ -194,22 +193,22 @@ public final class ExternalTableFetcher {
         columns.stream()
             .map(FetchedColumn::definition)
             .collect(Collectors.joining(", ", "CREATE TABLE " + name + TABLE + " (", ")"));
-    run("ATTACH ':memory:' AS " + name);
+    engine.runPooled("ATTACH ':memory:' AS " + name);
     boolean done = false;
     try {
-      run(table);
+      engine.runPooled(table);
       done = defineView(name, columns);
       return done;
     } finally {
       if (!done) {
-        run("DETACH " + name);
+        engine.runPooled("DETACH " + name);
       }
     }
   }
 
   /** Defines the view that casts the JSON-encoded list columns to their list types. */
   private boolean defineView(String name, List<FetchedColumn> columns) throws SQLException {
-    run(
+    engine.runPooled(
         columns.stream()
             .map(FetchedColumn::selectItem)
             .collect(
@@ -268,17 +267,6 @@ public final class ExternalTableFetcher {
       unused = columns.get(i).append(appender, row[i]);
     }
     return appender.endRow();
-  }
-
-  private void run(String sql) throws SQLException {
-    DuckDBConnection connection = engine.borrow();
-    boolean usable = false;
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-      usable = true;
-    } finally {
-      engine.release(connection, usable);
-    }
   }
 
   private interface Call<T> {

@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.sql.Statement;
-import org.duckdb.DuckDBConnection;
 
 /**
  * A DuckDB database file that holds one immutable table of the hot tier, the local cache of tables
@@ -63,7 +61,7 @@ public final class HotDatabase implements AutoCloseable {
 
   /** Attaches the file to DuckDB read-only. */
   void open() throws SQLException {
-    run(
+    engine.runPooled(
         "ATTACH "
             + SqlText.string(file.toString())
             + " AS "
@@ -73,22 +71,11 @@ public final class HotDatabase implements AutoCloseable {
             + ")");
   }
 
-  private void run(String sql) throws SQLException {
-    DuckDBConnection connection = engine.borrow();
-    boolean usable = false;
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-      usable = true;
-    } finally {
-      engine.release(connection, usable);
-    }
-  }
-
   /** Detaches and deletes the file. No query may still be reading it. */
   @Override
   public void close() throws IOException {
     try {
-      run("DETACH " + name);
+      engine.runPooled("DETACH " + name);
     } catch (SQLException e) {
       throw new IOException("DuckDB failed to detach " + file, e);
     } finally {

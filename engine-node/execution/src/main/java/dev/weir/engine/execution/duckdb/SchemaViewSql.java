@@ -1,11 +1,8 @@
 package dev.weir.engine.execution.duckdb;
 
+import dev.weir.contracts.files.BundledResources;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.sql.SqlText;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -40,7 +37,7 @@ final class SchemaViewSql {
           + " AND NOT regexp_matches(sql, 'duckdb_(dependencies|settings|prepared)')";
 
   private final DuckEngine engine;
-  private final String lists = read();
+  private final String lists = BundledResources.text(SchemaViewSql.class, RESOURCE);
   private @Nullable String views;
 
   SchemaViewSql(DuckEngine engine) {
@@ -102,16 +99,5 @@ final class SchemaViewSql {
       engine.release(connection, usable);
     }
     return sql.toString();
-  }
-
-  private static String read() {
-    try (InputStream in = SchemaViewSql.class.getResourceAsStream(RESOURCE)) {
-      if (in == null) {
-        throw new IllegalStateException(RESOURCE + " is not on the class path");
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

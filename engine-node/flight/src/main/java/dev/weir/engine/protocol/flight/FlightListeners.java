@@ -3,6 +3,7 @@ package dev.weir.engine.protocol.flight;
 import dev.weir.contracts.component.ReloadingKeys;
 import dev.weir.contracts.component.TlsDirectory;
 import dev.weir.contracts.config.FlightConfig;
+import dev.weir.contracts.error.Causes;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import io.grpc.ServerBuilder;
@@ -81,7 +82,7 @@ final class FlightListeners {
       servers.add(server.start());
       urls.add(scheme + "://" + host + ":" + server.getPort());
     } catch (IOException failure) {
-      if (isPortTaken(failure)) {
+      if (Causes.contains(failure, BindException.class)) {
         throw new WeirException(
             ErrorCode.PORT_IN_USE,
             "Port " + port + " on " + host + " is already in use.",
@@ -90,15 +91,6 @@ final class FlightListeners {
       }
       throw failure;
     }
-  }
-
-  private static boolean isPortTaken(Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof BindException) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** Returns the plaintext port, or the TLS port if there is no other. */

@@ -56,19 +56,6 @@ public final class FlightSqlServer implements AutoCloseable {
     this.allocator = allocator;
   }
 
-  /** Starts a server without the streaming API. */
-  public static FlightSqlServer start(
-      FlightConfig config,
-      EngineGateway gateway,
-      RelationCatalog catalog,
-      UploadDirectory uploads,
-      Authenticator authenticator,
-      BufferAllocator parent,
-      String version)
-      throws IOException {
-    return start(config, gateway, catalog, uploads, null, authenticator, parent, version);
-  }
-
   /**
    * Starts the server.
    *

@@ -427,17 +427,10 @@ final class StatementCalls {
 
   private static QueryRequest request(
       Caller caller, String sql, ClientSession session, List<@Nullable Object> parameters) {
-    return new QueryRequest(
-        session.applyTo(caller),
-        sql,
-        parameters,
-        List.of(),
-        session.namespace().isEmpty() ? null : session.namespace(),
-        Origin.of(Origin.Kind.FLIGHT_SQL),
-        session.cluster().isEmpty() ? null : session.cluster(),
-        null,
-        session.timeoutMillis(),
-        0,
-        true);
+    return QueryRequest.of(session.applyTo(caller), sql, Origin.of(Origin.Kind.FLIGHT_SQL))
+        .withParameters(parameters)
+        .withDefaultNamespace(session.namespace().isEmpty() ? null : session.namespace())
+        .withCluster(session.cluster().isEmpty() ? null : session.cluster())
+        .withTimeoutMillis(session.timeoutMillis());
   }
 }

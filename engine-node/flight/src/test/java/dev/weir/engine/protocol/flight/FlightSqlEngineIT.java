@@ -62,6 +62,7 @@ class FlightSqlEngineIT {
                 new MetaClient(node.warehouse().meta().stub()),
                 new IcebergMetadataCache(node.warehouse().io(), METADATA_BYTES)),
             node.uploads(),
+            null,
             token -> ADMIN,
             node.node().allocator(),
             "0-test");

@@ -43,6 +43,7 @@ final class FlightThroughput {
                     new MetaClient(node.warehouse().meta().stub()),
                     new IcebergMetadataCache(node.warehouse().io(), 1 << 20)),
                 node.uploads(),
+                null,
                 token -> TestingEngine.ADA,
                 node.node().allocator(),
                 "0-test");

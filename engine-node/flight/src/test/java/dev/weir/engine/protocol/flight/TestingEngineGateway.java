@@ -257,7 +257,9 @@ final class TestingEngineGateway implements EngineGateway, AutoCloseable {
         List.of(),
         none,
         null,
-        0);
+        0,
+        List.of(),
+        null);
   }
 
   private static final class Handle implements QueryHandle {

@@ -47,6 +47,7 @@ final class TestingFlightSqlServer implements AutoCloseable {
             gateway,
             new TestingRelationCatalog(),
             UploadDirectory.open(folder, 1 << 20, 0),
+            null,
             TOKENS,
             allocator,
             "0-test");

@@ -2,6 +2,7 @@ package dev.weir.engine.protocol.grpc;
 
 import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.component.ComponentToken;
+import dev.weir.contracts.component.GracefulShutdown;
 import dev.weir.contracts.component.KeepAlive;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
@@ -136,14 +137,6 @@ public final class GatewayRpcServer implements AutoCloseable {
   /** Shuts down the server and its calls. Running queries continue. */
   @Override
   public void close() {
-    server.shutdown();
-    try {
-      if (!server.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-        server.shutdownNow();
-      }
-    } catch (InterruptedException e) {
-      server.shutdownNow();
-      Thread.currentThread().interrupt();
-    }
+    GracefulShutdown.stop(server, STOP_SECONDS);
   }
 }

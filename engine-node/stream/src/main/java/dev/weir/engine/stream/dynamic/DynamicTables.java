@@ -1,12 +1,12 @@
 package dev.weir.engine.stream.dynamic;
 
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.command.DynamicTableHandler;
 import dev.weir.engine.command.WriteServices;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.stream.lease.LeasedWork;
 import dev.weir.engine.stream.meta.MetaRecords;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.engine.write.table.TableAccess;
 import io.prometheus.client.CollectorRegistry;
 import org.apache.iceberg.catalog.TableIdentifier;

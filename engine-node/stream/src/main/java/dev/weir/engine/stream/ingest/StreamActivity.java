@@ -130,7 +130,9 @@ final class StreamActivity implements AutoCloseable {
             List.of(),
             QueryStats.ofProgress(0, 100),
             denial == null ? null : ErrorBody.of(denial, null).error(),
-            totals.startMillis());
+            totals.startMillis(),
+            List.of(),
+            null);
     history.accept(new FinishedQuery(totals.caller(), cluster, status, "Table " + key.table()));
   }
 

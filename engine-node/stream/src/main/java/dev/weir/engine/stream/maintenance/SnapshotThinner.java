@@ -1,8 +1,8 @@
 package dev.weir.engine.stream.maintenance;
 
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ListTransactionSnapshotsRequest;
 import dev.weir.engine.stream.maintenance.ThinningPolicy.Holds;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.storage.iceberg.ThinnedHistory;
 import java.io.IOException;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package dev.weir.engine.stream.maintenance;
 
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.task.Action;
 import dev.weir.contracts.task.PeriodicTask;
@@ -7,7 +8,6 @@ import dev.weir.engine.command.WriteServices;
 import dev.weir.engine.write.apply.AppliedChanges;
 import dev.weir.engine.write.apply.ChangeApplier;
 import dev.weir.engine.write.table.CatalogProvider;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.storage.ObjectStore;
 import io.prometheus.client.Collector;
 import io.prometheus.client.Counter;

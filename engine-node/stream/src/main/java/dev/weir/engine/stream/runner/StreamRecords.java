@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.task.Retries;
 import dev.weir.engine.stream.meta.MetaRecords;
@@ -101,10 +102,6 @@ final class StreamRecords {
   }
 
   static String write(Object value) {
-    try {
-      return JsonMappers.LENIENT.writeValueAsString(value);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e);
-    }
+    return InternalJson.write(JsonMappers.LENIENT, value);
   }
 }

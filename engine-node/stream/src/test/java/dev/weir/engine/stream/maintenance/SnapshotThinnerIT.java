@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Sets;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.engine.write.TestingStatements;
 import dev.weir.engine.write.file.StoredFiles;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.ThinnedHistory;
 import java.io.IOException;

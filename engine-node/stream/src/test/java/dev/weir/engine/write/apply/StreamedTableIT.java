@@ -2,11 +2,11 @@ package dev.weir.engine.write.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.engine.stream.maintenance.MaintenanceConfig;
 import dev.weir.engine.stream.maintenance.StreamMaintenance;
 import dev.weir.engine.write.TestingStatements;
 import dev.weir.engine.write.file.StoredFiles;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.storage.iceberg.FileKeyRange;
 import dev.weir.storage.iceberg.KeyRanges;
 import dev.weir.storage.iceberg.ThinnedHistory;

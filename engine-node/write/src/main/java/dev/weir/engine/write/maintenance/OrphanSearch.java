@@ -1,12 +1,11 @@
 package dev.weir.engine.write.maintenance;
 
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import dev.weir.storage.iceberg.StreamStateFiles;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -171,10 +170,6 @@ final class OrphanSearch {
 
   private List<ObjectInfo> page(String folder, String after) {
     OrphanCandidates.requireNotCancelled();
-    try {
-      return store.list(folder, after, PAGE);
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
+    return UncheckedIo.call(() -> store.list(folder, after, PAGE));
   }
 }

@@ -1,7 +1,6 @@
 package dev.weir.engine.write.segment;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.weir.contracts.files.UncheckedIo;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import org.apache.arrow.vector.ipc.ArrowStreamWriter;
@@ -20,20 +19,12 @@ final class SegmentOutput implements WritableByteChannel {
   private ByteBuffer buffer = ByteBuffer.allocate(HEADER_BYTES);
 
   SegmentOutput(Schema schema) {
-    try {
-      MessageSerializer.serialize(channel, schema);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
+    UncheckedIo.run(() -> MessageSerializer.serialize(channel, schema));
   }
 
   void append(ArrowRecordBatch batch) {
     reserve(Math.toIntExact(batch.computeBodyLength() + HEADER_BYTES));
-    try {
-      MessageSerializer.serialize(channel, batch);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
+    UncheckedIo.run(() -> MessageSerializer.serialize(channel, batch));
   }
 
   int bytes() {
@@ -42,11 +33,7 @@ final class SegmentOutput implements WritableByteChannel {
 
   /** Ends the stream and returns it. */
   ByteBuffer finish() {
-    try {
-      ArrowStreamWriter.writeEndOfStream(channel, IpcOption.DEFAULT);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
+    UncheckedIo.run(() -> ArrowStreamWriter.writeEndOfStream(channel, IpcOption.DEFAULT));
     return buffer.flip();
   }
 

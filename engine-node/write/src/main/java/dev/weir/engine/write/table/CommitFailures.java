@@ -1,5 +1,6 @@
 package dev.weir.engine.write.table;
 
+import dev.weir.contracts.error.Causes;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.storage.StorageFailures;
@@ -37,13 +38,10 @@ public final class CommitFailures {
    * unknown commit outcome.
    */
   public static boolean isStoreUnreachableFromCatalog(Exception failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof ServiceFailureException) {
-        return String.valueOf(cause.getMessage())
-            .contains("503: " + StorageFailures.CATALOG_ACCESS);
-      }
-    }
-    return false;
+    return Causes.find(failure, ServiceFailureException.class)
+        .map(Throwable::getMessage)
+        .filter(message -> message.contains("503: " + StorageFailures.CATALOG_ACCESS))
+        .isPresent();
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.weir.engine.write.table;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.ClosedTable;

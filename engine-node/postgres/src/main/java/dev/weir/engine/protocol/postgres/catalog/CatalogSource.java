@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
@@ -11,7 +12,6 @@ import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.SchemaRows;
-import dev.weir.engine.write.table.MetaServiceCalls;
 import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -20,7 +20,6 @@ import dev.weir.engine.task.QueryCanceller;
 import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Optional;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
@@ -112,18 +111,12 @@ public final class SystemCatalog implements AutoCloseable {
     QueryRequest asked = request.session().request(request.sql(), request.parameters());
     long timeout = asked.timeoutMillis() > 0 ? asked.timeoutMillis() : TIMEOUT_MILLIS;
     QueryRequest recorded =
-        new QueryRequest(
-            asked.caller(),
-            asked.sql(),
-            asked.parameters(),
-            List.of(),
-            asked.defaultNamespace(),
-            asked.origin(),
-            asked.cluster(),
-            null,
-            Math.min(timeout, TIMEOUT_MILLIS),
-            0,
-            false);
+        QueryRequest.of(asked.caller(), asked.sql(), asked.origin())
+            .withParameters(asked.parameters())
+            .withDefaultNamespace(asked.defaultNamespace())
+            .withCluster(asked.cluster())
+            .withTimeoutMillis(Math.min(timeout, TIMEOUT_MILLIS))
+            .withoutCache();
     try {
       gateway.streamLocal(
           recorded,

@@ -1,13 +1,10 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import dev.weir.contracts.files.BundledResources;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.RelationShape;
 import dev.weir.engine.protocol.postgres.session.PgSession;
 import dev.weir.sql.SqlText;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -151,13 +148,6 @@ final class SystemRelations {
   }
 
   static String resource(String name) {
-    try (InputStream in = SystemRelations.class.getResourceAsStream(name)) {
-      if (in == null) {
-        throw new IllegalStateException(name + " is not on the class path");
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return BundledResources.text(SystemRelations.class, name);
   }
 }

@@ -1,7 +1,6 @@
-package dev.weir.web.catalog;
+package dev.weir.contracts.meta;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import io.grpc.StatusRuntimeException;
 import java.util.function.Function;
@@ -10,10 +9,10 @@ import java.util.function.Function;
  * Calls the meta service and translates gRPC errors to {@link WeirException}. The stub determines
  * the deadline. Thread-safe.
  */
-public final class MetaServiceInvoker {
+public final class MetaServiceCalls {
   private final MetaServiceBlockingStub meta;
 
-  public MetaServiceInvoker(MetaServiceBlockingStub meta) {
+  public MetaServiceCalls(MetaServiceBlockingStub meta) {
     this.meta = meta;
   }
 
