@@ -1,6 +1,5 @@
 package dev.weir.meta.catalog;
 
-import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.access.ObjectName;
 import dev.weir.meta.access.RoleRevisions;
@@ -153,15 +152,8 @@ final class BoundGrants {
   }
 
   private static List<StateView.Entry> roles(CatalogContext context) {
-    try {
-      return context
-          .log()
-          .read(
-              view ->
-                  view.scan(
-                      StateKeys.roles(context.tenant()), new byte[0], AccessDirectory.ROLES_MAX));
-    } catch (WeirException e) {
-      throw IcebergFailures.toIceberg(e);
-    }
+    return context.read(
+        view ->
+            view.scan(StateKeys.roles(context.tenant()), new byte[0], AccessDirectory.ROLES_MAX));
   }
 }

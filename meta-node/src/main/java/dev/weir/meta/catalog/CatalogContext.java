@@ -1,8 +1,11 @@
 package dev.weir.meta.catalog;
 
+import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
+import dev.weir.meta.state.StateView;
 import java.util.UUID;
+import java.util.function.Function;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.io.FileIO;
@@ -64,5 +67,23 @@ public record CatalogContext(
       location.append('/').append(FolderNames.of(level));
     }
     return location.toString();
+  }
+
+  /** Reads the state, and reports a failure as an Iceberg exception. */
+  <T> T read(Function<StateView, T> query) {
+    try {
+      return log.read(query);
+    } catch (WeirException e) {
+      throw IcebergFailures.toIceberg(e);
+    }
+  }
+
+  /** Commits a write, and reports a failure as an Iceberg exception. */
+  void commit(ConditionalWrite write) {
+    try {
+      write.commit(log);
+    } catch (WeirException e) {
+      throw IcebergFailures.toIceberg(e);
+    }
   }
 }

@@ -1,13 +1,11 @@
 package dev.weir.meta.catalog;
 
-import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -113,7 +111,7 @@ public final class CatalogListing {
   }
 
   private void requireNamespace(Namespace namespace) {
-    if (read(view -> CatalogRecords.namespace(view, context.tenant(), namespace)) == null) {
+    if (context.read(view -> CatalogRecords.namespace(view, context.tenant(), namespace)) == null) {
       throw new NoSuchNamespaceException("Namespace does not exist: %s", namespace);
     }
   }
@@ -127,7 +125,7 @@ public final class CatalogListing {
     byte[] after = decode(token, prefix);
     while (true) {
       byte[] from = after;
-      List<StateView.Entry> entries = read(view -> view.scan(prefix, from, PAGE_MAX));
+      List<StateView.Entry> entries = context.read(view -> view.scan(prefix, from, PAGE_MAX));
       for (StateView.Entry entry : entries) {
         if (names.size() == size) {
           return new Page<>(names, encode(after));
@@ -141,14 +139,6 @@ public final class CatalogListing {
       if (entries.size() < PAGE_MAX) {
         return new Page<>(names, null);
       }
-    }
-  }
-
-  private <T> T read(Function<StateView, T> query) {
-    try {
-      return context.log().read(query);
-    } catch (WeirException e) {
-      throw IcebergFailures.toIceberg(e);
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.weir.meta.catalog;
 
 import dev.failsafe.RetryPolicy;
-import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.task.Retries;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.state.StateKeys;
@@ -49,7 +48,8 @@ public final class NamespaceStore {
           CatalogKeys.namespace(context.tenant(), parent),
           () -> new NoSuchNamespaceException("Namespace does not exist: %s", parent));
     }
-    commit(write.put(key, NamespaceRecord.newBuilder().putAllProperties(properties).build()));
+    context.commit(
+        write.put(key, NamespaceRecord.newBuilder().putAllProperties(properties).build()));
   }
 
   /**
@@ -73,7 +73,7 @@ public final class NamespaceStore {
     }
     byte[] key = CatalogKeys.namespace(context.tenant(), namespace);
     List<String> levels = List.of(namespace.levels());
-    commit(
+    context.commit(
         BoundGrants.drop(context.write(), context, levels)
             .changesCatalog()
             .requireUnchanged(
@@ -114,7 +114,7 @@ public final class NamespaceStore {
     removals.forEach(next::removeProperties);
     next.putAllProperties(updates);
     byte[] key = CatalogKeys.namespace(context.tenant(), namespace);
-    commit(
+    context.commit(
         context
             .write()
             .changesCatalog()
@@ -135,20 +135,6 @@ public final class NamespaceStore {
   }
 
   private @Nullable Versioned<NamespaceRecord> find(Namespace namespace) {
-    try {
-      return context
-          .log()
-          .read(view -> CatalogRecords.namespace(view, context.tenant(), namespace));
-    } catch (WeirException e) {
-      throw IcebergFailures.toIceberg(e);
-    }
-  }
-
-  private void commit(ConditionalWrite write) {
-    try {
-      write.commit(context.log());
-    } catch (WeirException e) {
-      throw IcebergFailures.toIceberg(e);
-    }
+    return context.read(view -> CatalogRecords.namespace(view, context.tenant(), namespace));
   }
 }

@@ -1,6 +1,5 @@
 package dev.weir.meta.catalog;
 
-import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.Versioned;
@@ -87,13 +86,7 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
   }
 
   private @Nullable Versioned<RelationRecord> find(TableIdentifier identifier) {
-    try {
-      return context
-          .log()
-          .read(view -> CatalogRecords.relation(view, context.tenant(), identifier));
-    } catch (WeirException e) {
-      throw IcebergFailures.toIceberg(e);
-    }
+    return context.read(view -> CatalogRecords.relation(view, context.tenant(), identifier));
   }
 
   @Override
@@ -143,7 +136,7 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
                         "Cannot drop: %s was changed concurrently", identifier))
             .delete(key);
     BoundGrants.drop(write, context, BoundGrants.levels(identifier));
-    commit(
+    context.commit(
         purge
             ? write.put(StateKeys.purge(found.value().getMetadataLocation()), found.value())
             : write);
@@ -173,7 +166,7 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
     }
     byte[] source = CatalogKeys.relation(context.tenant(), from);
     byte[] target = CatalogKeys.relation(context.tenant(), to);
-    commit(
+    context.commit(
         BoundGrants.rename(context.write(), context, from, to)
             .changesCatalog()
             .requirePresent(
@@ -211,16 +204,8 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
     ConditionalWrite write = context.write().changesCatalog();
     RelationPointer.move(
         write, context, name, found, RelationPointer.to(metadata, metadataLocation));
-    commit(write);
+    context.commit(write);
     return new BaseTable(newTableOps(name), fullTableName(name(), name));
-  }
-
-  private void commit(ConditionalWrite write) {
-    try {
-      write.commit(context.log());
-    } catch (WeirException e) {
-      throw IcebergFailures.toIceberg(e);
-    }
   }
 
   @Override

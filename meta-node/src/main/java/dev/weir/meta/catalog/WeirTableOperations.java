@@ -41,12 +41,8 @@ final class WeirTableOperations extends BaseMetastoreTableOperations {
 
   @Override
   protected void doRefresh() {
-    Versioned<RelationRecord> found;
-    try {
-      found = context.log().read(view -> CatalogRecords.relation(view, context.tenant(), name));
-    } catch (WeirException e) {
-      throw IcebergFailures.toIceberg(e);
-    }
+    Versioned<RelationRecord> found =
+        context.read(view -> CatalogRecords.relation(view, context.tenant(), name));
     if (found == null || found.value().getView()) {
       if (pointer != null) {
         pointer = null;
