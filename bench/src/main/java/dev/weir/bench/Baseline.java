@@ -1,6 +1,7 @@
 package dev.weir.bench;
 
 import dev.weir.bench.weir.WeirInstance;
+import dev.weir.contracts.error.Excerpts;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -53,8 +54,7 @@ public final class Baseline {
       String message = e.getMessage() == null ? e.toString() : e.getMessage();
       report.progress("baseline " + weir.build().name() + " failed: " + message);
       String line = message.lines().findFirst().orElse("");
-      failure =
-          line.length() > REASON_LENGTH_MAX ? line.substring(0, REASON_LENGTH_MAX) + "…" : line;
+      failure = Excerpts.of(line, REASON_LENGTH_MAX);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.weir.crds.validation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.error.Excerpts;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -225,7 +226,7 @@ public final class SchemaChecker {
   }
 
   private static String quote(String text) {
-    return '"' + (text.length() > 60 ? text.substring(0, 60) + "…" : text) + '"';
+    return '"' + Excerpts.of(text, 60) + '"';
   }
 
   private void add(String path, String message, @Nullable String hint) {

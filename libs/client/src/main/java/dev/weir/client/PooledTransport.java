@@ -1,6 +1,5 @@
 package dev.weir.client;
 
-import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -69,8 +68,7 @@ final class PooledTransport implements HttpTransport {
               BodyHandlers.limiting(BodyHandlers.ofByteArray(), RESPONSE_BYTES_MAX));
       return new Response(response.statusCode(), new ByteArrayInputStream(response.body()));
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.CANCELLED, "The request was interrupted.", null, e);
+      throw WeirException.interrupted("The request was interrupted.", e);
     }
   }
 

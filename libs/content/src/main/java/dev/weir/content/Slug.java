@@ -1,6 +1,7 @@
 package dev.weir.content;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.Patterns;
@@ -28,7 +29,7 @@ public record Slug(String namespace, String name) {
     if (!isObjectName(slug.namespace) || !isObjectName(slug.name) || !slug.text().equals(text)) {
       throw new WeirException(
           ErrorCode.RESOURCE_NOT_FOUND,
-          "'" + abbreviate(text) + "' is not a valid object name.",
+          "'" + Excerpts.of(text, 100) + "' is not a valid object name.",
           "Use lowercase letters, digits, '-' and '.'. For a namespace other than "
               + "'default', write NAMESPACE~NAME.");
     }
@@ -50,9 +51,5 @@ public record Slug(String namespace, String name) {
 
   private static boolean isObjectName(String text) {
     return text.length() <= Patterns.OBJECT_NAME_MAX && OBJECT_NAME.matcher(text).matches();
-  }
-
-  private static String abbreviate(String text) {
-    return text.length() <= 100 ? text : text.substring(0, 100) + "…";
   }
 }

@@ -1,5 +1,6 @@
 package dev.weir.formats;
 
+import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.query.FileOption;
 import dev.weir.contracts.query.FilePreview.FileNote;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +34,7 @@ final class FileNotes {
 
   /** Quotes a value for a message, truncated and on one line. */
   static String quoted(String value) {
-    String shown =
-        value.length() > VALUE_LENGTH_MAX ? value.substring(0, VALUE_LENGTH_MAX) + "…" : value;
+    String shown = Excerpts.of(value, VALUE_LENGTH_MAX);
     return "'" + shown.replaceAll("\\R", " ") + "'";
   }
 }

@@ -3,6 +3,7 @@ package dev.weir.formats;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.weir.contracts.error.Excerpts;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.Arrays;
@@ -116,7 +117,7 @@ final class JsonRowCursor implements RowCursor {
   @Override
   public String row(int lengthMax) {
     String row = Arrays.toString(values);
-    return row.length() <= lengthMax ? row : row.substring(0, lengthMax) + "…";
+    return Excerpts.of(row, lengthMax);
   }
 
   @Override

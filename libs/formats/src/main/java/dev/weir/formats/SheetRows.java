@@ -1,5 +1,6 @@
 package dev.weir.formats;
 
+import dev.weir.contracts.error.Excerpts;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -220,7 +221,7 @@ final class SheetRows implements RowCursor {
   @Override
   public String row(int lengthMax) {
     String row = String.join(",", values);
-    return row.length() <= lengthMax ? row : row.substring(0, lengthMax) + "…";
+    return Excerpts.of(row, lengthMax);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.weir.storage;
 
+import dev.weir.contracts.error.Excerpts;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -128,7 +129,7 @@ public final class ObjectKeys {
   }
 
   private static IllegalArgumentException invalid(String key, String reason) {
-    String shown = key.length() <= 200 ? key : key.substring(0, 200) + "…";
+    String shown = Excerpts.of(key, 200);
     return new IllegalArgumentException("object key '" + printable(shown) + "' " + reason);
   }
 

@@ -1,6 +1,7 @@
 package dev.weir.types;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Excerpts;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -40,18 +41,12 @@ public final class InvalidValueException extends RuntimeException {
   /** Returns a short form of an input value for a message. */
   public static String describe(Object value) {
     return switch (value) {
-      case String text -> "'" + shortened(text) + "'";
+      case String text -> "'" + Excerpts.of(text, QUOTED_CHARACTERS_MAX) + "'";
       case List<?> _ -> "an array";
       case Map<?, ?> _, MapEntries _ -> "an object";
       case byte[] _, ByteBuffer _ -> "a binary value";
-      default -> shortened(value.toString());
+      default -> Excerpts.of(value.toString(), QUOTED_CHARACTERS_MAX);
     };
-  }
-
-  private static String shortened(String text) {
-    return text.length() <= QUOTED_CHARACTERS_MAX
-        ? text
-        : text.substring(0, QUOTED_CHARACTERS_MAX) + "…";
   }
 
   /** Returns this failure with the place where it occurred, such as {@code column id}. */

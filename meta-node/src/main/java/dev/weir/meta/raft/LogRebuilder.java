@@ -1,5 +1,6 @@
 package dev.weir.meta.raft;
 
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.meta.state.StateStore;
 import dev.weir.meta.state.v1.Transaction;
 import java.io.File;
@@ -129,8 +130,6 @@ public final class LogRebuilder {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.toList();
-    }
+    return FileTrees.list(folder);
   }
 }

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Packs a flat directory into one file: a magic number, then each file's name, length and bytes.
@@ -26,10 +25,8 @@ final class StateArchive {
   private StateArchive() {}
 
   static void pack(Path folder, Path target) throws IOException {
-    List<Path> files;
-    try (Stream<Path> list = Files.list(folder)) {
-      files = list.filter(Files::isRegularFile).sorted().toList();
-    }
+    List<Path> files =
+        FileTrees.list(folder).stream().filter(Files::isRegularFile).sorted().toList();
     Path unfinished = target.resolveSibling(target.getFileName() + ".unfinished");
     try (FileOutputStream file = new FileOutputStream(unfinished.toFile());
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(file, BUFFER_BYTES))) {

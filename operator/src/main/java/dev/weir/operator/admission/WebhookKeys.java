@@ -1,5 +1,6 @@
 package dev.weir.operator.admission;
 
+import dev.weir.contracts.component.TlsDirectory;
 import dev.weir.operator.tls.CertificateAuthority;
 import dev.weir.operator.tls.CertificateRequest;
 import dev.weir.operator.tls.Pem;
@@ -113,8 +114,8 @@ record WebhookKeys(TrustBundle trust, TlsCredential serving, String path) {
   /** Decodes Secret data. Empty if the data is missing or malformed. */
   static Optional<WebhookKeys> read(@Nullable Map<String, String> data) {
     try {
-      List<X509Certificate> bundle = Pem.certificates(text(data, CA_BUNDLE));
-      List<X509Certificate> servingChain = Pem.certificates(text(data, SERVING));
+      List<X509Certificate> bundle = TlsDirectory.certificates(text(data, CA_BUNDLE));
+      List<X509Certificate> servingChain = TlsDirectory.certificates(text(data, SERVING));
       String path = text(data, PATH);
       if (bundle.isEmpty() || servingChain.size() != 1 || path.length() <= PATH_BYTES) {
         return Optional.empty();

@@ -1,12 +1,10 @@
 package dev.weir.operator.tls;
 
-import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.cert.CertificateEncodingException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
@@ -43,19 +41,6 @@ public final class Pem {
   private static String block(String label, byte[] content) {
     return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
         .formatted(label, LINES.encodeToString(content));
-  }
-
-  /**
-   * Parses all certificates in a PEM string, in order.
-   *
-   * @throws GeneralSecurityException if the string is malformed
-   */
-  public static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
-    return CertificateFactory.getInstance("X.509")
-        .generateCertificates(new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII)))
-        .stream()
-        .map(X509Certificate.class::cast)
-        .toList();
   }
 
   /**

@@ -195,7 +195,7 @@ final class ComponentCertificates {
 
   private static List<X509Certificate> certificates(Map<String, String> data, String key)
       throws GeneralSecurityException {
-    return Pem.certificates(text(data, key));
+    return TlsDirectory.certificates(text(data, key));
   }
 
   private static String text(Map<String, String> data, String key) {

@@ -88,9 +88,9 @@ public final class ComponentCredentialsReader
     try {
       TlsIdentity identity =
           new TlsIdentity(
-              Pem.certificates(text(data, TlsDirectory.CERTIFICATE)),
+              TlsDirectory.certificates(text(data, TlsDirectory.CERTIFICATE)),
               Pem.key(text(data, TlsDirectory.KEY)),
-              Pem.certificates(text(data, TlsDirectory.CA_CERTIFICATES)));
+              TlsDirectory.certificates(text(data, TlsDirectory.CA_CERTIFICATES)));
       return Optional.of(identity).filter(found -> !found.chain().isEmpty());
     } catch (GeneralSecurityException | IllegalArgumentException malformed) {
       return Optional.empty();

@@ -3,8 +3,8 @@ package dev.weir.operator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.component.TlsDirectory;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.tls.Pem;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -86,7 +86,8 @@ class FlightServiceIT {
             .getData()
             .get("tls.crt");
     X509Certificate certificate =
-        Pem.certificates(new String(Base64.getDecoder().decode(pem), StandardCharsets.US_ASCII))
+        TlsDirectory.certificates(
+                new String(Base64.getDecoder().decode(pem), StandardCharsets.US_ASCII))
             .getFirst();
     assertThat(certificate.getSubjectAlternativeNames())
         .extracting(List::getLast)

@@ -3,6 +3,7 @@ package dev.weir.operator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.component.ComponentTls;
+import dev.weir.contracts.component.TlsDirectory;
 import dev.weir.contracts.component.TlsIdentity;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.tls.CertificateAuthority;
@@ -85,7 +86,7 @@ public final class TestingTls {
 
   private static List<X509Certificate> certificates(Map<String, String> data, String key) {
     try {
-      return Pem.certificates(text(data, key));
+      return TlsDirectory.certificates(text(data, key));
     } catch (GeneralSecurityException e) {
       throw new AssertionError(e);
     }

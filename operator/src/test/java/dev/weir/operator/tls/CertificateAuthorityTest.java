@@ -3,6 +3,7 @@ package dev.weir.operator.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.component.TlsDirectory;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertPathValidatorException;
@@ -99,13 +100,13 @@ class CertificateAuthorityTest {
     List<X509Certificate> both = List.of(issued.certificate(), ca.self().certificate());
 
     // Then
-    assertThat(Pem.certificates(Pem.write(both))).isEqualTo(both);
+    assertThat(TlsDirectory.certificates(Pem.write(both))).isEqualTo(both);
     assertThat(Pem.key(Pem.write(issued.key()))).isEqualTo(issued.key());
     assertThat(issued.toString()).isEqualTo("Credential[CN=gateway]");
     for (String other : List.of("", "secret", Pem.write(both))) {
       assertThatThrownBy(() -> Pem.key(other)).isInstanceOf(GeneralSecurityException.class);
     }
-    assertThatThrownBy(() -> Pem.certificates("-----BEGIN CERTIFICATE-----\nno\n"))
+    assertThatThrownBy(() -> TlsDirectory.certificates("-----BEGIN CERTIFICATE-----\nno\n"))
         .isInstanceOf(GeneralSecurityException.class);
   }
 }

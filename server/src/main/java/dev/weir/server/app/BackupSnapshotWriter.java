@@ -1,5 +1,6 @@
 package dev.weir.server.app;
 
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.datadir.DataDirectory;
 import dev.weir.datadir.backup.Backup;
 import dev.weir.datadir.backup.BackupSource;
@@ -16,7 +17,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
@@ -62,12 +62,11 @@ final class BackupSnapshotWriter {
     if (!Files.isDirectory(folder.resources())) {
       return;
     }
-    try (Stream<Path> files = Files.list(folder.resources())) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        // Skip temporary files, whose names begin with a dot until they are renamed.
-        if (!file.getFileName().toString().startsWith(".")) {
-          add(folder, file, snapshot);
-        }
+    for (Path file :
+        FileTrees.list(folder.resources()).stream().filter(Files::isRegularFile).toList()) {
+      // Skip temporary files, whose names begin with a dot until they are renamed.
+      if (!file.getFileName().toString().startsWith(".")) {
+        add(folder, file, snapshot);
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.weir.server.component;
 
+import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.error.WeirException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ public final class TerminationMessage {
    */
   public void record(Throwable failure) {
     String text = summarize(failure);
-    write(text.length() > LENGTH_MAX ? text.substring(0, LENGTH_MAX) + "…" : text);
+    write(Excerpts.of(text, LENGTH_MAX));
   }
 
   /** Returns the reason for a failure, without credentials. */

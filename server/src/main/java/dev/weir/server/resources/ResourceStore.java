@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.datadir.DataDirectory;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,11 +49,10 @@ public final class ResourceStore {
     this.folder = folder;
     try {
       Files.createDirectories(folder);
-      try (Stream<Path> files = Files.list(folder)) {
-        for (Path file : files.filter(f -> f.toString().endsWith(".json")).toList()) {
-          StoredResource resource = json.readValue(file.toFile(), StoredResource.class);
-          resources.put(resource.key(), resource);
-        }
+      for (Path file :
+          FileTrees.list(folder).stream().filter(f -> f.toString().endsWith(".json")).toList()) {
+        StoredResource resource = json.readValue(file.toFile(), StoredResource.class);
+        resources.put(resource.key(), resource);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the resources in " + folder, e);

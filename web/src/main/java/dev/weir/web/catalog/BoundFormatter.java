@@ -1,5 +1,6 @@
 package dev.weir.web.catalog;
 
+import dev.weir.contracts.error.Excerpts;
 import dev.weir.types.SqlType;
 import dev.weir.types.TimeScale;
 import java.math.BigDecimal;
@@ -26,12 +27,9 @@ final class BoundFormatter {
       case TIMESTAMP -> new TimeScale(unit.perSecond(), zoned).timestamp((Long) value).toString();
       case DECIMAL -> ((BigDecimal) value).toPlainString();
       case BINARY ->
-          truncate(HexFormat.of().formatHex(ByteBuffers.toByteArray((ByteBuffer) value)));
-      default -> truncate(value.toString());
+          Excerpts.of(
+              HexFormat.of().formatHex(ByteBuffers.toByteArray((ByteBuffer) value)), TEXT_MAX);
+      default -> Excerpts.of(value.toString(), TEXT_MAX);
     };
-  }
-
-  private static String truncate(String text) {
-    return text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX) + "…";
   }
 }

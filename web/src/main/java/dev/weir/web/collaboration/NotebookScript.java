@@ -207,9 +207,7 @@ final class NotebookScript implements AutoCloseable {
       }
       throw new IllegalStateException("the notebook script failed", e.getCause());
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WeirException(
-          ErrorCode.CANCELLED, "Processing the notebook was interrupted.", null, e);
+      throw WeirException.interrupted("Processing the notebook was interrupted.", e);
     }
   }
 

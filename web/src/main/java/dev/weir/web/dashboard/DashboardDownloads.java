@@ -12,7 +12,6 @@ import dev.weir.content.dashboard.DrillRequest;
 import dev.weir.content.dashboard.FilterValue;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.PreparedChart;
-import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
@@ -143,8 +142,7 @@ public final class DashboardDownloads {
     try {
       return writer.write(reader.read(charts, asOf), ReportFormat.PDF);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.CANCELLED, "The download was interrupted.", null, e);
+      throw WeirException.interrupted("The download was interrupted.", e);
     }
   }
 }

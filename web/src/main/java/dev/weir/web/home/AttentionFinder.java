@@ -1,5 +1,6 @@
 package dev.weir.web.home;
 
+import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
 import dev.weir.database.MetadataDatabase;
@@ -51,7 +52,7 @@ public final class AttentionFinder {
         items.add(
             new AttentionItem(
                 "The report “" + report.title() + "” failed",
-                excerpt(report.lastRun().message()),
+                Excerpts.of(report.lastRun().message(), EXCERPT_MAX),
                 "/reports/" + report.slug()));
       }
     }
@@ -99,11 +100,7 @@ public final class AttentionFinder {
   private static AttentionItem mention(ContentSummary notebook, NotebookComment comment) {
     return new AttentionItem(
         Ids.name(comment.author()) + " mentioned you in “" + notebook.title() + "”",
-        excerpt(comment.text()),
+        Excerpts.of(comment.text(), EXCERPT_MAX),
         "/n/" + comment.slug() + "#" + comment.cell());
-  }
-
-  private static String excerpt(String text) {
-    return text.length() <= EXCERPT_MAX ? text : text.substring(0, EXCERPT_MAX) + "…";
   }
 }

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.ContentCache;
 import dev.weir.content.ContentWriter;
 import dev.weir.content.Slug;
-import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
@@ -199,8 +198,7 @@ public final class ReportService {
                   writer.write(
                       reader.read(report, caller, clock.instant()), report.getSpec().format()));
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.CANCELLED, "Report generation was interrupted.", null, e);
+      throw WeirException.interrupted("Report generation was interrupted.", e);
     }
   }
 

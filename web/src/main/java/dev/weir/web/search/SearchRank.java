@@ -1,5 +1,6 @@
 package dev.weir.web.search;
 
+import java.util.Arrays;
 import java.util.Locale;
 
 /** Ranks how well a name matches the search text. Pure functions. */
@@ -34,12 +35,7 @@ final class SearchRank {
     if (at >= 0) {
       return startsWord(text, query) ? WORD_PREFIX : INSIDE;
     }
-    for (String word : query.split("\\s+")) {
-      if (!text.contains(word)) {
-        return NONE;
-      }
-    }
-    return ALL_WORDS;
+    return Arrays.stream(query.split("\\s+")).allMatch(text::contains) ? ALL_WORDS : NONE;
   }
 
   /**

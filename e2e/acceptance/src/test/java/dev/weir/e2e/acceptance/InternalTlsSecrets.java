@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.contracts.component.TlsDirectory;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.operator.runtime.Eventually;
-import dev.weir.operator.tls.Pem;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -128,7 +127,7 @@ final class InternalTlsSecrets {
 
   private static List<X509Certificate> certificates(String text) {
     try {
-      return Pem.certificates(text);
+      return TlsDirectory.certificates(text);
     } catch (GeneralSecurityException e) {
       throw new AssertionError(e);
     }

@@ -1,7 +1,6 @@
 package dev.weir.engine.gateway;
 
 import dev.weir.contracts.config.EngineConfig;
-import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.StatementDescription;
@@ -108,8 +107,7 @@ final class CommandExecution {
     try {
       commands.applyBacklogs(statement, context, warning -> {});
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.CANCELLED, "the statement was interrupted", null, e);
+      throw WeirException.interrupted("the statement was interrupted", e);
     }
   }
 

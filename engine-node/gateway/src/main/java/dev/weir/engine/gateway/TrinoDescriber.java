@@ -1,6 +1,5 @@
 package dev.weir.engine.gateway;
 
-import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.Origin;
@@ -70,8 +69,7 @@ final class TrinoDescriber {
         lost += node.node() == null ? 0 : 1;
         SelectExecution.requireRetryable(node, lost, false);
       } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new WeirException(ErrorCode.CANCELLED, "the statement was interrupted", null, e);
+        throw WeirException.interrupted("the statement was interrupted", e);
       }
     }
   }

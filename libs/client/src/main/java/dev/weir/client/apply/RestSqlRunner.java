@@ -92,8 +92,7 @@ final class RestSqlRunner {
     try {
       Thread.sleep(millis);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.CANCELLED, "interrupted", null, e);
+      throw WeirException.interrupted("interrupted", e);
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.weir.content.dashboard;
 
 import dev.weir.content.query.RelativeDay;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.query.TableFilter.Operator;
@@ -228,6 +229,6 @@ public final class FilterValues {
 
   private static String abbreviate(Object value) {
     String text = String.valueOf(value);
-    return text.length() <= 50 ? text : text.substring(0, 50) + "…";
+    return Excerpts.of(text, 50);
   }
 }

@@ -139,7 +139,8 @@ public final class TlsDirectory implements Supplier<TlsIdentity> {
     return new TlsIdentity(chain, key, caCertificates);
   }
 
-  private static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
+  /** Parses all certificates of a PEM document. */
+  public static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
     return CertificateFactory.getInstance("X.509")
         .generateCertificates(new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII)))
         .stream()

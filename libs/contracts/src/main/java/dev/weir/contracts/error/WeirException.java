@@ -48,6 +48,12 @@ public final class WeirException extends RuntimeException {
     this.position = position;
   }
 
+  /** Restores the thread's interrupt status and returns a CANCELLED error. */
+  public static WeirException interrupted(String message, InterruptedException cause) {
+    Thread.currentThread().interrupt();
+    return new WeirException(ErrorCode.CANCELLED, message, null, cause);
+  }
+
   public ErrorCode code() {
     return code;
   }

@@ -6,12 +6,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Deletes and syncs directories. Symbolic links are deleted, not followed. */
+/** Lists, deletes and syncs directories. Symbolic links are deleted, not followed. */
 public final class FileTrees {
   private FileTrees() {}
+
+  /** Returns the entries of a directory, in no particular order. */
+  public static List<Path> list(Path directory) throws IOException {
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries.toList();
+    }
+  }
 
   /** Deletes a directory with its contents, if it exists. */
   public static void delete(Path root) throws IOException {

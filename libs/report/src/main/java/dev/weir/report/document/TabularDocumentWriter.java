@@ -156,9 +156,7 @@ final class TabularDocumentWriter {
       throw new IllegalStateException("failed to write the CSV or Excel file", e.getCause());
     } catch (InterruptedException e) {
       writing.cancel(true);
-      Thread.currentThread().interrupt();
-      throw new WeirException(
-          ErrorCode.CANCELLED, "Writing the CSV or Excel file was interrupted.", null, e);
+      throw WeirException.interrupted("Writing the CSV or Excel file was interrupted.", e);
     }
   }
 }

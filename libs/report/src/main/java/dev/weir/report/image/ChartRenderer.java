@@ -12,7 +12,6 @@ import com.github.weisj.jsvg.renderer.NullPlatformSupport;
 import com.github.weisj.jsvg.renderer.output.Output;
 import com.github.weisj.jsvg.view.ViewBox;
 import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2D;
-import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import java.awt.Color;
@@ -99,8 +98,7 @@ public final class ChartRenderer {
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("the chart rendering script returned invalid pages", e);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.CANCELLED, "Chart rendering was interrupted.", null, e);
+      throw WeirException.interrupted("Chart rendering was interrupted.", e);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.weir.e2e.cluster.build;
 
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A cache of build outputs outside the repository, keyed by the hash of their inputs. Entries are
@@ -124,11 +124,9 @@ public final class BuildCache {
   private void prune(String name) throws IOException {
     Pattern ofName = Pattern.compile(Pattern.quote(name) + "-[0-9a-f]{20}");
     Map<Path, FileTime> used = new HashMap<>();
-    try (Stream<Path> entries = Files.list(folder)) {
-      for (Path entry : entries.toList()) {
-        if (ofName.matcher(entry.getFileName().toString()).matches()) {
-          used.put(entry, Files.getLastModifiedTime(entry));
-        }
+    for (Path entry : FileTrees.list(folder)) {
+      if (ofName.matcher(entry.getFileName().toString()).matches()) {
+        used.put(entry, Files.getLastModifiedTime(entry));
       }
     }
     Instant old = Instant.now().minus(IN_USE);

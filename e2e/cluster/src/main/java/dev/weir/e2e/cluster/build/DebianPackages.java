@@ -2,13 +2,13 @@ package dev.weir.e2e.cluster.build;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A set of packages, with their dependencies, from the host's Debian or Ubuntu release. apt
@@ -54,9 +54,10 @@ public record DebianPackages(List<String> names) {
         apt("update", "-o", lists).run("update the package lists");
         download.and("-o", lists).run("download " + String.join(", ", names));
       }
-      try (Stream<Path> files = Files.list(folder)) {
-        return files.filter(file -> file.toString().endsWith(".deb")).sorted().toList();
-      }
+      return FileTrees.list(folder).stream()
+          .filter(file -> file.toString().endsWith(".deb"))
+          .sorted()
+          .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

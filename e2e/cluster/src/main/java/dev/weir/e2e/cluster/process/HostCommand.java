@@ -187,8 +187,7 @@ public final class HostCommand {
     } catch (IOException e) {
       throw notStarted(purpose, e);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.CANCELLED, "interrupted: " + purpose, null, e);
+      throw WeirException.interrupted("interrupted: " + purpose, e);
     }
   }
 

@@ -41,8 +41,7 @@ public final class Poller {
     try {
       Thread.sleep(POLL_INTERVAL);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.CANCELLED, "interrupted while waiting", null, e);
+      throw WeirException.interrupted("interrupted while waiting", e);
     }
   }
 }

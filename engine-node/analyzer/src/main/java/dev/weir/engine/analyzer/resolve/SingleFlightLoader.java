@@ -1,7 +1,6 @@
 package dev.weir.engine.analyzer.resolve;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -49,8 +48,7 @@ public final class SingleFlightLoader<K, V> {
       V winner = cache.asMap().putIfAbsent(key, loaded);
       return winner == null ? loaded : winner;
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.CANCELLED, "the query was interrupted", null, e);
+      throw WeirException.interrupted("the query was interrupted", e);
     } finally {
       loading.remove(key, done);
       done.countDown();

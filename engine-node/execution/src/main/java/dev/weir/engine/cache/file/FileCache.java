@@ -220,12 +220,8 @@ final class FileCache implements DataFileLocator, FileStreamer, AutoCloseable {
   }
 
   static WeirException interrupted(InterruptedException e) {
-    Thread.currentThread().interrupt();
-    return new WeirException(
-        ErrorCode.CANCELLED,
-        "the query was interrupted while its data files were being fetched",
-        null,
-        e);
+    return WeirException.interrupted(
+        "the query was interrupted while its data files were being fetched", e);
   }
 
   private CacheLease acquire(

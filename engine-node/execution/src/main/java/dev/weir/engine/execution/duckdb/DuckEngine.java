@@ -8,6 +8,7 @@ import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -142,6 +143,13 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
       borrowed++;
     }
     return connection;
+  }
+
+  /** Runs a statement that returns no rows. */
+  static void execute(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
   }
 
   /** Runs a statement on a pooled connection, which is discarded if the statement fails. */

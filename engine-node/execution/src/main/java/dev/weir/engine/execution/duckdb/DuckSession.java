@@ -243,9 +243,8 @@ public final class DuckSession implements SqlSession {
   }
 
   private void setTimeZone(ZoneId zone) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute("SET SESSION TimeZone = " + SqlText.string(TimeZones.engineName(zone)));
-    }
+    DuckEngine.execute(
+        connection, "SET SESSION TimeZone = " + SqlText.string(TimeZones.engineName(zone)));
   }
 
   /** Returns the number of data file bytes that were downloaded for this statement. */

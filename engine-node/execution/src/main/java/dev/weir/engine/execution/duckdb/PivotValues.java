@@ -69,7 +69,7 @@ final class PivotValues {
 
   private static String values(DuckDBConnection connection, String sql) throws SQLException {
     try {
-      execute(connection, DESCRIBE + sql);
+      DuckEngine.execute(connection, DESCRIBE + sql);
       List<String> values = new ArrayList<>();
       try (Statement statement = connection.createStatement();
           ResultSet result = statement.executeQuery("SELECT unnest(labels)" + TYPES)) {
@@ -93,13 +93,7 @@ final class PivotValues {
       }
     }
     for (String type : types) {
-      execute(connection, "DROP TYPE " + SqlText.name(type));
-    }
-  }
-
-  private static void execute(DuckDBConnection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
+      DuckEngine.execute(connection, "DROP TYPE " + SqlText.name(type));
     }
   }
 }

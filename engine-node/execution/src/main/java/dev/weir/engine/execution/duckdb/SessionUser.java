@@ -4,7 +4,6 @@ import dev.weir.sql.SqlText;
 import dev.weir.sql.UserFunctions;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /**
  * Replaces DuckDB's {@link UserFunctions}, which always return "duckdb", with macros that read a
@@ -21,21 +20,15 @@ final class SessionUser {
 
   static void defineMacros(Connection connection) throws SQLException {
     for (String name : UserFunctions.NAMES) {
-      execute(connection, MACRO.formatted(SqlText.name(name), name));
+      DuckEngine.execute(connection, MACRO.formatted(SqlText.name(name), name));
     }
   }
 
   static void set(Connection connection, String user) throws SQLException {
-    execute(connection, "SET VARIABLE weir_user = " + SqlText.string(user));
+    DuckEngine.execute(connection, "SET VARIABLE weir_user = " + SqlText.string(user));
   }
 
   static void reset(Connection connection) throws SQLException {
-    execute(connection, "RESET VARIABLE weir_user");
-  }
-
-  private static void execute(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
+    DuckEngine.execute(connection, "RESET VARIABLE weir_user");
   }
 }

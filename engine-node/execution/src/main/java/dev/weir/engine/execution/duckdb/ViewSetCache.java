@@ -184,9 +184,7 @@ final class ViewSetCache {
   }
 
   private static void setSearchPath(DuckDBConnection connection, String path) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute("SET search_path = " + SqlText.string(path));
-    }
+    DuckEngine.execute(connection, "SET search_path = " + SqlText.string(path));
   }
 
   private static void createDatabase(DuckDBConnection connection, String name, String template)
@@ -198,9 +196,7 @@ final class ViewSetCache {
           statement.execute(template.replace(ViewSetSql.DATABASE, name));
         }
       } catch (SQLException e) {
-        try (Statement cleanup = connection.createStatement()) {
-          cleanup.execute("DETACH " + name);
-        }
+        DuckEngine.execute(connection, "DETACH " + name);
         throw e;
       }
     }

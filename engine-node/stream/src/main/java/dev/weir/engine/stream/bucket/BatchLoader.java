@@ -1,6 +1,7 @@
 package dev.weir.engine.stream.bucket;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.load.LoadOptions;
@@ -134,7 +135,8 @@ final class BatchLoader {
     long rejected = copy.row().path(1).asLong();
     String report = copy.row().path(2).textValue();
     List<String> notes = copy.warnings();
-    String message = notes.isEmpty() ? null : abbreviate(String.join("\n", notes));
+    String message =
+        notes.isEmpty() ? null : Excerpts.of(String.join("\n", notes), MESSAGE_LENGTH_MAX);
     FileLedger.Outcome outcome =
         new FileLedger.Outcome(FileLedger.LOADED, copy.queryId(), report, message);
     if (!commit(transaction, files, outcome)) {
@@ -156,7 +158,9 @@ final class BatchLoader {
   private boolean reject(OwnerSql.Transaction transaction, PendingFile file, WeirException cause)
       throws InterruptedException {
     String message =
-        abbreviate(cause.getMessage() + (cause.hint() == null ? "" : "; " + cause.hint()));
+        Excerpts.of(
+            cause.getMessage() + (cause.hint() == null ? "" : "; " + cause.hint()),
+            MESSAGE_LENGTH_MAX);
     FileLedger.Outcome outcome = new FileLedger.Outcome(FileLedger.REJECTED, null, null, message);
     if (!commit(transaction, List.of(file), outcome)) {
       return false;
@@ -208,9 +212,5 @@ final class BatchLoader {
     } catch (IOException failure) {
       throw StorageFailures.toWeirException("reading the object " + file.key(), failure);
     }
-  }
-
-  private static String abbreviate(String text) {
-    return text.length() > MESSAGE_LENGTH_MAX ? text.substring(0, MESSAGE_LENGTH_MAX) + "…" : text;
   }
 }

@@ -6,6 +6,7 @@ import dev.weir.contracts.dynamic.DynamicTableStatus.Cause;
 import dev.weir.contracts.dynamic.DynamicTableStatus.Failure;
 import dev.weir.contracts.dynamic.DynamicTableStatus.Refresh;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
@@ -99,10 +100,7 @@ final class RefreshRunner {
   /** Records why a table is not refreshed. Only a failure of its own refresh starts a backoff. */
   void recordFailure(DynamicTableDefinition definition, Cause cause, WeirException error) {
     String text = error.getMessage() + (error.hint() == null ? "" : ". " + error.hint());
-    String message =
-        text.length() > MESSAGE_CHARACTERS_MAX
-            ? text.substring(0, MESSAGE_CHARACTERS_MAX) + "…"
-            : text;
+    String message = Excerpts.of(text, MESSAGE_CHARACTERS_MAX);
     long now = System.currentTimeMillis();
     OutputAccess.Producer producer = findProducer(definition);
     store.updateStatus(

@@ -1,6 +1,7 @@
 package dev.weir.engine.stream.log;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.LogError;
 import dev.weir.contracts.meta.v1.LogStatus;
@@ -37,10 +38,7 @@ record ApplyFailure(ErrorCode code, String message, @Nullable String hint) {
    * @param firstRecordOnly whether the attempt applied only the first record of the backlog
    */
   LogError toError(LogStatus log, boolean firstRecordOnly) {
-    String cause =
-        message.length() > MESSAGE_LENGTH_MAX
-            ? message.substring(0, MESSAGE_LENGTH_MAX) + "…"
-            : message;
+    String cause = Excerpts.of(message, MESSAGE_LENGTH_MAX);
     String next = Objects.requireNonNullElse(hint, "");
     if (firstRecordOnly && mayDependOnRows()) {
       long sequence = log.getApplied().getSequence() + 1;

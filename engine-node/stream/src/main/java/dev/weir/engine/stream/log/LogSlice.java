@@ -1,5 +1,6 @@
 package dev.weir.engine.stream.log;
 
+import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.meta.v1.LogRecord;
 import dev.weir.contracts.meta.v1.LogSegment;
 import dev.weir.contracts.meta.v1.SegmentRejections;
@@ -82,10 +83,7 @@ record LogSlice(List<LogRecord> records) {
           .get(rejection.segment())
           .addRowsBuilder()
           .setRow(Math.toIntExact(rejection.row() + 1))
-          .setReason(
-              reason.length() > REASON_LENGTH_MAX
-                  ? reason.substring(0, REASON_LENGTH_MAX) + "…"
-                  : reason);
+          .setReason(Excerpts.of(reason, REASON_LENGTH_MAX));
     }
     return segments.stream()
         .filter(segment -> segment.getCount() > 0)

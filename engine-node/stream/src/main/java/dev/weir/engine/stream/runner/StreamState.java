@@ -1,5 +1,6 @@
 package dev.weir.engine.stream.runner;
 
+import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.stream.source.SourceProgress;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +76,6 @@ record StreamState(
   }
 
   static String abbreviate(String text) {
-    return text.length() > TEXT_LENGTH_MAX ? text.substring(0, TEXT_LENGTH_MAX) + "…" : text;
+    return Excerpts.of(text, TEXT_LENGTH_MAX);
   }
 }

@@ -78,8 +78,7 @@ final class EnforcementProbe {
     } catch (IOException e) {
       throw unverified(url, e.toString(), e);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.CANCELLED, "the query was cancelled", null, e);
+      throw WeirException.interrupted("the query was cancelled", e);
     }
     verified.put(coordinator, true);
   }

@@ -1,6 +1,7 @@
 package dev.weir.engine.write.file;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.types.SqlTypeNames;
@@ -45,6 +46,6 @@ public final class CastFailures {
   }
 
   static String shortened(String value) {
-    return value.length() <= SHOWN_CHARS_MAX ? value : value.substring(0, SHOWN_CHARS_MAX) + "…";
+    return Excerpts.of(value, SHOWN_CHARS_MAX);
   }
 }

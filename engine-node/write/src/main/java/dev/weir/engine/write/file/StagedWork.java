@@ -13,7 +13,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
 /**
  * The staging directory of one statement. It holds the statement's temporary files, and a journal
@@ -106,11 +105,9 @@ public final class StagedWork implements AutoCloseable {
         return;
       }
       // Only the journal is needed later, and the other files may be as large as the write.
-      try (Stream<Path> files = Files.list(folder)) {
-        for (Path file : files.toList()) {
-          if (!Set.of(JOURNAL, UNDECIDED).contains(file.getFileName().toString())) {
-            FileTrees.delete(file);
-          }
+      for (Path file : FileTrees.list(folder)) {
+        if (!Set.of(JOURNAL, UNDECIDED).contains(file.getFileName().toString())) {
+          FileTrees.delete(file);
         }
       }
     } catch (IOException failure) {

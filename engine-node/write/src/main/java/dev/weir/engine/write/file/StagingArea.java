@@ -52,12 +52,10 @@ public final class StagingArea implements AutoCloseable {
     if (!Files.isDirectory(root)) {
       return List.of();
     }
-    try (Stream<Path> folders = Files.list(root)) {
-      return folders
-          .filter(folder -> folder.getFileName().toString().startsWith(PREFIX))
-          .filter(StagingArea::isAbandoned)
-          .toList();
-    }
+    return FileTrees.list(root).stream()
+        .filter(folder -> folder.getFileName().toString().startsWith(PREFIX))
+        .filter(StagingArea::isAbandoned)
+        .toList();
   }
 
   private static boolean isAbandoned(Path folder) {

@@ -14,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.Snapshot;
@@ -63,24 +62,22 @@ public final class OrphanSweep {
     int removed = 0;
     for (Path writer : StagingArea.abandoned(root)) {
       boolean all = true;
-      try (Stream<Path> works = Files.list(writer)) {
-        for (Path work : works.filter(Files::isDirectory).toList()) {
-          if (isRecent(work, ageMillis)) {
+      for (Path work : FileTrees.list(writer).stream().filter(Files::isDirectory).toList()) {
+        if (isRecent(work, ageMillis)) {
+          all = false;
+        } else {
+          try {
+            removed += remove(StagedWork.readJournal(work));
+            FileTrees.delete(work);
+          } catch (RuntimeException unreadable) {
+            // A table that cannot be read right now may reference these files, so leave them
+            // until the next server start.
+            LOG.warn(
+                "cannot clean up the files of an unfinished write; retrying at the next "
+                    + "start: work="
+                    + work,
+                unreadable);
             all = false;
-          } else {
-            try {
-              removed += remove(StagedWork.readJournal(work));
-              FileTrees.delete(work);
-            } catch (RuntimeException unreadable) {
-              // A table that cannot be read right now may reference these files, so leave them
-              // until the next server start.
-              LOG.warn(
-                  "cannot clean up the files of an unfinished write; retrying at the next "
-                      + "start: work="
-                      + work,
-                  unreadable);
-              all = false;
-            }
           }
         }
       }

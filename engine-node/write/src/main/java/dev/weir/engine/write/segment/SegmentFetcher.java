@@ -1,6 +1,5 @@
 package dev.weir.engine.write.segment;
 
-import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.storage.StorageFailures;
 import java.io.ByteArrayInputStream;
@@ -78,9 +77,7 @@ final class SegmentFetcher {
     try {
       return request.content().get();
     } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new WeirException(
-          ErrorCode.CANCELLED, "reading streamed rows was cancelled", null, interrupted);
+      throw WeirException.interrupted("reading streamed rows was cancelled", interrupted);
     } catch (ExecutionException failure) {
       throw StorageFailures.toWeirException("reading streamed rows", failure.getCause());
     }

@@ -45,10 +45,7 @@ public final class NestedFieldPaths {
 
   /** Returns the FIELD_IDS option, which gives every field in the file its Iceberg field ID. */
   public static String fieldIds(Schema schema) {
-    List<String> entries = new ArrayList<>();
-    for (Types.NestedField field : schema.columns()) {
-      entries.add(fieldId(field));
-    }
+    List<String> entries = schema.columns().stream().map(NestedFieldPaths::fieldId).toList();
     return "{" + String.join(", ", entries) + "}";
   }
 

@@ -1,6 +1,7 @@
 package dev.weir.engine.write.table;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.execution.duckdb.EngineError;
 import dev.weir.storage.StorageFailures;
@@ -43,7 +44,7 @@ public final class SqlFailures {
     String text = EngineError.of(failure).message();
     int end = text.indexOf("\n\n");
     text = (end < 0 ? text : text.substring(0, end)).replaceAll("\\s+", " ").strip();
-    return text.length() <= MESSAGE_MAX ? text : text.substring(0, MESSAGE_MAX) + "…";
+    return Excerpts.of(text, MESSAGE_MAX);
   }
 
   /** Translates a write failure for which no more specific explanation was found. */
