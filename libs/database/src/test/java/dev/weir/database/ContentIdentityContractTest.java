@@ -3,8 +3,8 @@ package dev.weir.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.database.content.ContentRepository;
-import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.StoredContent;
+import dev.weir.database.content.TestingContentSummaries;
 import dev.weir.database.content.TrashEntry;
 import dev.weir.database.content.TrashRepository;
 import dev.weir.database.identity.ContentKey;
@@ -83,7 +83,8 @@ abstract class ContentIdentityContractTest {
 
   static StoredContent notebook(ContentKey key, long version, long updated) {
     return new StoredContent(
-        new ContentSummary(key, "Late", null, 1, List.of(), version, "ada", 1, updated), "{}");
+        TestingContentSummaries.of(key, "Late", null, 1, List.of(), version, "ada", 1, updated),
+        "{}");
   }
 
   ContentRepository contents() {

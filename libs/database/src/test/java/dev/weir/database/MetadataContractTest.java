@@ -25,6 +25,7 @@ import dev.weir.database.content.FavoriteAndVisitRepository;
 import dev.weir.database.content.MarkedContent;
 import dev.weir.database.content.Sharing;
 import dev.weir.database.content.StoredContent;
+import dev.weir.database.content.TestingContentSummaries;
 import dev.weir.database.content.TrashEntry;
 import dev.weir.database.content.TrashRepository;
 import dev.weir.database.content.TrashRepository.Restoration;
@@ -99,7 +100,8 @@ abstract class MetadataContractTest extends ContentIdentityContractTest {
     assertThat(contents().find(KEY)).contains(content);
     assertThat(contents().findVersion(KEY)).hasValue(1);
     assertThat(contents().isCurrent(content.summary())).isTrue();
-    ContentSummary predecessor = new ContentSummary(KEY, "", null, 3, List.of(), 1, "ada", 9, 9);
+    ContentSummary predecessor =
+        TestingContentSummaries.of(KEY, "", null, 3, List.of(), 1, "ada", 9, 9);
     assertThat(contents().isCurrent(predecessor)).isFalse();
     assertThat(contents().list("default", ContentKind.DASHBOARD))
         .containsExactly(content.summary());
@@ -680,7 +682,7 @@ abstract class MetadataContractTest extends ContentIdentityContractTest {
 
   private static StoredContent content(long version, String resource, List<String> relations) {
     return new StoredContent(
-        new ContentSummary(
+        TestingContentSummaries.of(
             KEY, "On time 日", null, 3, relations, version, "ada", 1_000, 1_000 + version),
         resource);
   }

@@ -36,24 +36,6 @@ record WarehouseModel(
     boolean metaFounded,
     int workers) {
 
-  /** Creates a model with the minimum number of worker pods. */
-  WarehouseModel(
-      Warehouse warehouse,
-      OperatorConfig config,
-      String defaultCluster,
-      List<String> clusters,
-      int metaReplicas,
-      boolean metaFounded) {
-    this(
-        warehouse,
-        config,
-        defaultCluster,
-        clusters,
-        metaReplicas,
-        metaFounded,
-        workersMin(warehouse));
-  }
-
   static int workersMin(Warehouse warehouse) {
     WorkerSettings worker = warehouse.getSpec().worker();
     return worker == null ? 0 : worker.replicasMin();

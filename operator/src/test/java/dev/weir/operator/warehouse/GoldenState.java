@@ -56,7 +56,7 @@ public final class GoldenState {
     // resource.
     assertThat(inFile.getSpec()).isEqualTo(stored.getSpec());
     return WarehouseObjects.of(
-        new WarehouseModel(
+        TestingWarehouseModels.of(
             stored,
             TestingConfig.withoutLeaderElection(),
             defaultCluster,

@@ -56,7 +56,7 @@ class IngressObjectsTest {
             Warehouse.class);
     List<HasMetadata> objects =
         IngressObjects.of(
-            new WarehouseModel(
+            TestingWarehouseModels.of(
                 warehouse, TestingConfig.withoutLeaderElection(), "default", List.of(), 1, false));
     return objects.getFirst().getMetadata().getAnnotations();
   }

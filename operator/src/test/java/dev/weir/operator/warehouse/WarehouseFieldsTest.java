@@ -26,7 +26,7 @@ class WarehouseFieldsTest {
     WarehouseSettings settings = WarehouseSettingsFactory.of(warehouse, List.of());
     int members = MembershipPlan.of(spec.meta().replicas(), 0, false, Map.of()).replicas();
     WarehouseModel model =
-        new WarehouseModel(
+        TestingWarehouseModels.of(
             warehouse,
             TestingConfig.withoutLeaderElection(),
             settings.getDefaultCluster(),

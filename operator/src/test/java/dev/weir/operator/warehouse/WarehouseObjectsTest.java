@@ -28,7 +28,7 @@ class WarehouseObjectsTest {
 
     List<HasMetadata> objects =
         WarehouseObjects.of(
-            new WarehouseModel(
+            TestingWarehouseModels.of(
                 warehouse,
                 TestingConfig.withoutLeaderElection(),
                 defaultCluster,
@@ -43,7 +43,7 @@ class WarehouseObjectsTest {
   void shouldGenerateDistinctSecretsOf256RandomBits() {
     Warehouse warehouse = GoldenYaml.in(FOLDER, "development", Warehouse.class);
     WarehouseModel model =
-        new WarehouseModel(
+        TestingWarehouseModels.of(
             warehouse, TestingConfig.withoutLeaderElection(), "default", List.of(), 1, false);
 
     for (WarehouseSecrets.GeneratedSecret desired : WarehouseSecrets.specs(warehouse)) {
@@ -64,7 +64,7 @@ class WarehouseObjectsTest {
   void shouldNotApplySecretData() {
     Warehouse warehouse = GoldenYaml.in(FOLDER, "development", Warehouse.class);
     WarehouseModel model =
-        new WarehouseModel(
+        TestingWarehouseModels.of(
             warehouse, TestingConfig.withoutLeaderElection(), "default", List.of(), 1, false);
 
     assertThat(WarehouseSecrets.metadata(model))

@@ -58,7 +58,7 @@ class WarehousePodsTest {
 
   private static List<HasMetadata> objects(Warehouse warehouse, OperatorConfig config) {
     return WarehouseObjects.of(
-        new WarehouseModel(warehouse, config, "default", List.of(), 1, true));
+        TestingWarehouseModels.of(warehouse, config, "default", List.of(), 1, true));
   }
 
   /** Returns the pod templates by component. */

@@ -8,9 +8,12 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.content.Authorship;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;
+import dev.weir.database.content.Sharing;
 import dev.weir.database.content.StoredContent;
+import dev.weir.database.identity.ContentIdentity;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.queue.Claim;
@@ -24,11 +27,15 @@ import dev.weir.queue.QueueLimits;
 import dev.weir.queue.database.DatabaseCoordination;
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,7 +81,7 @@ class ScheduleTickerIT {
             + "}}";
     StoredContent content =
         new StoredContent(
-            new ContentSummary(KEY, "A", null, 1, List.of(), version, "ada", 1, version), resource);
+            openSummary(KEY, "A", null, 1, List.of(), version, "ada", 1, version), resource);
     ContentRepository contents = new ContentRepository(database);
     assertThat(version == 1 ? contents.insert(content, "ada") : contents.replace(content, "ada"))
         .isTrue();
@@ -130,8 +137,7 @@ class ScheduleTickerIT {
     String resource = "{\"kind\": \"Report\", \"spec\": {" + cron("* * * * *") + "}}";
     new ContentRepository(database)
         .insert(
-            new StoredContent(
-                new ContentSummary(key, "R", null, 1, List.of(), 1, "ada", 1, 1), resource),
+            new StoredContent(openSummary(key, "R", null, 1, List.of(), 1, "ada", 1, 1), resource),
             "ada");
     ScheduleTicker ticker = ticker();
     ticker.tick(NINE, true);
@@ -163,8 +169,7 @@ class ScheduleTickerIT {
     // When a notebook without a schedule replaces it between two ticks
     contents.delete(KEY);
     contents.insert(
-        new StoredContent(new ContentSummary(KEY, "B", null, 1, List.of(), 1, "eve", 2, 2), "{}"),
-        "eve");
+        new StoredContent(openSummary(KEY, "B", null, 1, List.of(), 1, "eve", 2, 2), "{}"), "eve");
     ticker.tick(minute(2), true);
 
     // Then
@@ -238,5 +243,35 @@ class ScheduleTickerIT {
 
     // Then
     assertThat(jobs()).hasSize(1);
+  }
+
+  private static ContentSummary openSummary(
+      ContentKey key,
+      String title,
+      @Nullable String folder,
+      int parts,
+      List<String> relations,
+      long version,
+      String ownerId,
+      long createdEpochMillis,
+      long updatedEpochMillis) {
+    return new ContentSummary(
+        key,
+        title,
+        folder,
+        parts,
+        relations,
+        version,
+        ownerId,
+        createdEpochMillis,
+        updatedEpochMillis,
+        Sharing.OPEN,
+        new Authorship(List.of(ownerId), updatedEpochMillis),
+        new ContentIdentity(
+            UUID.nameUUIDFromBytes(
+                    (key.kind() + title + createdEpochMillis).getBytes(StandardCharsets.UTF_8))
+                .toString(),
+            false,
+            Map.of()));
   }
 }

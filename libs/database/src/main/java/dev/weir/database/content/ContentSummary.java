@@ -5,10 +5,7 @@ import dev.weir.contracts.query.Ids;
 import dev.weir.database.identity.ContentIdentity;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,40 +37,6 @@ public record ContentSummary(
     Sharing sharing,
     Authorship authorship,
     ContentIdentity identity) {
-
-  /**
-   * Creates the summary of an object that all users may view, with an ID derived from its kind,
-   * title and creation time.
-   */
-  public ContentSummary(
-      ContentKey key,
-      String title,
-      @Nullable String folder,
-      int parts,
-      List<String> relations,
-      long version,
-      String ownerId,
-      long createdEpochMillis,
-      long updatedEpochMillis) {
-    this(
-        key,
-        title,
-        folder,
-        parts,
-        relations,
-        version,
-        ownerId,
-        createdEpochMillis,
-        updatedEpochMillis,
-        Sharing.OPEN,
-        new Authorship(List.of(ownerId), updatedEpochMillis),
-        new ContentIdentity(
-            UUID.nameUUIDFromBytes(
-                    (key.kind() + title + createdEpochMillis).getBytes(StandardCharsets.UTF_8))
-                .toString(),
-            false,
-            Map.of()));
-  }
 
   /** Returns the object's ID; see {@link ContentIdentity}. */
   public String id() {
