@@ -13,8 +13,7 @@ import dev.weir.bench.peer.DuckPeer;
 import dev.weir.bench.peer.MaterializedResult;
 import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.WeirInstance;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.weir.contracts.files.UncheckedIo;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -154,13 +153,9 @@ public final class TpchBenchmark implements Benchmark {
   }
 
   private static boolean readsDataFiles(BenchApi rest, String sql) {
-    try {
-      return rest.rows("EXPLAIN " + sql)
-          .valueStream()
-          .map(line -> line.get(0).asText())
-          .anyMatch(text -> text.contains(": snapshot=") && !text.endsWith(", hot"));
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
+    return UncheckedIo.call(() -> rest.rows("EXPLAIN " + sql))
+        .valueStream()
+        .map(line -> line.get(0).asText())
+        .anyMatch(text -> text.contains(": snapshot=") && !text.endsWith(", hot"));
   }
 }

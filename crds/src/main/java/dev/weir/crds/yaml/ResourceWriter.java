@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.WeirResource;
 import java.util.Optional;
@@ -55,10 +56,6 @@ public final class ResourceWriter {
 
   /** Returns the resource as one YAML document, without a {@code ---} marker. */
   public static String toYaml(WeirResource<?, ?> resource) {
-    try {
-      return YAML.writeValueAsString(toTree(resource));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e); // Serializing a tree cannot fail.
-    }
+    return UncheckedIo.call(() -> YAML.writeValueAsString(toTree(resource)));
   }
 }

@@ -13,9 +13,6 @@ import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
 import dev.weir.worker.run.ResumableQuery;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 
 /**
  * Runs the daily job that deletes orphan files. The job's result contains the totals. Thread-safe.
@@ -47,13 +44,8 @@ public final class VacuumRunner implements JobHandler {
     ResumableQuery.Outcome outcome =
         new ResumableQuery(gateway, request).run(null, query -> JobQueries.await(query, run));
     QueryStatus status = JobQueries.requireSuccess(outcome.status(), run);
-    try {
-      ByteArrayOutputStream rows = new ByteArrayOutputStream();
-      outcome.query().writeJsonRows(0, Math.toIntExact(status.stats().rowsReturned()), rows);
-      return totals(JSON.readTree(rows.toByteArray()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return totals(
+        outcome.query().readJsonRows(JSON, Math.toIntExact(status.stats().rowsReturned())));
   }
 
   /** Sums the VACUUM result, whose columns are table, orphan_files, orphan_bytes and skipped. */

@@ -1,7 +1,7 @@
 package dev.weir.engine.result;
 
+import dev.weir.contracts.files.UncheckedIo;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
@@ -78,12 +78,8 @@ final class FileBytes implements StoredBytes {
 
   @Override
   public void delete() {
-    try {
-      channel.close();
-      Files.deleteIfExists(file);
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
+    UncheckedIo.run(channel::close);
+    UncheckedIo.run(() -> Files.deleteIfExists(file));
   }
 
   private static final class Mapped extends ForeignAllocation {

@@ -4,9 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads small query results as JSON. */
@@ -19,13 +16,9 @@ public final class JsonRows {
    * @throws WeirException if the query fails
    */
   public static JsonNode read(QueryGateway gateway, QueryRequest request) {
-    ByteArrayOutputStream json = new ByteArrayOutputStream();
-    try {
-      gateway.runForJson(request).writeJsonRows(0, Math.toIntExact(request.rowsMax()), json);
-      return JsonMappers.EXACT_DECIMALS.readTree(json.toByteArray());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return gateway
+        .runForJson(request)
+        .readJsonRows(JsonMappers.EXACT_DECIMALS, Math.toIntExact(request.rowsMax()));
   }
 
   /** Returns a cell in the string form that filters accept; null for SQL NULL. */

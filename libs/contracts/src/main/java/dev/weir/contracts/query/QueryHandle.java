@@ -1,8 +1,12 @@
 package dev.weir.contracts.query;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.WeirException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -76,6 +80,17 @@ public interface QueryHandle {
    * @throws WeirException the query's own failure, or QUERY_NOT_FOUND if the result has expired
    */
   void writeJsonRows(long offset, int rowsMax, OutputStream out) throws IOException;
+
+  /** Returns the first rows of {@link #writeJsonRows} as a tree. */
+  default JsonNode readJsonRows(ObjectMapper mapper, int rowsMax) {
+    ByteArrayOutputStream json = new ByteArrayOutputStream();
+    try {
+      writeJsonRows(0, rowsMax, json);
+      return mapper.readTree(json.toByteArray());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   /** Writes the whole result as an Arrow IPC stream. Fails like {@link #writeJsonRows}. */
   void writeArrow(OutputStream out) throws IOException;

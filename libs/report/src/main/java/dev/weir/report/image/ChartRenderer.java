@@ -13,6 +13,7 @@ import com.github.weisj.jsvg.renderer.output.Output;
 import com.github.weisj.jsvg.view.ViewBox;
 import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2D;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.contracts.json.JsonMappers;
 import java.awt.Color;
 import java.awt.Graphics2D;
@@ -139,12 +140,9 @@ public final class ChartRenderer {
     graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
     render(svg, page, graphics, Output.createForGraphics(graphics));
     graphics.dispose();
-    try (ByteArrayOutputStream out = new ByteArrayOutputStream()) {
-      ImageIO.write(image, "png", out);
-      return out.toByteArray();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    UncheckedIo.run(() -> ImageIO.write(image, "png", out));
+    return out.toByteArray();
   }
 
   /**

@@ -8,10 +8,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.weir.contracts.files.BundledResources;
 import kotlin.coroutines.Continuation;
 import kotlin.coroutines.EmptyCoroutineContext;
 import kotlin.jvm.internal.Reflection;
@@ -78,7 +75,7 @@ final class ChartScript {
                 (boolean) arguments[2]);
     engine.defineBinding("weirWidth", measure);
     ChartScript script = new ChartScript(engine);
-    String unused = script.evaluate(BRIDGE + script() + "\n;''");
+    String unused = script.evaluate(BRIDGE + BundledResources.text(Fonts.class, SCRIPT) + "\n;''");
     return script;
   }
 
@@ -116,14 +113,6 @@ final class ChartScript {
           engine, code, Reflection.typeOf(String.class), SCRIPT, false, continuation);
     } catch (QuickJsException e) {
       throw new IllegalStateException(e);
-    }
-  }
-
-  private static String script() {
-    try (InputStream in = Fonts.resource(SCRIPT)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

@@ -3,11 +3,10 @@ package dev.weir.storage.iceberg;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,11 +136,8 @@ public record StreamStateFiles(
     List<ObjectInfo> obsolete = new ArrayList<>();
     List<ObjectInfo> page = List.of();
     do {
-      try {
-        page = store.list(directory, page.isEmpty() ? "" : page.getLast().key(), PAGE);
-      } catch (IOException failure) {
-        throw new UncheckedIOException(failure);
-      }
+      String after = page.isEmpty() ? "" : page.getLast().key();
+      page = UncheckedIo.call(() -> store.list(directory, after, PAGE));
       for (ObjectInfo file : page) {
         Long expires = expiry.get(file.key());
         if (NAME.matcher(file.key().substring(directory.length())).matches()

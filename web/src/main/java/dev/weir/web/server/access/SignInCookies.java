@@ -2,12 +2,12 @@ package dev.weir.web.server.access;
 
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.web.session.PendingSignIn;
 import jakarta.ws.rs.core.Cookie;
 import jakarta.ws.rs.core.NewCookie;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Base64;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -62,13 +62,9 @@ record SignInCookies(Map<String, Cookie> received, boolean secure) {
   }
 
   NewCookie setFailure(WeirException failure) {
-    try {
-      byte[] json = JsonMappers.LENIENT.writeValueAsBytes(ErrorBody.of(failure, null).error());
-      return cookie(
-          FAILURE, Base64.getUrlEncoder().withoutPadding().encodeToString(json), FAILURE_SECONDS);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    byte[] json = InternalJson.writeBytes(JsonMappers.LENIENT, ErrorBody.of(failure, null).error());
+    return cookie(
+        FAILURE, Base64.getUrlEncoder().withoutPadding().encodeToString(json), FAILURE_SECONDS);
   }
 
   ErrorBody.@Nullable Detail findFailure() {

@@ -1,5 +1,7 @@
 package dev.weir.e2e.cluster.local;
 
+import dev.weir.contracts.files.FileTrees;
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.e2e.cluster.process.HostCommand;
 import dev.weir.e2e.cluster.process.Poller;
 import java.io.IOException;
@@ -7,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The parent cgroups under which a node's kubelet creates the cgroups of its pods. */
 final class Cgroups {
@@ -53,14 +54,10 @@ final class Cgroups {
     if (Files.exists(ROOT.resolve("cgroup.controllers"))) {
       return List.of(ROOT);
     }
-    try (Stream<Path> folders = Files.list(ROOT)) {
-      return folders
-          .filter(folder -> !Files.isSymbolicLink(folder))
-          .filter(folder -> Files.exists(folder.resolve("cgroup.procs")))
-          .sorted()
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.call(() -> FileTrees.list(ROOT)).stream()
+        .filter(folder -> !Files.isSymbolicLink(folder))
+        .filter(folder -> Files.exists(folder.resolve("cgroup.procs")))
+        .sorted()
+        .toList();
   }
 }

@@ -1,8 +1,8 @@
 package dev.weir.e2e.cluster.local;
 
+import dev.weir.contracts.files.FileTrees;
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.e2e.cluster.process.HostCommand;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,10 +61,7 @@ record NodeTools(Path root) {
 
   /** Returns the multiarch library directories, such as lib/x86_64-linux-gnu. */
   private static Stream<Path> ofThisArchitecture(Path lib) {
-    try (Stream<Path> folders = Files.list(lib)) {
-      return folders.filter(folder -> folder.toString().endsWith("-linux-gnu")).toList().stream();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.call(() -> FileTrees.list(lib)).stream()
+        .filter(folder -> folder.toString().endsWith("-linux-gnu"));
   }
 }

@@ -1,14 +1,12 @@
 package dev.weir.e2e.cluster.local;
 
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.e2e.cluster.process.ClusterProcess;
 import dev.weir.e2e.cluster.process.HostCommand;
 import dev.weir.e2e.cluster.process.ProcessRegistry;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Removes the processes, network namespaces, cgroups, mounts and files of a cluster, even a
@@ -38,14 +36,10 @@ record Teardown(ClusterLayout layout, List<String> nodes) {
 
   /** Returns the host's mounts under a directory, deepest first. */
   private static List<String> mountsBelow(Path folder) {
-    try (Stream<String> mounts = Files.lines(Path.of("/proc/self/mountinfo"))) {
-      return mounts
-          .map(line -> line.split(" ", -1)[MOUNT_POINT])
-          .filter(mount -> Path.of(mount).startsWith(folder))
-          .toList()
-          .reversed();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.call(() -> Files.readAllLines(Path.of("/proc/self/mountinfo"))).stream()
+        .map(line -> line.split(" ", -1)[MOUNT_POINT])
+        .filter(mount -> Path.of(mount).startsWith(folder))
+        .toList()
+        .reversed();
   }
 }

@@ -1,5 +1,6 @@
 package dev.weir.e2e.cluster.process;
 
+import dev.weir.contracts.files.FileTrees;
 import dev.weir.contracts.files.UncheckedIo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,7 +9,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Tracks the processes of a cluster in one file per process, so that other JVMs can find them. */
 public final class ProcessRegistry {
@@ -58,11 +58,10 @@ public final class ProcessRegistry {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.sorted().flatMap(file -> find(file.getFileName().toString()).stream()).toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.call(() -> FileTrees.list(folder)).stream()
+        .sorted()
+        .flatMap(file -> find(file.getFileName().toString()).stream())
+        .toList();
   }
 
   /** Kills a process, waits for it to exit, and deletes its record. */

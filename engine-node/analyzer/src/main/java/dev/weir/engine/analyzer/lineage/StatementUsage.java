@@ -1,13 +1,12 @@
 package dev.weir.engine.analyzer.lineage;
 
 import com.google.protobuf.ByteString;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.v1.TransactionNote;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.TableUse;
 import dev.weir.engine.analyzer.resolve.Resolution;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,15 +74,11 @@ public final class StatementUsage {
   public synchronized TransactionNote takeNote(String sql) {
     TransactionNote.Builder note = TransactionNote.newBuilder().setAudited(auditObject != null);
     if (!writes.isEmpty()) {
-      try {
-        note.setLineage(
-                ByteString.copyFrom(
-                    JsonMappers.LENIENT.writeValueAsBytes(new Lineage(writes, views))))
-            .setSql(sql.substring(0, Math.min(sql.length(), TableUse.SQL_MAX)))
-            .setBarrier(writes.stream().anyMatch(Derivation::replaced));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      note.setLineage(
+              ByteString.copyFrom(
+                  InternalJson.writeBytes(JsonMappers.LENIENT, new Lineage(writes, views))))
+          .setSql(sql.substring(0, Math.min(sql.length(), TableUse.SQL_MAX)))
+          .setBarrier(writes.stream().anyMatch(Derivation::replaced));
     }
     writes = List.of();
     views = List.of();
@@ -98,17 +93,14 @@ public final class StatementUsage {
   /** Returns the text and lineage of each committed write, in order, and clears them. */
   synchronized List<Map.Entry<String, Lineage>> takeCommitted() {
     List<Map.Entry<String, Lineage>> taken = new ArrayList<>();
-    try {
-      for (TransactionNote note : committed) {
-        if (!note.getLineage().isEmpty()) {
-          taken.add(
-              Map.entry(
-                  note.getSql(),
-                  JsonMappers.LENIENT.readValue(note.getLineage().toByteArray(), Lineage.class)));
-        }
+    for (TransactionNote note : committed) {
+      if (!note.getLineage().isEmpty()) {
+        taken.add(
+            Map.entry(
+                note.getSql(),
+                InternalJson.read(
+                    JsonMappers.LENIENT, note.getLineage().toStringUtf8(), Lineage.class)));
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
     committed = List.of();
     return taken;

@@ -2,12 +2,12 @@ package dev.weir.engine.protocol.flight;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.Message;
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.parse.LikePattern;
 import dev.weir.types.ArrowTypeMapping;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.channels.Channels;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -166,11 +166,8 @@ final class FlightMetadataCalls {
 
   private static byte[] serialize(Schema schema) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try {
-      MessageSerializer.serialize(new WriteChannel(Channels.newChannel(bytes)), schema);
-    } catch (IOException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    WriteChannel channel = new WriteChannel(Channels.newChannel(bytes));
+    UncheckedIo.run(() -> MessageSerializer.serialize(channel, schema));
     return bytes.toByteArray();
   }
 }

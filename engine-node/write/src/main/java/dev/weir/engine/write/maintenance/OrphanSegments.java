@@ -1,5 +1,6 @@
 package dev.weir.engine.write.maintenance;
 
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.StreamLimits;
 import dev.weir.contracts.meta.v1.LogRecord;
@@ -8,8 +9,6 @@ import dev.weir.contracts.meta.v1.ReadLogRequest;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.StreamDirectory;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -72,11 +71,8 @@ final class OrphanSegments {
     List<ObjectInfo> page = List.of();
     do {
       OrphanCandidates.requireNotCancelled();
-      try {
-        page = store.list(directory, page.isEmpty() ? "" : page.getLast().key(), PAGE);
-      } catch (IOException failure) {
-        throw new UncheckedIOException(failure);
-      }
+      String after = page.isEmpty() ? "" : page.getLast().key();
+      page = UncheckedIo.call(() -> store.list(directory, after, PAGE));
       for (ObjectInfo object : page) {
         String name = object.key().substring(directory.length());
         if (object.modifiedEpochMillis() <= cutoffMillis && NAME.matcher(name).matches()) {
