@@ -49,11 +49,6 @@ public final class ResourceWriter {
     }
   }
 
-  /** Returns the resource as single-line JSON. */
-  public static String toJson(WeirResource<?, ?> resource) {
-    return toTree(resource).toString();
-  }
-
   /** Returns the resource as one YAML document, without a {@code ---} marker. */
   public static String toYaml(WeirResource<?, ?> resource) {
     return UncheckedIo.call(() -> YAML.writeValueAsString(toTree(resource)));

@@ -65,7 +65,8 @@ class ResourceParserTest {
     Table table = ResourceParser.parseOne(Table.class, "t.yaml", TABLE);
 
     // When
-    Table again = ResourceParser.parseOne(Table.class, "t.json", ResourceWriter.toJson(table));
+    Table again =
+        ResourceParser.parseOne(Table.class, "t.json", ResourceWriter.toTree(table).toString());
     Table fromYaml = ResourceParser.parseOne(Table.class, "t2", ResourceWriter.toYaml(table));
 
     // Then

@@ -15,7 +15,6 @@ import dev.weir.web.api.catalog.ConnectionProperties;
 import dev.weir.web.api.catalog.ConnectionRequest;
 import dev.weir.web.api.catalog.ConnectionResponse;
 import dev.weir.web.api.catalog.ConnectionTest;
-import dev.weir.web.sql.ResultRows;
 import dev.weir.web.user.Administrators;
 import java.util.List;
 import java.util.Optional;
@@ -167,7 +166,7 @@ public final class ConnectionService {
   private JsonNode run(Caller caller, String sql, List<@Nullable Object> parameters) {
     QueryRequest request =
         QueryRequest.of(caller, sql, Origin.of(Origin.Kind.SYSTEM)).withParameters(parameters);
-    return ResultRows.of(gateway.runForJson(request), LISTED_MAX);
+    return gateway.runForJson(request).readJsonRows(JsonMappers.STRICT, LISTED_MAX);
   }
 
   private static ConnectionTest toTest(JsonNode rows) {

@@ -16,9 +16,6 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.crds.dashboard.Filter;
 import dev.weir.web.api.dashboard.FilterOption;
 import dev.weir.web.api.dashboard.FilterOptions;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -93,13 +90,7 @@ public final class FilterOptionService {
                         ? null
                         : dashboard.spec().computeClusterRef().name())
                 .withRowsMax(LIMIT_MAX + 1));
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try {
-      handle.writeJsonRows(0, LIMIT_MAX + 1, out);
-      return MAPPER.readTree(out.toByteArray());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return handle.readJsonRows(MAPPER, LIMIT_MAX + 1);
   }
 
   private static FilterOptions values(JsonNode rows, int limit) {

@@ -3,6 +3,7 @@ package dev.weir.web.role;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
@@ -17,7 +18,6 @@ import dev.weir.sql.SqlText;
 import dev.weir.web.api.access.RoleCheck;
 import dev.weir.web.api.access.RoleCheck.GrantCheck;
 import dev.weir.web.api.access.RoleRequest;
-import dev.weir.web.sql.ResultRows;
 import dev.weir.web.user.Administrators;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -219,7 +219,8 @@ public final class RoleChecker {
               .formatted(grant.getRowFilter(), sqlName(table));
       long millis = Math.max(1, Duration.ofNanos(deadlineNanos - System.nanoTime()).toMillis());
       try {
-        JsonNode counts = ResultRows.of(gateway.runForJson(request(sql, millis)), 1).path(0);
+        JsonNode counts =
+            gateway.runForJson(request(sql, millis)).readJsonRows(JsonMappers.STRICT, 1).path(0);
         visibleRows = counts.path(0).asLong();
         totalRows = counts.path(1).asLong();
         if (visibleRows == 0 && totalRows > 0) {

@@ -5,9 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.ResultColumn;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,18 +16,12 @@ public final class NamedRows {
   public static List<JsonNode> read(QueryHandle query, int rowsMax) {
     List<ResultColumn> columns = query.status().columns();
     List<JsonNode> rows = new ArrayList<>();
-    try {
-      ByteArrayOutputStream json = new ByteArrayOutputStream();
-      query.writeJsonRows(0, rowsMax, json);
-      for (JsonNode cells : JsonMappers.STRICT.readTree(json.toByteArray())) {
-        ObjectNode row = JsonMappers.STRICT.createObjectNode();
-        for (int i = 0; i < columns.size(); i++) {
-          row.set(columns.get(i).name(), cells.get(i));
-        }
-        rows.add(row);
+    for (JsonNode cells : query.readJsonRows(JsonMappers.STRICT, rowsMax)) {
+      ObjectNode row = JsonMappers.STRICT.createObjectNode();
+      for (int i = 0; i < columns.size(); i++) {
+        row.set(columns.get(i).name(), cells.get(i));
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      rows.add(row);
     }
     return rows;
   }

@@ -139,7 +139,9 @@ class ContentAppliersTest extends AppliersFixture {
     Dashboard dashboard = (Dashboard) add("flights/dashboard.yaml").getFirst().resource();
     dashboard.getMetadata().setAnnotations(Map.of(ApiGroup.MANAGED_BY, "resource"));
     String json =
-        ResourceWriter.toJson(dashboard).replace("\"threshold\":15.0", "\"threshold\":15");
+        ResourceWriter.toTree(dashboard)
+            .toString()
+            .replace("\"threshold\":15.0", "\"threshold\":15");
     assertThat(json).contains("\"threshold\":15}");
     server.set("/api/v1/dashboards/on-time", "{\"resource\":" + json + "}");
 
@@ -156,7 +158,8 @@ class ContentAppliersTest extends AppliersFixture {
     // Given an object stored by a version that did not mark it as managed
     Dashboard dashboard = (Dashboard) add("flights/dashboard.yaml").getFirst().resource();
     server.set(
-        "/api/v1/dashboards/on-time", "{\"resource\":" + ResourceWriter.toJson(dashboard) + "}");
+        "/api/v1/dashboards/on-time",
+        "{\"resource\":" + ResourceWriter.toTree(dashboard).toString() + "}");
 
     // When
     ApplyResult applied = appliers.apply(dashboard, NOW);
@@ -447,7 +450,8 @@ class ContentAppliersTest extends AppliersFixture {
   void shouldNotTouchTheWarehouseForAnInvalidResource() throws IOException {
     // Given
     Table table = (Table) add("flights/table.yaml").getFirst().resource();
-    Table broken = ResourceParser.parseOne(Table.class, "t", ResourceWriter.toJson(table));
+    Table broken =
+        ResourceParser.parseOne(Table.class, "t", ResourceWriter.toTree(table).toString());
     broken.getMetadata().setName("Not A Name");
 
     // When

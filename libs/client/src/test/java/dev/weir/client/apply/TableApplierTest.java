@@ -122,7 +122,8 @@ class TableApplierTest extends AppliersFixture {
         ResourceParser.parseOne(
             Table.class,
             "t",
-            ResourceWriter.toJson(table)
+            ResourceWriter.toTree(table)
+                .toString()
                 .replaceFirst("\"namespace\":\"default\",\"desc", "\"namespace\":\"x\",\"desc"));
     moved.getMetadata().setGeneration(2L);
     moved.setStatus(table.getStatus());

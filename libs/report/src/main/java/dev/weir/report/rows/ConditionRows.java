@@ -8,9 +8,6 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.types.SqlType;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -45,13 +42,7 @@ public record ConditionRows(List<ResultColumn> columns, List<JsonNode> rows) {
               status.stats().rowsReturned()),
           "Aggregate in the condition's query, for example with max() or min().");
     }
-    ByteArrayOutputStream json = new ByteArrayOutputStream();
-    try {
-      result.writeJsonRows(0, ROWS_MAX, json);
-      return of(status.columns(), JsonMappers.STRICT.readTree(json.toByteArray()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return of(status.columns(), result.readJsonRows(JsonMappers.STRICT, ROWS_MAX));
   }
 
   /** Creates the rows from a JSON array of rows, without a chart's totals and subtotals. */

@@ -1,13 +1,10 @@
 package dev.weir.report.rows;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.sql.TokenSpan;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the rows of a query whose result was truncated, for "first N of M rows". Thread-safe. */
@@ -30,16 +27,11 @@ public final class RowCounter {
             .withSql("SELECT count(*) FROM (\n" + withoutTerminator(query.sql()) + "\n)")
             .withTimeoutMillis(TIMEOUT_MILLIS)
             .withRowsMax(1);
-    ByteArrayOutputStream json = new ByteArrayOutputStream();
     try {
-      gateway.runForJson(counting).writeJsonRows(0, 1, json);
+      return gateway.runForJson(counting).readJsonRows(JsonMappers.STRICT, 1).at("/0/0").asLong();
     } catch (WeirException e) {
       return null;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
-    // The JSON is a single row with one number, such as [[15000]].
-    return Long.valueOf(json.toString(StandardCharsets.UTF_8).replaceAll("\\D", ""));
   }
 
   private static String withoutTerminator(String sql) {

@@ -1,6 +1,5 @@
 package dev.weir.engine.task.wire;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.weir.contracts.engine.v1.CatalogFailure;
 import dev.weir.contracts.engine.v1.Failure;
 import dev.weir.contracts.engine.v1.Neighbour;
@@ -8,6 +7,7 @@ import dev.weir.contracts.engine.v1.UploadedFile;
 import dev.weir.contracts.engine.v1.WriteDone;
 import dev.weir.contracts.engine.v1.WriteLineage;
 import dev.weir.contracts.engine.v1.WriteStart;
+import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.TableName;
@@ -21,7 +21,6 @@ import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.file.WriteResult;
 import dev.weir.engine.write.table.CommitFailures;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.iceberg.catalog.Namespace;
@@ -131,11 +130,7 @@ public final class WriteMessages {
   }
 
   private static Derivation derivation(String json) {
-    try {
-      return JsonMappers.LENIENT.readValue(json, Derivation.class);
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
+    return InternalJson.read(JsonMappers.LENIENT, json, Derivation.class);
   }
 
   /**

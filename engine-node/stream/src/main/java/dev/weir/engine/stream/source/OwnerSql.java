@@ -14,9 +14,6 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.session.SqlSession;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -79,14 +76,8 @@ public final class OwnerSql {
     if (error != null) {
       throw new WeirException(ErrorCode.valueOf(error.code()), error.message(), error.hint());
     }
-    try {
-      ByteArrayOutputStream rows = new ByteArrayOutputStream();
-      handle.writeJsonRows(0, 1, rows);
-      JsonNode row = JsonMappers.STRICT.readTree(rows.toByteArray()).path(0);
-      return new Result(handle.id(), row, status.warnings());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    JsonNode row = handle.readJsonRows(JsonMappers.STRICT, 1).path(0);
+    return new Result(handle.id(), row, status.warnings());
   }
 
   /** Runs a small query in this process, so that it wakes no cluster and adds no history. */
