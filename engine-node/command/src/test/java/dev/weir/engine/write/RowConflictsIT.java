@@ -165,7 +165,7 @@ class RowConflictsIT {
       throws Exception {
     create("PRIMARY KEY", 2);
     String merge =
-        "MERGE INTO t USING (SELECT 200 AS other), (SELECT 300 AS k) s ON "
+        "MERGE INTO t USING (SELECT 300 AS k, 200 AS other) s, (SELECT 1 AS k) x ON "
             + condition
             + " WHEN NOT MATCHED THEN INSERT VALUES (k, 1)";
 

@@ -50,8 +50,12 @@ record MergeSource(
     if (item instanceof FromItem.Join join) {
       if (join.pairing() == FromItem.Pairing.CROSS
           && text.outerTokens().stream().anyMatch(token -> token.isSymbol(','))) {
-        // A comma list is invalid in parentheses, so it is materialized under its last name.
-        return new MergeSource(text, nameOf(join.right()), true, Map.of());
+        // A comma list is invalid in parentheses, so it is materialized. It takes the name of its
+        // first item, because DuckDB renames the later one of two equally named columns.
+        while (item instanceof FromItem.Join list) {
+          item = list.left();
+        }
+        return new MergeSource(text, nameOf(item), true, Map.of());
       }
       requireRepeatable(query, text);
       return new MergeSource(text, null, false, Map.of());
