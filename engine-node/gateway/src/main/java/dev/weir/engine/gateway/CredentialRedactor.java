@@ -18,10 +18,10 @@ final class CredentialRedactor {
 
   private static final String MARK = "<redacted>";
 
-  /** Does not match a script, whose later statements may be of any kind. */
+  /** Ends at a semicolon, because the later statements of a script may be of any kind. */
   private static final Pattern DATA_STATEMENT =
       Pattern.compile(
-          "[\\s(]*+(SELECT|WITH|FROM|VALUES|INSERT|UPDATE|DELETE|MERGE|EXPLAIN)\\b[^;]*+[;\\s]*+",
+          "^[\\s(]*+(SELECT|WITH|FROM|VALUES|INSERT|UPDATE|DELETE|MERGE|EXPLAIN)\\b[^;]*+",
           Pattern.CASE_INSENSITIVE);
 
   private static final Pattern KEYWORD =
@@ -48,8 +48,7 @@ final class CredentialRedactor {
     boolean suspect =
         history == null
             ? state.isFinal()
-                && !DATA_STATEMENT.matcher(sql).matches()
-                && KEYWORD.matcher(sql).find()
+                && KEYWORD.matcher(DATA_STATEMENT.matcher(sql).replaceFirst("")).find()
             : history == Descriptor.History.REDACTED && state != QueryState.SUCCEEDED;
     if (!suspect) {
       return sql;

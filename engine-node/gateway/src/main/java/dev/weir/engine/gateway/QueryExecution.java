@@ -111,11 +111,10 @@ final class QueryExecution implements AutoCloseable {
   }
 
   /** Fails a statement that was refused before it could run. */
-  void refuse(TrackedQuery query, WeirException reason) {
-    QueryRequest request = query.context().request();
+  void refuse(TrackedQuery query, QueryRequest request, WeirException reason) {
     try {
       statements.checkSize(request.sql());
-      query.parsed(descriptor(request));
+      query.parsed(descriptor(request.withCluster(query.limits().name())));
     } catch (WeirException unparsed) {
       // The statement has no kind, and is redacted as after any syntax error.
     }

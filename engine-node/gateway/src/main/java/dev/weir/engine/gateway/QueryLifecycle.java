@@ -102,14 +102,14 @@ final class QueryLifecycle {
     // The registry retains the request, so it must not hold an oversized statement.
     String sql = TrackedQuery.abbreviate(request.sql());
     QueryRequest retained = request.withSql(sql).withParameters(List.of());
-    refuse(register(retained, sql, definitions.limits(cluster)), reason);
+    refuse(register(retained, sql, definitions.limits(cluster)), request, reason);
   }
 
   /** Fails a registered query without running it. */
-  void refuse(TrackedQuery query, WeirException reason) {
+  void refuse(TrackedQuery query, QueryRequest request, WeirException reason) {
     // A burst of refusals must not evict the results that other users are still reading.
     query.expectSingleRead();
-    executeInSpan(query, () -> execution.refuse(query, reason));
+    executeInSpan(query, () -> execution.refuse(query, request, reason));
   }
 
   private void recordFinished(

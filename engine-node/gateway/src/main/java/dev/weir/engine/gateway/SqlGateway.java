@@ -132,7 +132,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
               "the limit on running and queued queries has been reached",
               "Try again later, or add nodes to the cluster.",
               e);
-      lifecycle.refuse(query, full);
+      lifecycle.refuse(query, query.context().request(), full);
       throw full;
     }
   }

@@ -16,7 +16,7 @@ class CredentialRedactorTest {
 
   @Test
   void shouldRetainAnInvalidQuery() {
-    String query = "SELECT password\nFORM users WHERE id = 1;\n";
+    String query = "SELECT split_part(password, ';', 1)\nFORM users WHERE id = 1;\n";
 
     assertThat(CredentialRedactor.redact(query, null, QueryState.FAILED)).isEqualTo(query);
   }
