@@ -115,8 +115,9 @@ public final class TablePurger implements AutoCloseable {
 
   /** Returns the failure, if any, after which the next scan retries this table. */
   private Optional<RuntimeException> purge(StateView.Entry table) {
-    String metadata = CatalogRecords.relationOf(table).getMetadataLocation();
+    String metadata = "unknown";
     try {
+      metadata = CatalogRecords.relationOf(table).getMetadataLocation();
       if (!worker.isStopped() && deleteFiles(metadata)) {
         ConditionalWrite.of(NO_TENANT).delete(table.key()).commit(log);
       }
