@@ -187,14 +187,14 @@ class ClusterResultsIT {
 
   @Test
   void shouldShowTheConfiguredThreadCount() {
-    String sql = "EXPLAIN PIPELINE SELECT count(*) FROM orders";
+    String sql = "EXPLAIN PIPELINE SELECT sum(range) FROM range(10000000)";
     for (QueryGateway gateway : List.of(remote(), single())) {
       var unused = gateway.run(asBob("SET max_threads = 7"));
     }
 
     assertThat(json(remote().run(asBob(sql))))
         .isEqualTo(json(single().run(asBob(sql))))
-        .contains("7");
+        .containsPattern("\\b7 processors");
   }
 
   private static QueryRequest asBob(String sql) {
