@@ -152,6 +152,22 @@ class EveryStatementIT {
     softly.assertAll();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"flight", "pg"})
+  void shouldCountNoRowsForASkippedCreateTableAs(String protocol) throws Exception {
+    signIn("skipping_" + protocol, " ADMIN");
+    try (Connection connection = connect(protocol);
+        PreparedStatement create =
+            connection.prepareStatement(
+                "CREATE TABLE IF NOT EXISTS " + name + " AS SELECT 1 AS id")) {
+      assertThat(create.executeUpdate()).isEqualTo(1);
+      assertThat(create.executeUpdate()).isZero();
+    } finally {
+      admin().succeed("DROP TABLE IF EXISTS " + name);
+      admin().succeed("DROP USER " + name);
+    }
+  }
+
   @Test
   void shouldRefreshOnceAndReturnTheRowOnFlightSql() throws Exception {
     signIn("refreshing", " ADMIN");

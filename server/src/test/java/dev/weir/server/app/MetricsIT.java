@@ -45,7 +45,7 @@ class MetricsIT {
         .doesNotContain("secretive", "admin", "weir_wrong");
     assertThat(labels(response.body()))
         .contains("state", "le")
-        .isSubsetOf("state", "le", "kind", "end", "log", "reason", "result", "table");
+        .isSubsetOf("state", "le", "kind", "end", "log", "reason", "result", "table", "task");
   }
 
   @Test

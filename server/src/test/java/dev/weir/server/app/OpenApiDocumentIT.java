@@ -54,8 +54,8 @@ class OpenApiDocumentIT {
             + "\n";
     Files.writeString(Path.of("target/openapi.json"), served);
 
-    // Then
-    assertThat(Files.readString(COMMITTED)).isEqualTo(served);
+    // Then it matches, apart from the order of members
+    assertThat(TestingApi.JSON.readTree(COMMITTED.toFile())).isEqualTo(TestingApi.json(response));
   }
 
   @Test
