@@ -120,8 +120,9 @@ class ClusterResultsIT {
   }
 
   private static void assertSame(QueryRequest request) {
-    QueryHandle far = remote().run(request);
-    QueryHandle near = single().run(request);
+    // A slow query's result is shared through the bucket, so the second gateway would read no file.
+    QueryHandle far = remote().run(request.withoutCache());
+    QueryHandle near = single().run(request.withoutCache());
 
     assertThat(json(far)).isEqualTo(json(near)).isNotEqualTo("[]");
     assertThat(far.status().columns()).isEqualTo(near.status().columns());
