@@ -80,13 +80,13 @@ public final class ObjectKeys {
    *
    * @throws IllegalArgumentException if the prefix or limit is invalid
    */
-  public static void requirePage(String prefix, int limit) {
+  public static void requirePage(String prefix, int limit, int limitMax) {
     requireEncodable(prefix);
     if (prefix.startsWith("/")) {
       throw invalid(prefix, "must not start with a slash when used as a prefix");
     }
-    if (limit < 1 || limit > 1000) {
-      throw new IllegalArgumentException("limit " + limit + " is not between 1 and 1000");
+    if (limit < 1 || limit > limitMax) {
+      throw new IllegalArgumentException("limit " + limit + " is not between 1 and " + limitMax);
     }
   }
 

@@ -64,9 +64,14 @@ public interface ObjectStore extends AutoCloseable {
    * Lists the objects whose key starts with {@code prefix}, in UTF-8 key order.
    *
    * @param startAfter list only keys after this one; empty to start at the first
-   * @param limit the maximum number of objects, from 1 to 1,000
+   * @param limit the maximum number of objects, from 1 to {@link #pageSizeMax}
    */
   List<ObjectInfo> list(String prefix, String startAfter, int limit) throws IOException;
+
+  /** Returns the largest page of {@link #list}: at least 1,000, the limit of S3. */
+  default int pageSizeMax() {
+    return 1_000;
+  }
 
   /** Deletes the objects, ignoring missing keys. Attempts all keys before reporting a failure. */
   void delete(Collection<String> keys) throws IOException;

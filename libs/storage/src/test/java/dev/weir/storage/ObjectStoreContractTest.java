@@ -298,7 +298,8 @@ public abstract class ObjectStoreContractTest implements ListingContract, KeyCon
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> store.open("k", -1)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> store.list("", "", 0)).isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> store.list("", "", 1001)).isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> store.list("", "", store.pageSizeMax() + 1))
+        .isInstanceOf(IllegalArgumentException.class);
   }
 
   /** Servers store timestamps with a precision of one second, so the times may differ slightly. */

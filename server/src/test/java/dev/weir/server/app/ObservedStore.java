@@ -101,6 +101,11 @@ final class ObservedStore implements ObjectStore {
   }
 
   @Override
+  public int pageSizeMax() {
+    return inner.pageSizeMax();
+  }
+
+  @Override
   public List<ObjectInfo> list(String prefix, String startAfter, int limit) throws IOException {
     return inner.list(prefix, startAfter, limit);
   }

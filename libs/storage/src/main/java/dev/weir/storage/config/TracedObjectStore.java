@@ -76,6 +76,11 @@ final class TracedObjectStore implements ObjectStore {
   }
 
   @Override
+  public int pageSizeMax() {
+    return store.pageSizeMax();
+  }
+
+  @Override
   public List<ObjectInfo> list(String prefix, String startAfter, int limit) throws IOException {
     return trace("storage list", prefix, _ -> store.list(prefix, startAfter, limit));
   }

@@ -141,8 +141,14 @@ public final class FolderObjectStore implements ObjectStore {
   }
 
   @Override
+  public int pageSizeMax() {
+    // Directories are unsorted, so each page reads all of their entries.
+    return 100_000;
+  }
+
+  @Override
   public List<ObjectInfo> list(String prefix, String startAfter, int limit) throws IOException {
-    ObjectKeys.requirePage(prefix, limit);
+    ObjectKeys.requirePage(prefix, limit, pageSizeMax());
     List<ObjectInfo> page = new ArrayList<>();
     String after = startAfter;
     while (page.size() < limit) {

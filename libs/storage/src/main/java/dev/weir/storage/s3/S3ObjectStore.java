@@ -188,7 +188,7 @@ public final class S3ObjectStore implements ObjectStore {
 
   @Override
   public List<ObjectInfo> list(String prefix, String startAfter, int limit) throws IOException {
-    ObjectKeys.requirePage(prefix, limit);
+    ObjectKeys.requirePage(prefix, limit, pageSizeMax());
     List<ObjectInfo> page = new ArrayList<>();
     String after = startAfter.isEmpty() ? "" : keyPrefix + startAfter;
     boolean more = ObjectKeys.isValidPrefix(prefix);

@@ -24,8 +24,6 @@ final class PrefixScan {
   /** Maximum number of new files that one scan returns; the next scan finds the others. */
   private static final int PENDING_MAX = 10_000;
 
-  private static final int PAGE_SIZE = 1_000;
-
   /** Oldest first, so that the rows of a newer file replace those of an older one. */
   private static final Comparator<PendingFile> LOAD_ORDER =
       Comparator.<PendingFile>comparingLong(file -> file.object().modifiedEpochMillis())
@@ -77,7 +75,7 @@ final class PrefixScan {
           scan.addPending(new PendingFile(file, false));
         }
       }
-    } while (page.size() == PAGE_SIZE);
+    } while (page.size() == store.pageSizeMax());
     return scan;
   }
 
@@ -87,7 +85,7 @@ final class PrefixScan {
       throw new InterruptedException(prefix);
     }
     try {
-      return store.list(prefix, after, PAGE_SIZE);
+      return store.list(prefix, after, store.pageSizeMax());
     } catch (IOException failure) {
       throw StorageFailures.toWeirException("listing " + prefix, failure);
     }
