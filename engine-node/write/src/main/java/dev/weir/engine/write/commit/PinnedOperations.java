@@ -5,18 +5,15 @@ import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableOperations;
-import org.apache.iceberg.encryption.EncryptionManager;
 import org.apache.iceberg.exceptions.CommitFailedException;
 import org.apache.iceberg.exceptions.ValidationException;
-import org.apache.iceberg.io.FileIO;
-import org.apache.iceberg.io.LocationProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Table operations that never move on to another writer's commit. Iceberg would otherwise reapply
  * an update to the newer state by itself, without Weir's row-level checks. Not thread-safe.
  */
-final class PinnedOperations implements TableOperations {
+final class PinnedOperations extends ForwardingOperations {
   /** A commit lost to a concurrent commit. Iceberg does not retry this type of failure. */
   static final class StaleException extends ValidationException {
     private static final long serialVersionUID = 1L;
@@ -27,12 +24,11 @@ final class PinnedOperations implements TableOperations {
     }
   }
 
-  private final TableOperations catalog;
   private final TableMetadata pinned;
   private boolean committed;
 
   PinnedOperations(TableOperations catalog) {
-    this.catalog = catalog;
+    super(catalog);
     this.pinned = catalog.current();
   }
 
@@ -62,30 +58,5 @@ final class PinnedOperations implements TableOperations {
     } catch (CommitFailedException lost) {
       throw new StaleException(lost);
     }
-  }
-
-  @Override
-  public FileIO io() {
-    return catalog.io();
-  }
-
-  @Override
-  public EncryptionManager encryption() {
-    return catalog.encryption();
-  }
-
-  @Override
-  public String metadataFileLocation(String fileName) {
-    return catalog.metadataFileLocation(fileName);
-  }
-
-  @Override
-  public LocationProvider locationProvider() {
-    return catalog.locationProvider();
-  }
-
-  @Override
-  public TableOperations temp(TableMetadata uncommitted) {
-    return catalog.temp(uncommitted);
   }
 }

@@ -24,13 +24,10 @@ import org.apache.iceberg.TableOperations;
 import org.apache.iceberg.Transaction;
 import org.apache.iceberg.Transactions;
 import org.apache.iceberg.catalog.TableIdentifier;
-import org.apache.iceberg.encryption.EncryptionManager;
 import org.apache.iceberg.exceptions.AlreadyExistsException;
 import org.apache.iceberg.exceptions.CommitStateUnknownException;
 import org.apache.iceberg.exceptions.NoSuchTableException;
 import org.apache.iceberg.exceptions.RESTException;
-import org.apache.iceberg.io.FileIO;
-import org.apache.iceberg.io.LocationProvider;
 import org.apache.iceberg.metrics.MetricsReporter;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * snapshot, so only one of them can be applied. A commit is refused if the table already has the
  * statement's {@link WriteId}. Not thread-safe.
  */
-public final class VerifiedCommits implements TableOperations {
+public final class VerifiedCommits extends ForwardingOperations {
   /**
    * How long to keep trying to determine the outcome of a commit whose response was lost. Long
    * enough for the catalog to elect a leader or restart.
@@ -58,15 +55,14 @@ public final class VerifiedCommits implements TableOperations {
   /** The catalog discards metrics reports, so none are sent. */
   private static final MetricsReporter NO_REPORTS = report -> {};
 
-  private final TableOperations catalog;
   private final WriteId writeId;
 
   /** The schema that the statement prepares its rows for; null if it defines the table. */
   private final @Nullable Schema loaded;
 
   private VerifiedCommits(TableOperations catalog, @Nullable Schema loaded, QueryContext context) {
+    super(catalog);
     this.loaded = loaded;
-    this.catalog = catalog;
     this.writeId = WriteId.of(context);
   }
 
@@ -238,31 +234,6 @@ public final class VerifiedCommits implements TableOperations {
   @Override
   public TableMetadata refresh() {
     return catalog.refresh();
-  }
-
-  @Override
-  public FileIO io() {
-    return catalog.io();
-  }
-
-  @Override
-  public EncryptionManager encryption() {
-    return catalog.encryption();
-  }
-
-  @Override
-  public String metadataFileLocation(String fileName) {
-    return catalog.metadataFileLocation(fileName);
-  }
-
-  @Override
-  public LocationProvider locationProvider() {
-    return catalog.locationProvider();
-  }
-
-  @Override
-  public TableOperations temp(TableMetadata uncommitted) {
-    return catalog.temp(uncommitted);
   }
 
   @Override
