@@ -206,7 +206,7 @@ final class CatalogStatements {
         .ifPresent(found -> dynamicTables.checkOptions(found, set.options()));
     TableIdentifier name = require(set.table(), Privilege.ALTER, context);
     Map<String, String> properties = TableOptions.changes(set.options());
-    Table table = load(name, context);
+    Table table = catalogs.loadTable(name, context.caller());
     if (properties.containsKey(RowExpiration.COLUMN)
         || properties.containsKey(RowExpiration.DAYS)) {
       // Maintenance deletes the expired rows with its own privileges.
@@ -279,10 +279,5 @@ final class CatalogStatements {
 
   private TableIdentifier require(TableIdentifier name, Privilege privilege, QueryContext context) {
     return TableAccess.identifier(access.require(name, RelationKind.TABLE, privilege, context));
-  }
-
-  private Table load(TableIdentifier name, QueryContext context) {
-    return IcebergCatalogCalls.call(
-        "load the table " + name, () -> catalogs.tables(context.caller()).loadTable(name));
   }
 }

@@ -69,7 +69,7 @@ final class CommentStatements {
           text -> update.set(PROPERTY, text).commit(),
           () -> update.remove(PROPERTY).commit());
     }
-    UpdateProperties update = table(name, context).updateProperties();
+    UpdateProperties update = catalogs.loadTable(name, context.caller()).updateProperties();
     return commit(
         "table " + name,
         comment.comment(),
@@ -90,7 +90,7 @@ final class CommentStatements {
           text -> setDoc(view, column, text),
           () -> setDoc(view, column, null));
     }
-    Table table = table(name, context);
+    Table table = catalogs.loadTable(name, context.caller());
     String column = ColumnStatements.requireColumn(table.schema(), comment.column()).name();
     UpdateSchema update = table.updateSchema();
     return commit(
@@ -129,11 +129,6 @@ final class CommentStatements {
     IcebergCatalogCalls.run(
         "set the comment of the " + object, comment.isEmpty() ? remove : () -> set.accept(comment));
     return CommandOutput.status("comment of " + object + (comment.isEmpty() ? " removed" : " set"));
-  }
-
-  private Table table(TableIdentifier name, QueryContext context) {
-    return IcebergCatalogCalls.call(
-        "load the table " + name, () -> catalogs.tables(context.caller()).loadTable(name));
   }
 
   private View view(TableIdentifier name, QueryContext context) {

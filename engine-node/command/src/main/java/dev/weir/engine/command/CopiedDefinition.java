@@ -60,9 +60,7 @@ final class CopiedDefinition {
               () -> catalogs.views(context.caller()).loadView(name).schema());
       columns.addAll(like.position(), columns(schema, ColumnDefaults.NONE));
     } else {
-      Table table =
-          IcebergCatalogCalls.call(
-              "load the table " + name, () -> catalogs.tables(context.caller()).loadTable(name));
+      Table table = catalogs.loadTable(name, context.caller());
       columns.addAll(
           like.position(),
           columns(table.schema(), ColumnDefaults.of(table.schema(), table.properties())));

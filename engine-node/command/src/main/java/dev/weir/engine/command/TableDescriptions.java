@@ -130,8 +130,7 @@ record TableDescriptions(
 
   private Table table(Relation relation, QueryContext context) {
     TableIdentifier name = TableAccess.identifier(relation);
-    return IcebergCatalogCalls.call(
-        "load the table " + name, () -> catalogs.tables(context.caller()).loadTable(name));
+    return catalogs.loadTable(name, context.caller());
   }
 
   private View view(Relation relation, QueryContext context) {

@@ -13,7 +13,6 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.session.SqlSession;
 import dev.weir.engine.write.table.CatalogProvider;
-import dev.weir.engine.write.table.IcebergCatalogCalls;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlLexer;
@@ -137,10 +136,7 @@ public final class StatementParameters {
     TableIdentifier exact = TableAccess.identifier(relation);
     return new TargetTable(
         exact,
-        TableLayout.of(
-            IcebergCatalogCalls.call(
-                "load the table " + exact,
-                () -> catalogs.tables(context.caller()).loadTable(exact))));
+        TableLayout.of(catalogs.loadTable(exact, context.caller())));
   }
 
   private static String typeOf(String column, TableLayout layout) {

@@ -3,8 +3,10 @@ package dev.weir.engine.write.table;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.Catalog;
 import org.apache.iceberg.catalog.SupportsNamespaces;
+import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.catalog.ViewCatalog;
 
 /**
@@ -16,6 +18,11 @@ public interface CatalogProvider {
 
   /** Returns the catalog of the caller's tenant, with the caller's privileges. */
   Catalog tables(Caller caller);
+
+  /** Loads a table from the caller's catalog and translates failures to Weir errors. */
+  default Table loadTable(TableIdentifier name, Caller caller) {
+    return IcebergCatalogCalls.call("load the table " + name, () -> tables(caller).loadTable(name));
+  }
 
   /** Returns the namespace operations of the caller's catalog. */
   default SupportsNamespaces namespaces(Caller caller) {
