@@ -4,27 +4,22 @@ import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.storage.iceberg.LocationGuard;
+import dev.weir.storage.iceberg.MetadataFiles;
 import dev.weir.storage.iceberg.StreamDirectory;
 import dev.weir.storage.iceberg.StreamStateFiles;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.apache.iceberg.DeleteFile;
-import org.apache.iceberg.ManifestContent;
 import org.apache.iceberg.ManifestFile;
-import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.PartitionStatisticsFile;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.StatisticsFile;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
 import org.apache.iceberg.exceptions.NotFoundException;
-import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.io.FileIO;
 
 /**
@@ -121,19 +116,12 @@ public final class ReferencedFiles {
 
   private static void addFiles(
       ManifestFile manifest, TableMetadata table, FileIO io, GuardedFiles files) {
-    try (CloseableIterable<String> paths =
-        manifest.content() == ManifestContent.DATA
-            ? ManifestFiles.readPaths(manifest, io, table.specsById())
-            : CloseableIterable.transform(
-                ManifestFiles.readDeleteManifest(manifest, io, table.specsById()),
-                DeleteFile::location)) {
-      paths.forEach(files::add);
+    try {
+      MetadataFiles.forEachLiveFile(manifest, table, io, files::add);
     } catch (NotFoundException | IllegalArgumentException missingOrOutsideOfStore) {
       // Skip the contents of this manifest. The manifest itself is in the result, so the caller
       // will notice that it is missing or outside the object store.
       return;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

@@ -6,17 +6,25 @@ import com.fasterxml.jackson.databind.node.ContainerNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.task.Retries;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
+import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.ManifestContent;
+import org.apache.iceberg.ManifestFile;
+import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotRef;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
 import org.apache.iceberg.exceptions.NotFoundException;
+import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.io.FileIO;
 import org.apache.iceberg.io.FileInfo;
 import org.apache.iceberg.io.SupportsPrefixOperations;
@@ -54,6 +62,21 @@ public final class MetadataFiles {
           .filter(later -> has(later, state.get()))
           .map(later -> rewind(later, state.get(), location))
           .orElseThrow(() -> missing);
+    }
+  }
+
+  /** Visits the locations of the live data or delete files of a manifest. */
+  public static void forEachLiveFile(
+      ManifestFile manifest, TableMetadata table, FileIO io, Consumer<String> action) {
+    try (CloseableIterable<String> locations =
+        manifest.content() == ManifestContent.DATA
+            ? ManifestFiles.readPaths(manifest, io, table.specsById())
+            : CloseableIterable.transform(
+                ManifestFiles.readDeleteManifest(manifest, io, table.specsById()),
+                DeleteFile::location)) {
+      locations.forEach(action);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
     }
   }
 

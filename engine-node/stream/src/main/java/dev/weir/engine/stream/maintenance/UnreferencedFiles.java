@@ -1,10 +1,9 @@
 package dev.weir.engine.stream.maintenance;
 
 import dev.weir.storage.iceberg.LocationGuard;
+import dev.weir.storage.iceberg.MetadataFiles;
 import dev.weir.storage.iceberg.SnapshotTags;
 import dev.weir.storage.iceberg.ThinnedHistory;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,13 +12,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apache.iceberg.DeleteFile;
-import org.apache.iceberg.ManifestContent;
 import org.apache.iceberg.ManifestFile;
-import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.TableMetadata;
-import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.io.FileIO;
 
 /**
@@ -87,15 +82,6 @@ final class UnreferencedFiles {
     if (!manifest.hasAddedFiles() && !manifest.hasExistingFiles()) {
       return;
     }
-    try (CloseableIterable<String> locations =
-        manifest.content() == ManifestContent.DATA
-            ? ManifestFiles.readPaths(manifest, io, table.specsById())
-            : CloseableIterable.transform(
-                ManifestFiles.readDeleteManifest(manifest, io, table.specsById()),
-                DeleteFile::location)) {
-      locations.forEach(action);
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
+    MetadataFiles.forEachLiveFile(manifest, table, io, action);
   }
 }

@@ -3,22 +3,17 @@ package dev.weir.engine.write.maintenance;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.storage.ObjectInfo;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.weir.storage.iceberg.MetadataFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.iceberg.DeleteFile;
-import org.apache.iceberg.ManifestContent;
 import org.apache.iceberg.ManifestFile;
-import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.exceptions.NotFoundException;
-import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.io.FileIO;
 
 /**
@@ -97,7 +92,7 @@ final class OrphanCandidates {
       if (!visited.contains(manifest.path())) {
         retain(manifest.path());
         try {
-          retainEntries(manifest, table, io);
+          MetadataFiles.forEachLiveFile(manifest, table, io, this::retain);
         } catch (NotFoundException missing) {
           if (!mayBeExpired) {
             throw missing;
@@ -107,19 +102,6 @@ final class OrphanCandidates {
       }
     }
     visited.add(list);
-  }
-
-  private void retainEntries(ManifestFile manifest, TableMetadata table, FileIO io) {
-    try (CloseableIterable<String> locations =
-        manifest.content() == ManifestContent.DATA
-            ? ManifestFiles.readPaths(manifest, io, table.specsById())
-            : CloseableIterable.transform(
-                ManifestFiles.readDeleteManifest(manifest, io, table.specsById()),
-                DeleteFile::location)) {
-      locations.forEach(this::retain);
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
   }
 
   private void retain(String location) {
