@@ -5,8 +5,6 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.WeirStatus;
-import dev.weir.crds.condition.ConditionType;
-import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.warehouse.Warehouse;
@@ -22,7 +20,6 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -81,7 +78,7 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
   public UpdateControl<R> reconcile(R resource, Context<R> context) {
     Instant now = Instant.now();
     Optional<Warehouse> referenced = context.getSecondaryResource(Warehouse.class);
-    if (hibernates(referenced) && isApplied(resource)) {
+    if (hibernates(referenced) && ApplyResult.isApplied(resource)) {
       // The Warehouse retains the resource, so it stays ready and blocks no deployment.
       return UpdateControl.noUpdate();
     }
@@ -122,13 +119,6 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
 
   private static boolean hibernates(Optional<Warehouse> referenced) {
     return referenced.filter(found -> found.getSpec().hibernates()).isPresent();
-  }
-
-  private boolean isApplied(R resource) {
-    T status = resource.getStatus();
-    return status != null
-        && Objects.equals(status.observedGeneration(), resource.getMetadata().getGeneration())
-        && Conditions.isTrue(status.conditions(), ConditionType.READY);
   }
 
   private R withUserMetadata(R resource) {

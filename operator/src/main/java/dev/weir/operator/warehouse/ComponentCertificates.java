@@ -198,7 +198,7 @@ final class ComponentCertificates {
     return TlsDirectory.certificates(text(data, key));
   }
 
-  private static String text(Map<String, String> data, String key) {
+  static String text(Map<String, String> data, String key) {
     return new String(
         Base64.getDecoder().decode(data.getOrDefault(key, "")), StandardCharsets.US_ASCII);
   }

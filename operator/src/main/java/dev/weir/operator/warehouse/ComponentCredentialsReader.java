@@ -12,9 +12,7 @@ import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.tls.Pem;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -88,18 +86,13 @@ public final class ComponentCredentialsReader
     try {
       TlsIdentity identity =
           new TlsIdentity(
-              TlsDirectory.certificates(text(data, TlsDirectory.CERTIFICATE)),
-              Pem.key(text(data, TlsDirectory.KEY)),
-              TlsDirectory.certificates(text(data, TlsDirectory.CA_CERTIFICATES)));
+              TlsDirectory.certificates(ComponentCertificates.text(data, TlsDirectory.CERTIFICATE)),
+              Pem.key(ComponentCertificates.text(data, TlsDirectory.KEY)),
+              TlsDirectory.certificates(ComponentCertificates.text(data, TlsDirectory.CA_CERTIFICATES)));
       return Optional.of(identity).filter(found -> !found.chain().isEmpty());
     } catch (GeneralSecurityException | IllegalArgumentException malformed) {
       return Optional.empty();
     }
-  }
-
-  private static String text(Map<String, String> data, String key) {
-    return new String(
-        Base64.getDecoder().decode(data.getOrDefault(key, "")), StandardCharsets.US_ASCII);
   }
 
   private static String secret(WarehouseNames names) {

@@ -1,8 +1,7 @@
 package dev.weir.engine.result;
 
+import dev.weir.contracts.files.UncheckedIo;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.IntFunction;
 import org.apache.arrow.vector.FieldVector;
@@ -19,11 +18,7 @@ public final class JsonCells {
     return row -> {
       bytes.reset();
       column.write(row, out);
-      try {
-        out.flush();
-      } catch (IOException impossible) {
-        throw new UncheckedIOException(impossible);
-      }
+      UncheckedIo.run(out::flush);
       return bytes.toString(StandardCharsets.UTF_8);
     };
   }

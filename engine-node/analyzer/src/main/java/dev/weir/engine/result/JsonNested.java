@@ -1,8 +1,7 @@
 package dev.weir.engine.result;
 
+import dev.weir.contracts.files.UncheckedIo;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,11 +91,7 @@ final class JsonNested {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     JsonOutput out = new JsonOutput(bytes);
     key.write(row, out);
-    try {
-      out.flush();
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
+    UncheckedIo.run(out::flush);
     String json = bytes.toString(StandardCharsets.UTF_8);
     return json.startsWith("\"") ? json.substring(1, json.length() - 1) : json;
   }
@@ -106,11 +101,7 @@ final class JsonNested {
     JsonOutput out = new JsonOutput(bytes);
     out.text(name);
     out.raw(':');
-    try {
-      out.flush();
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
+    UncheckedIo.run(out::flush);
     return bytes.toByteArray();
   }
 

@@ -6,7 +6,7 @@ import dev.weir.contracts.engine.v1.NamespaceLevels;
 import dev.weir.contracts.engine.v1.StageTable;
 import dev.weir.contracts.engine.v1.TableState;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
-import dev.weir.engine.task.wire.WriteMessages;
+import dev.weir.engine.write.table.TableAccess;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,7 +45,7 @@ public final class GatewayCatalog implements Catalog, SupportsNamespaces {
   @Override
   public Table loadTable(TableIdentifier name) {
     TableState state =
-        call(GatewayRequest.newBuilder().setLoadTable(WriteMessages.message(name))).getTable();
+        call(GatewayRequest.newBuilder().setLoadTable(TableAccess.toProto(name))).getTable();
     return new BaseTable(operations(state), state.getName(), NO_REPORTS);
   }
 
@@ -130,7 +130,7 @@ public final class GatewayCatalog implements Catalog, SupportsNamespaces {
     StagingBuilder(TableIdentifier name, Schema schema) {
       this.request =
           StageTable.newBuilder()
-              .setName(WriteMessages.message(name))
+              .setName(TableAccess.toProto(name))
               .setSchema(SchemaParser.toJson(schema))
               .setPartitionSpec(PartitionSpecParser.toJson(PartitionSpec.unpartitioned()))
               .setSortOrder(SortOrderParser.toJson(SortOrder.unsorted()));

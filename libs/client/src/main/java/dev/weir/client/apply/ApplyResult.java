@@ -39,7 +39,7 @@ public record ApplyResult(WeirStatus status, boolean retry) {
   }
 
   /** Returns whether the stored status of a resource is ready for its current spec. */
-  static boolean isApplied(WeirResource<?, ?> resource) {
+  public static boolean isApplied(WeirResource<?, ?> resource) {
     WeirStatus status = resource.getStatus();
     return status != null
         && Objects.equals(status.observedGeneration(), resource.getMetadata().getGeneration())

@@ -8,6 +8,7 @@ import dev.weir.contracts.engine.v1.SegmentRange;
 import dev.weir.engine.write.apply.AppliedChanges;
 import dev.weir.engine.write.apply.ChangeSet;
 import dev.weir.engine.write.segment.SegmentRef;
+import dev.weir.engine.write.table.TableAccess;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +21,7 @@ public final class ApplyMessages {
 
   public static ApplyStart message(ChangeSet changes) {
     return ApplyStart.newBuilder()
-        .setTable(WriteMessages.message(changes.table()))
+        .setTable(TableAccess.toProto(changes.table()))
         .setTableUuid(changes.tableUuid().toString())
         .addAllSegments(changes.segments().stream().map(ApplyMessages::message).toList())
         .addAllExpected(messages(changes.expected()))

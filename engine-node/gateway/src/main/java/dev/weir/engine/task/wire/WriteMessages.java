@@ -167,13 +167,6 @@ public final class WriteMessages {
     };
   }
 
-  public static TableName message(TableIdentifier name) {
-    return TableName.newBuilder()
-        .addAllNamespace(List.of(name.namespace().levels()))
-        .setName(name.name())
-        .build();
-  }
-
   public static TableIdentifier identifier(TableName name) {
     return TableIdentifier.of(
         Namespace.of(name.getNamespaceList().toArray(String[]::new)), name.getName());
