@@ -11,8 +11,6 @@ package dev.weir.formats;
  * @param padded whether whitespace around values is ignored
  */
 public record CsvSyntax(String delimiter, char quote, char escape, char comment, boolean padded) {
-  static final CsvSyntax DEFAULT = new CsvSyntax(",", '"', '"', (char) 0, false);
-
   CsvSyntax withDelimiter(String other) {
     return new CsvSyntax(other, quote, escape, comment, padded);
   }

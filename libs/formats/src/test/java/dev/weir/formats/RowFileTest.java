@@ -398,7 +398,7 @@ class RowFileTest {
     lines.add(String.join(", ", header));
     Path copy = folder.resolve("copy");
     var unused = file.copy(formats, copy, (line, column, reason, row) -> {});
-    CsvSyntax plain = CsvSyntax.DEFAULT;
+    CsvSyntax plain = new CsvSyntax(",", '"', '"', (char) 0, false);
     try (CsvParser rows = new CsvParser(Files.newBufferedReader(copy), plain)) {
       while (rows.next()) {
         List<String> values = new ArrayList<>();

@@ -86,7 +86,7 @@ public class TestingBeans {
   @Produces
   @Singleton
   LiveConfig live() {
-    return LiveConfig.standard();
+    return new LiveConfig(1_000, 20, 64, 30_000);
   }
 
   @Produces

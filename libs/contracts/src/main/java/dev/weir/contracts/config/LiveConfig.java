@@ -12,10 +12,4 @@ package dev.weir.contracts.config;
  *     three times as long is closed
  */
 public record LiveConfig(
-    int socketsMax, int socketsOfUserMax, int messagesWaitingMax, long pingEveryMillis) {
-
-  /** Returns the default limits. */
-  public static LiveConfig standard() {
-    return new LiveConfig(1_000, 20, 64, 30_000);
-  }
-}
+    int socketsMax, int socketsOfUserMax, int messagesWaitingMax, long pingEveryMillis) {}

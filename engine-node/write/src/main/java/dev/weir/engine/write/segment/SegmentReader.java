@@ -44,7 +44,6 @@ public final class SegmentReader extends ArrowReader {
   private final SegmentFetcher fetcher;
   private final Map<Integer, String> sources = new HashMap<>();
   private final boolean[] seenByCode = new boolean[Operation.values().length];
-  private final Set<Integer> defaultedFields = new HashSet<>();
   private final Set<Integer> unchangedFields = new HashSet<>();
   private @Nullable Schema stored;
   private @Nullable ReadChannel segment;
@@ -96,11 +95,6 @@ public final class SegmentReader extends ArrowReader {
   /** Returns whether any row that was read so far has this operation. */
   public boolean contains(Operation operation) {
     return seenByCode[operation.code()];
-  }
-
-  /** Returns the field IDs in {@link SegmentFormat#DEFAULTS} of the rows that were read so far. */
-  public Set<Integer> defaultedFields() {
-    return Set.copyOf(defaultedFields);
   }
 
   /** Returns the field IDs in {@link SegmentFormat#UNCHANGED} of the rows that were read so far. */
@@ -198,7 +192,6 @@ public final class SegmentReader extends ArrowReader {
     for (int i = 0; i < rows; i++) {
       seenByCode[operations.getByte(i)] = true;
     }
-    collect(root.getVector(SegmentFormat.DEFAULTS), defaultedFields);
     collect(root.getVector(SegmentFormat.UNCHANGED), unchangedFields);
   }
 

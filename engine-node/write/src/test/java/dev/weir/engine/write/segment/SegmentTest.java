@@ -219,7 +219,6 @@ class SegmentTest {
     segments.load(readers.getFirst());
     assertThat(segments.query("SELECT list(f1 ORDER BY seq) = range(70020) FROM s"))
         .containsExactly("true");
-    assertThat(readers.getFirst().defaultedFields()).containsExactly(4);
     assertThat(readers.getFirst().contains(Operation.DELETE)).isFalse();
     segments.load(readers.getLast());
     assertThat(segments.query("SELECT f1, seq >> 32 FROM s")).containsExactly("-9|2");
