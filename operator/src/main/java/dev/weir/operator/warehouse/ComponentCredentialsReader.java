@@ -88,7 +88,8 @@ public final class ComponentCredentialsReader
           new TlsIdentity(
               TlsDirectory.certificates(ComponentCertificates.text(data, TlsDirectory.CERTIFICATE)),
               Pem.key(ComponentCertificates.text(data, TlsDirectory.KEY)),
-              TlsDirectory.certificates(ComponentCertificates.text(data, TlsDirectory.CA_CERTIFICATES)));
+              TlsDirectory.certificates(
+                  ComponentCertificates.text(data, TlsDirectory.CA_CERTIFICATES)));
       return Optional.of(identity).filter(found -> !found.chain().isEmpty());
     } catch (GeneralSecurityException | IllegalArgumentException malformed) {
       return Optional.empty();

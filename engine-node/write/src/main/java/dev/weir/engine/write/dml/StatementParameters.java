@@ -134,9 +134,7 @@ public final class StatementParameters {
   private TargetTable target(TableIdentifier name, Privilege privilege, QueryContext context) {
     Relation relation = access.require(name, RelationKind.TABLE, privilege, context);
     TableIdentifier exact = TableAccess.identifier(relation);
-    return new TargetTable(
-        exact,
-        TableLayout.of(catalogs.loadTable(exact, context.caller())));
+    return new TargetTable(exact, TableLayout.of(catalogs.loadTable(exact, context.caller())));
   }
 
   private static String typeOf(String column, TableLayout layout) {
