@@ -2,7 +2,10 @@ package dev.weir.server.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.task.Retries;
+import dev.weir.engine.trino.TrinoQuery;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,6 +15,15 @@ import java.util.Map;
 
 /** Sends statements directly to a coordinator, without the checks of a gateway. */
 final class TestingTrinoClient implements AutoCloseable {
+  private static final RetryPolicy<Object> UNLISTED_NODES =
+      RetryPolicy.builder()
+          .handleIf(
+              (result, _) ->
+                  result instanceof Outcome outcome
+                      && outcome.error().startsWith("NO_NODES_AVAILABLE"))
+          .withDelay(TrinoQuery.NODE_LIST_INTERVAL)
+          .build();
+
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final URI url;
@@ -41,6 +53,11 @@ final class TestingTrinoClient implements AutoCloseable {
   }
 
   Outcome run(Map<String, String> headers, String sql) throws IOException, InterruptedException {
+    return Retries.getInterruptibly(UNLISTED_NODES, () -> runOnce(headers, sql));
+  }
+
+  private Outcome runOnce(Map<String, String> headers, String sql)
+      throws IOException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(url.resolve("/v1/statement"))
             .header("X-Trino-Catalog", "weir")

@@ -2,6 +2,7 @@ package dev.weir.engine.gateway;
 
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.engine.trino.TrinoLostException;
+import dev.weir.engine.trino.TrinoQuery;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -21,8 +22,7 @@ public final class TrinoWorkers {
   /** Bounds how long a held query takes to notice the first worker. */
   private static final long EMPTY_AGE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** A coordinator updates its own list of nodes at this interval. */
-  private static final long ACTIVE_AGE_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long ACTIVE_AGE_NANOS = TrinoQuery.NODE_LIST_INTERVAL.toNanos();
 
   /** After this long, the cluster may have been suspended or resumed through another gateway. */
   private static final long OBSOLETE_AGE_NANOS = TimeUnit.SECONDS.toNanos(30);

@@ -35,6 +35,12 @@ public final class TrinoQuery implements AutoCloseable {
   /** A GET can be repeated without losing rows, which covers a connection that was reset. */
   private static final RetryPolicy<Object> CONNECTION_RESETS = Retries.on(IOException.class, 2);
 
+  /**
+   * A coordinator lists its nodes and their catalogs at this interval. It accepts queries before
+   * the first complete list, so immediate retries would all fail.
+   */
+  public static final Duration NODE_LIST_INTERVAL = Duration.ofSeconds(5);
+
   private static final int HTTP_OK = 200;
   private static final Set<Integer> HTTP_TRANSIENT = Set.of(404, 410, 429, 502, 503, 504);
 
@@ -83,6 +89,9 @@ public final class TrinoQuery implements AutoCloseable {
             .path("message")
             .asText(error.path("errorName").asText())
             .replace(headers.get("X-Trino-User"), "…");
+    if (error.path("errorName").asText().equals("NO_NODES_AVAILABLE")) {
+      Thread.sleep(NODE_LIST_INTERVAL);
+    }
     if (TrinoErrors.isTransient(error)) {
       throw new TrinoLostException(message, true, null);
     }
