@@ -50,6 +50,7 @@ data:
   trino-coordinator.config.properties: |
     coordinator=true
     discovery.uri=https://localhost:7443
+    failure-detector.warmup-interval=0s
     http-server.http.enabled=false
     http-server.https.enabled=true
     http-server.https.keystore.path=/tmp/trino/keystore.pem
@@ -385,7 +386,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict: "true"
-        weir.dev/trino-revision: "8826c0380e32d9db"
+        weir.dev/trino-revision: "d80b4ce2ab9f4c3b"
       labels:
         app.kubernetes.io/name: "weir"
         app.kubernetes.io/instance: "default"

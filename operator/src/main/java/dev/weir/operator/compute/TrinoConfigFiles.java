@@ -59,6 +59,8 @@ final class TrinoConfigFiles {
     server.put("node-scheduler.include-coordinator", "false");
     server.put("http-server.https.keystore.path", WORK_FOLDER + "/keystore.pem");
     server.put("query.min-expire-age", "1m");
+    // A new worker is active until the failure detector finds it, and then absent for the warm-up.
+    server.put("failure-detector.warmup-interval", "0s");
     if (model.spec().autoscaling() instanceof Autoscaling scaling && scaling.activeMin() != null) {
       // A join or an aggregation stays on the workers that exist when it starts.
       server.put("query-manager.required-workers", String.valueOf(scaling.activeMin()));

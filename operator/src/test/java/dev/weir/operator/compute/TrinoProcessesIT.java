@@ -143,6 +143,7 @@ class TrinoProcessesIT {
     coordinator.awaitReady();
     first.awaitReady();
     writeHosts("big-trino-discovery.default.svc");
+    awaitHeartbeats(1);
     awaitWorkers(1);
   }
 
@@ -190,6 +191,7 @@ class TrinoProcessesIT {
     // When
     second = startPod(WORKER, "second", SPEC);
     second.awaitReady();
+    awaitHeartbeats(2);
     awaitWorkers(2);
     // Splits follow a hash ring that is refreshed every 5 s, so wait until it has the worker.
     Eventually.holds(
@@ -259,6 +261,19 @@ class TrinoProcessesIT {
     try (Stream<Path> files = Files.walk(pod.file("/var/lib/weir/cache"))) {
       return files.filter(Files::isRegularFile).toList();
     }
+  }
+
+  /** Until its first heartbeat, the coordinator may drop a worker that it has listed as active. */
+  private void awaitHeartbeats(int workers) throws Exception {
+    ObjectMapper json = new ObjectMapper();
+    Eventually.holds(
+        () -> {
+          assertThat(json.readTree(coordinator.run("request.sh", "/v1/node")))
+              .hasSize(workers)
+              .allMatch(node -> node.path("recentSuccesses").asDouble() > 0);
+          assertThat(json.readTree(coordinator.run("request.sh", "/v1/node/failed")))
+              .hasToString("[]");
+        });
   }
 
   private void awaitWorkers(int count) throws Exception {
