@@ -68,7 +68,9 @@ final class ComputeMain {
     // Closed after the node, so that probes and metrics are served while queries finish.
     Lifecycle http = lifecycle.add(new Lifecycle());
     PodProcess node = lifecycle.add(PodProcess.start(settings, metrics, ""));
-    ComputeProbes probes = http.add(ComputeProbes.start(httpAddress(), node::check, metrics));
+    CredentialsResource credentials = new CredentialsResource(settings);
+    ComputeProbes probes =
+        http.add(ComputeProbes.start(httpAddress(), node::check, credentials::read, metrics));
     LOG.info(
         "compute node started: cluster={} port={}", settings.engine().cluster(), probes.port());
   }

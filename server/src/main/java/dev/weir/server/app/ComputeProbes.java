@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.weir.config.Role;
+import dev.weir.contracts.component.MountedCredential;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
@@ -17,6 +18,7 @@ import java.io.StringWriter;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,12 +34,17 @@ final class ComputeProbes implements AutoCloseable {
 
   private final HttpServer server;
   private final Supplier<List<ComponentStatus>> components;
+  private final Supplier<Map<String, String>> credentials;
   private final CollectorRegistry metrics;
 
   private ComputeProbes(
-      HttpServer server, Supplier<List<ComponentStatus>> components, CollectorRegistry metrics) {
+      HttpServer server,
+      Supplier<List<ComponentStatus>> components,
+      Supplier<Map<String, String>> credentials,
+      CollectorRegistry metrics) {
     this.server = server;
     this.components = components;
+    this.credentials = credentials;
     this.metrics = metrics;
   }
 
@@ -45,14 +52,16 @@ final class ComputeProbes implements AutoCloseable {
    * Starts the server.
    *
    * @param components checks the components, all of which are required; may block
+   * @param credentials reads the fingerprints that a credential rotation waits for
    */
   static ComputeProbes start(
       InetSocketAddress address,
       Supplier<List<ComponentStatus>> components,
+      Supplier<Map<String, String>> credentials,
       CollectorRegistry metrics)
       throws IOException {
     HttpServer server = HttpServer.create(address, 0);
-    ComputeProbes probes = new ComputeProbes(server, components, metrics);
+    ComputeProbes probes = new ComputeProbes(server, components, credentials, metrics);
     server.createContext("/", probes::serve);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.start();
@@ -70,6 +79,8 @@ final class ComputeProbes implements AutoCloseable {
             case "/health/live", "/health/started" -> health(true, "");
             case "/health", "/health/ready" -> readiness();
             case "/healthz" -> healthz();
+            case MountedCredential.REPORT_PATH ->
+                json(HttpURLConnection.HTTP_OK, credentials.get());
             case "/metrics" -> metrics(exchange.getRequestHeaders().getFirst("Accept"));
             default -> failure(RoleRoutes.notServed(Role.COMPUTE));
           };
@@ -129,10 +140,11 @@ final class ComputeProbes implements AutoCloseable {
   }
 
   private static Response failure(WeirException failure) throws IOException {
-    return new Response(
-        failure.code().httpStatus(),
-        JSON,
-        JsonMappers.STRICT.writeValueAsString(ErrorBody.of(failure, null)));
+    return json(failure.code().httpStatus(), ErrorBody.of(failure, null));
+  }
+
+  private static Response json(int status, Object body) throws IOException {
+    return new Response(status, JSON, JsonMappers.STRICT.writeValueAsString(body));
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.weir.server.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.component.MountedCredential;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.server.component.ComponentStatus;
 import io.prometheus.client.CollectorRegistry;
@@ -14,6 +15,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,7 @@ class ComputeProbesTest {
                 List.of(
                     new ComponentStatus("meta", metaReady, "internal detail"),
                     new ComponentStatus("compute", true, "")),
+            () -> Map.of("INTERNAL_TOKEN", "f00d"),
             metrics);
   }
 
@@ -65,6 +68,16 @@ class ComputeProbesTest {
     assertThat(json(ready).at("/checks/0/data")).hasToString("{\"meta\":false,\"compute\":true}");
     assertThat(healthz.statusCode()).isEqualTo(503);
     assertThat(json(healthz).at("/error/message").asText()).isEqualTo("Weir is not ready: meta.");
+  }
+
+  @Test
+  void shouldReportItsCredentialsWhileItIsNotReady() throws Exception {
+    metaReady = false;
+
+    HttpResponse<String> report = request("GET", MountedCredential.REPORT_PATH);
+
+    assertThat(report.statusCode()).isEqualTo(200);
+    assertThat(report.body()).isEqualTo("{\"INTERNAL_TOKEN\":\"f00d\"}");
   }
 
   @Test
