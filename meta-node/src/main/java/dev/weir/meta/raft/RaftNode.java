@@ -156,7 +156,8 @@ public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
     return new RaftStatus(
         server.getId().toString(),
         leader == null ? "" : leader.toString(),
-        division.getRaftConf().getCurrentPeers().stream().map(p -> p.getId().toString()).toList(),
+        // Includes a member that is leaving, whose vote is needed until the change is complete.
+        division.getRaftConf().getAllPeers().stream().map(p -> p.getId().toString()).toList(),
         info.getLastAppliedIndex(),
         info.getCurrentTerm());
   }

@@ -63,6 +63,11 @@ public record MembershipPlan(
     }
     Set<String> ids = ordinals.stream().map(i -> statuses.get(i).id()).collect(Collectors.toSet());
     if (ids.equals(group.get().peers())) {
+      // A member that lacks the last change cannot elect a leader without the removed ones.
+      if (present > desired
+          && !ordinals.stream().allMatch(i -> ids.equals(statuses.get(i).peers()))) {
+        return waiting(present, true, "the meta group is replicating its new membership");
+      }
       return new MembershipPlan(desired, true, List.of(), true, desired + " members");
     }
     return new MembershipPlan(atLeast, true, ordinals, false, change(ids, group.get().peers()));

@@ -112,6 +112,16 @@ class MembershipPlanTest {
   }
 
   @Test
+  void shouldKeepPodsUntilEveryRemainingMemberHasTheNewMembership() {
+    MetaMemberStatus behind = status("a", NO_LEADER, "a", "b");
+
+    MembershipPlan plan = MembershipPlan.of(1, 3, true, statuses(behind, status("b", "b", "a")));
+
+    assertThat(plan.replicas()).isEqualTo(3);
+    assertThat(plan.settled()).isFalse();
+  }
+
+  @Test
   void shouldReplaceAMemberThatRestartedWithANewVolume() {
     MembershipPlan plan =
         MembershipPlan.of(
