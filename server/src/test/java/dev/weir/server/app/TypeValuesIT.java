@@ -2,6 +2,7 @@ package dev.weir.server.app;
 
 import static dev.weir.server.app.TypeValue.join;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.client.apply.TypeNames;
 import dev.weir.contracts.error.WeirException;
@@ -149,7 +150,15 @@ class TypeValuesIT {
 
   @Test
   void shouldReturnArrowOverFlight() throws Exception {
-    assertAll(where(TypeValue::isValid), paths::readFlight, TypeValue::json);
+    assertAll(validExcept(SqlType.TIMETZ), paths::readFlight, TypeValue::json);
+  }
+
+  @Test
+  void shouldRefuseATimeWithAnOffsetOverFlight() {
+    List<TypeValue> times = where(value -> value.sqlType() == SqlType.TIMETZ);
+
+    assertThatThrownBy(() -> paths.readFlight(times))
+        .hasMessageContainingAll("UTC offset", "Cast the column to VARCHAR");
   }
 
   @Test

@@ -3,6 +3,8 @@ package dev.weir.engine.protocol.flight;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.types.ArrowTypeMapping;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -87,6 +89,14 @@ final class DeferredSink implements BatchSink, AutoCloseable {
   @Override
   public void start(Schema schema) {
     known.complete(schema);
+    List<String> losses = ArrowTypeMapping.warningsOf(ArrowTypeMapping.columnsOf(schema));
+    if (!losses.isEmpty()) {
+      // Flight SQL has no warnings.
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "Arrow cannot represent the result.",
+          losses.getFirst());
+    }
     synchronized (this) {
       if (!client.isDone()) {
         this.schema = schema;
