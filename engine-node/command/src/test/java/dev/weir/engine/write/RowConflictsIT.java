@@ -1,6 +1,7 @@
 package dev.weir.engine.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.query.Derivation;
@@ -171,6 +172,20 @@ class RowConflictsIT {
 
     assertThat(runOvertaken(merge, "INSERT INTO t VALUES (200, 10)")).isEqualTo(runs);
     assertThat(db.rows("SELECT id FROM t WHERE id = 300")).hasSize(2 - runs);
+  }
+
+  @Test
+  void shouldNameAListOfMergeSourcesByItsFirstAlias() throws Exception {
+    create("PRIMARY KEY", 2);
+    String merge =
+        "MERGE INTO t USING (SELECT 200 AS %s), (SELECT 300 AS k) s ON t.id = s.k"
+            + " WHEN NOT MATCHED THEN INSERT VALUES (s.k, 1)";
+
+    assertThatThrownBy(() -> db.run(merge.formatted("K")))
+        .hasMessageContaining("cannot repeat a column name");
+    db.run(merge.formatted("other"));
+
+    assertThat(db.rows("SELECT id FROM t WHERE id >= 200")).isEqualTo(db.rows("SELECT 300"));
   }
 
   @Test

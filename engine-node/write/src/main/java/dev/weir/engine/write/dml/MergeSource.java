@@ -16,6 +16,8 @@ import dev.weir.sql.TokenSpan;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +43,7 @@ record MergeSource(
   /**
    * @throws WeirException STATEMENT_NOT_SUPPORTED for a join that may return other rows each time
    */
-  static MergeSource of(DataCommand.Merge merge, SessionOpener sessions) {
+  static MergeSource of(DataCommand.Merge merge, SessionOpener sessions, QueryContext context) {
     SqlSlice text = merge.source();
     ComposedSql sql = new ComposedSql().add("SELECT * FROM ").add(text);
     // The command parser ends the source before a set operator.
@@ -51,11 +53,18 @@ record MergeSource(
       if (join.pairing() == FromItem.Pairing.CROSS
           && text.outerTokens().stream().anyMatch(token -> token.isSymbol(','))) {
         // A comma list is invalid in parentheses, so it is materialized. It takes the name of its
-        // first item, because DuckDB renames the later one of two equally named columns.
+        // first named item, because DuckDB renames the later one of two equally named columns.
         while (item instanceof FromItem.Join list) {
           item = list.left();
         }
-        return new MergeSource(text, nameOf(item), true, Map.of());
+        if (!nameOf(item).equals(nameOf(join))) {
+          ComposedSql all = new ComposedSql().add(merge.with()).add("SELECT * FROM ").add(text);
+          Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+          if (!ResultNames.of(all, sessions, context).stream().allMatch(seen::add)) {
+            throw needsSubquery(text, "cannot repeat a column name after an item without an alias");
+          }
+        }
+        return new MergeSource(text, nameOf(join), true, Map.of());
       }
       requireRepeatable(query, text);
       return new MergeSource(text, null, false, Map.of());
@@ -75,6 +84,12 @@ record MergeSource(
   }
 
   private static String nameOf(FromItem source) {
+    if (source instanceof FromItem.Join list) {
+      String first = nameOf(list.left());
+      return first.equals(UNNAMED) && list.pairing() == FromItem.Pairing.CROSS
+          ? nameOf(list.right())
+          : first;
+    }
     FromItem item = source;
     while (item.label().isEmpty() && item instanceof FromItem.Pivot pivot) {
       item = pivot.source();

@@ -56,7 +56,7 @@ final class MergeStatement implements RowChanges {
     this.merge = merge;
     this.layout = layout;
     this.sessions = sessions;
-    this.source = MergeSource.of(merge, sessions);
+    this.source = MergeSource.of(merge, sessions, context);
     this.target =
         TargetReference.of(name, merge.alias(), source.materialized() ? null : merge.source());
     boolean copies =
