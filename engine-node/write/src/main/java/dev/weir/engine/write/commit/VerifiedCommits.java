@@ -8,7 +8,6 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.CommitFailures;
 import dev.weir.engine.write.table.DynamicTableGuard;
-import dev.weir.engine.write.table.IcebergCatalogCalls;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
 import java.time.Duration;
@@ -76,10 +75,7 @@ public final class VerifiedCommits extends ForwardingOperations {
 
   /** Loads the table that a statement writes to. */
   public static Table load(CatalogProvider catalogs, TableIdentifier name, QueryContext context) {
-    BaseTable table =
-        IcebergCatalogCalls.call(
-            "load the table " + name,
-            () -> (BaseTable) catalogs.tables(context.caller()).loadTable(name));
+    BaseTable table = (BaseTable) catalogs.loadTable(name, context.caller());
     // Reject manifests outside the table's location. A commit may merge manifests, which would copy
     // another table's entries into this table.
     LocationGuard.of(table).requireManifests(table.currentSnapshot(), table.io());
