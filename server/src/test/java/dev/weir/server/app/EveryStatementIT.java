@@ -3,13 +3,13 @@ package dev.weir.server.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.client.testing.TestingApi;
+import dev.weir.contracts.testing.TestingPostgresDatabase;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.storage.PutCondition;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @WithTestResource(TestingProcess.class)
 @Timeout(300)
 class EveryStatementIT {
-  private static EmbeddedPostgres postgres;
+  private static TestingPostgresDatabase postgres;
 
   @TestHTTPResource("/")
   URI base;
@@ -62,7 +62,7 @@ class EveryStatementIT {
 
   @BeforeAll
   static void start() throws IOException {
-    postgres = EmbeddedPostgres.start();
+    postgres = TestingPostgresDatabase.create();
   }
 
   @AfterAll
@@ -250,7 +250,8 @@ class EveryStatementIT {
     try (InputStream file = getClass().getResourceAsStream("/every-statement.txt")) {
       return new String(file.readAllBytes(), StandardCharsets.UTF_8)
           .replace("@", run)
-          .replace("$PORT", String.valueOf(postgres.getPort()))
+          .replace("$DATABASE", postgres.name())
+          .replace("$PORT", String.valueOf(postgres.port()))
           .replace("$CLUSTER", cluster)
           .lines()
           .filter(line -> !line.startsWith("#"))

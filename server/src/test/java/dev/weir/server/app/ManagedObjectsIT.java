@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.client.testing.TestingApi;
+import dev.weir.contracts.testing.TestingPostgresDatabase;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.URI;
@@ -54,13 +54,13 @@ class ManagedObjectsIT {
 
   @Test
   void shouldRevertManualChangesOfEveryKindAndThenWriteNothing() throws IOException {
-    try (EmbeddedPostgres postgres = EmbeddedPostgres.start()) {
+    try (TestingPostgresDatabase postgres = TestingPostgresDatabase.create()) {
       Path secret = Files.createDirectories(node.folder().root().resolve("secrets/owned-crm"));
       Files.writeString(secret.resolve("username"), "postgres");
       Files.writeString(secret.resolve("password"), "unused");
       String connection =
-          "catalogName: owned_crm, type: PostgreSQL, host: 127.0.0.1, database: postgres, requireTls: false, secretRef: {name: owned-crm}, port: "
-              + postgres.getPort();
+          "catalogName: owned_crm, type: PostgreSQL, host: 127.0.0.1, database: %s, requireTls: false, secretRef: {name: owned-crm}, port: %d"
+              .formatted(postgres.name(), postgres.port());
       apply("Connection", "crm-a", connection, "AsSpecified");
       apply("Connection", "crm-b", connection, "AlreadyOwned");
       assertThat(delete("Connection", "crm-a")).contains("default/crm-b adopts it");

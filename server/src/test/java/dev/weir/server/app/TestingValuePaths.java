@@ -10,6 +10,7 @@ import dev.weir.contracts.query.JsonParameters;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.rows.RowBatch;
+import dev.weir.contracts.testing.TestingPostgresDatabase;
 import dev.weir.engine.result.JsonCells;
 import dev.weir.report.file.FileOptions;
 import dev.weir.report.file.ResultFile;
@@ -19,7 +20,6 @@ import dev.weir.types.IcebergTypeMapping;
 import dev.weir.types.PgType;
 import dev.weir.types.SqlType;
 import dev.weir.types.SqlTypeNames;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -100,8 +100,8 @@ final class TestingValuePaths implements AutoCloseable {
   private final CredentialCallOption token;
   private final FlightSqlClient flight;
   private final Connection postgres;
-  private final EmbeddedPostgres referenceServer = EmbeddedPostgres.start();
-  private final Connection reference = referenceServer.getPostgresDatabase().getConnection();
+  private final TestingPostgresDatabase referenceServer = TestingPostgresDatabase.create();
+  private final Connection reference = referenceServer.connect();
 
   TestingValuePaths(TestingLocal local, Path directory) throws Exception {
     this.local = local;

@@ -8,9 +8,14 @@ import static dev.weir.contracts.error.ErrorCode.TRANSACTION_NOT_FOUND;
 import static dev.weir.server.cluster.TestingCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.server.testing.TestingQueryRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -196,13 +201,19 @@ class TransactionIT {
         .rest()
         .meta()
         .putWarehouseSettings(
-            WarehouseSettings.newBuilder().setTransactionIdleTimeoutMillis(1_000).build());
+            WarehouseSettings.newBuilder().setTransactionIdleTimeoutMillis(8_000).build());
     try {
-      TestingSqlSession session = begin("SELECT max(hash(range)) FROM range(1000000000)");
+      TestingSqlSession session = begin();
+      QueryRequest endless =
+          TestingQueryRunner.request(
+                  session.caller(), "SELECT max(hash(range)) FROM range(1000000000000)")
+              .withTimeoutMillis(11_000);
+      assertThat(catchThrowableOfType(WeirException.class, () -> warehouse.run(endless)).code())
+          .isEqualTo(ErrorCode.DEADLINE_EXCEEDED);
 
       assertThat(session.rows("COMMIT")).isEqualTo("[[transaction committed]]");
       session.run("BEGIN");
-      warehouse.advance(Duration.ofSeconds(2));
+      warehouse.advance(Duration.ofSeconds(11));
       session.fails("COMMIT", TRANSACTION_NOT_FOUND);
     } finally {
       warehouse.rest().meta().putWarehouseSettings(WarehouseSettings.getDefaultInstance());

@@ -1,5 +1,6 @@
 package dev.weir.contracts.testing;
 
+import dev.weir.contracts.task.Retries;
 import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
@@ -22,7 +23,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * A real single-node Kafka cluster in a separate process, on loopback. It takes several seconds to
- * start, so tag its tests as long. A module that uses it needs {@code kafka-clients}.
+ * start, so its tests belong to the extended tier. A module that uses it needs {@code
+ * kafka-clients}.
  */
 public final class TestingKafka implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(4);
@@ -119,7 +121,19 @@ public final class TestingKafka implements AutoCloseable {
   /** Creates a topic. */
   public void createTopic(String name, int partitions)
       throws ExecutionException, InterruptedException {
-    admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all().get();
+    Uuid id =
+        admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).topicId(name).get();
+    // The controller has committed the topic, and the broker applies it asynchronously.
+    if (!Retries.getInterruptibly(
+        Retries.whileFalseOrEmpty()
+            .withDelay(Duration.ofMillis(20))
+            .withMaxDuration(START_TIMEOUT)
+            .build(),
+        () ->
+            admin.listTopics().listings().get().stream()
+                .anyMatch(topic -> topic.topicId().equals(id)))) {
+      throw new AssertionError("the broker does not list the topic " + name);
+    }
   }
 
   /** Returns a new producer of strings, which the caller closes. */

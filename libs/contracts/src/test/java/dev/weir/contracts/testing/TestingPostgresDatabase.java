@@ -5,6 +5,7 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -15,10 +16,17 @@ public final class TestingPostgresDatabase implements AutoCloseable {
   private static final String USER = "postgres";
   private static final AtomicInteger DATABASES = new AtomicInteger();
 
+  /** The default is 10 s, and the server starts while other test JVMs compete for the cores. */
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+
   // EmbeddedPostgres creates and deletes its own data directory.
   private static final SharedServer<EmbeddedPostgres> SERVER =
       new SharedServer<>(
-          directory -> EmbeddedPostgres.builder().setPort(TestingPorts.findFree()).start(),
+          directory ->
+              EmbeddedPostgres.builder()
+                  .setPort(TestingPorts.findFree())
+                  .setPGStartupWait(START_TIMEOUT)
+                  .start(),
           EmbeddedPostgres::close);
 
   private final String name = "weir" + DATABASES.incrementAndGet();

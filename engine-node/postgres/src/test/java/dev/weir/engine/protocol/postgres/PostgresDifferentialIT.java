@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
 import dev.weir.contracts.config.PostgresConfig;
+import dev.weir.contracts.testing.TestingPostgresDatabase;
 import dev.weir.engine.testing.TestingNode;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ class PostgresDifferentialIT {
 
   private static TestingNode node;
   private static TestingPostgresServer server;
-  private static EmbeddedPostgres reference;
+  private static TestingPostgresDatabase reference;
   private static TestingPgClient weir;
   private static TestingPgClient postgres;
 
@@ -49,8 +49,8 @@ class PostgresDifferentialIT {
     node = TestingNode.withStatements(folder);
     server = new TestingPostgresServer(node, PostgresConfig.defaults(0), hooks -> hooks);
     weir = TestingPgClient.signIn(server.port(), TestingPostgresServer.ADA);
-    reference = EmbeddedPostgres.start();
-    postgres = new TestingPgClient(reference.getPort()).startup("postgres", "postgres");
+    reference = TestingPostgresDatabase.create();
+    postgres = new TestingPgClient(reference.port()).startup("postgres", reference.name());
     assertThat(postgres.untilReady()).endsWith("Z I");
   }
 
