@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Samples the command lines of this machine's processes, which all local users can read. */
+/** Samples the command lines of this JVM's descendants, which all local users can read. */
 final class ProcessCommandLines {
   private ProcessCommandLines() {}
 
@@ -14,7 +14,8 @@ final class ProcessCommandLines {
     Set<String> seen = ConcurrentHashMap.newKeySet();
     CompletableFuture<T> running = CompletableFuture.supplyAsync(action);
     while (!running.isDone()) {
-      ProcessHandle.allProcesses()
+      ProcessHandle.current()
+          .descendants()
           .forEach(process -> process.info().commandLine().ifPresent(seen::add));
     }
     running.join();

@@ -24,7 +24,6 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A Warehouse and its {@code default} ComputeCluster, running on pods in one namespace. */
 final class Stack {
@@ -147,20 +146,44 @@ final class Stack {
   }
 
   /**
-   * Returns the resource versions of the Warehouse and the ComputeCluster, which change on every
-   * write.
+   * Returns what only a change of the resources alters. The ComputeCluster's version is not part of
+   * it, because its status reports recent queries with a delay.
    */
-  Map<String, String> versions() {
-    return Stream.of(
-            client.resources(Warehouse.class).inNamespace(namespace).withName(WAREHOUSE).require(),
-            client
-                .resources(ComputeCluster.class)
-                .inNamespace(namespace)
-                .withName(CLUSTER)
-                .require())
-        .collect(
-            Collectors.toMap(
-                HasMetadata::getKind, resource -> resource.getMetadata().getResourceVersion()));
+  List<Object> resourceState() {
+    ComputeCluster compute =
+        client.resources(ComputeCluster.class).inNamespace(namespace).withName(CLUSTER).require();
+    return List.of(
+        client
+            .resources(Warehouse.class)
+            .inNamespace(namespace)
+            .withName(WAREHOUSE)
+            .require()
+            .getMetadata()
+            .getResourceVersion(),
+        compute.getMetadata().getGeneration(),
+        compute.getStatus().conditions());
+  }
+
+  /** Replaces a component's only pod with one on the given node. */
+  void move(String component, String node) {
+    List<String> others =
+        operated.cluster().nodes().stream().filter(each -> !each.equals(node)).toList();
+    others.forEach(each -> cordon(each, true));
+    try {
+      client.resource(pods(component).getFirst()).withTimeout(3, TimeUnit.MINUTES).delete();
+      awaitElsewhere(component, others);
+    } finally {
+      others.forEach(each -> cordon(each, false));
+    }
+  }
+
+  private void cordon(String node, boolean cordoned) {
+    client
+        .nodes()
+        .withName(node)
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"spec\":{\"unschedulable\":" + cordoned + "}}");
   }
 
   /** Returns the node on which a component's first pod runs. */

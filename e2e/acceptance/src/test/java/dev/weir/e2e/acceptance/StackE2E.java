@@ -174,7 +174,7 @@ class StackE2E {
               return printed;
             });
     assertThat(arguments)
-        .anyMatch(line -> line.contains("sql --url http://127.0.0.1:"))
+        .anyMatch(line -> line.contains("WeirCli sql " + count))
         .noneMatch(line -> line.contains(stack.adminToken()));
     assertThat(plugin.run("-n", NAMESPACE, "sql", "--", "--format", "csv", count))
         .endsWith("n\n1000\n");
@@ -197,7 +197,7 @@ class StackE2E {
   @Order(25)
   void shouldWriteAndRestartNothingWhenTheOperatorRestarts() throws Exception {
     Map<String, String> pods = stack.pods();
-    Map<String, String> versions = stack.versions();
+    List<Object> state = stack.resourceState();
 
     operated.killOperator();
 
@@ -207,7 +207,7 @@ class StackE2E {
         "weir_operator_reconciles_total", "kind=\"ComputeCluster\",outcome=\"succeeded\"");
     assertThat(operator.metric("weir_operator_writes_total")).isEmpty();
     assertThat(operator.metric("weir_operator_errors_total")).isEmpty();
-    assertThat(stack.versions()).isEqualTo(versions);
+    assertThat(stack.resourceState()).isEqualTo(state);
     assertThat(stack.pods()).isEqualTo(pods);
   }
 
@@ -470,7 +470,9 @@ class StackE2E {
   void shouldReportCatalogQuorumLossAndRecover() throws Exception {
     assumeTrue(
         cluster.controlsPower(), "NOT TESTED: the power of this cluster's nodes cannot be cut");
-    String retained = stack.node("web");
+    // A web pod stays ready without meta, but not without the metadata DB.
+    String retained = stack.node("database");
+    stack.move("web", retained);
     List<String> lost = cluster.nodes().stream().filter(node -> !node.equals(retained)).toList();
     try (InsertLoad inserts = new InsertLoad(stack::web, 300_000)) {
       inserts.awaitMore(5);
