@@ -5,7 +5,7 @@ import { formatEntry, readLogs } from './log.mjs';
 import { execute } from './process.mjs';
 
 /** Tests often wait for servers, so two cores need three jobs to stay busy. */
-const SLOTS = 3;
+export const SLOTS = 3;
 
 /**
  * @typedef {object} Job One process that runs tests.

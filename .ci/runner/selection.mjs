@@ -1,6 +1,8 @@
 // Assigns suites to tiers, shards and jobs. Pure and deterministic, so that all machines compute the same shards.
 /** @import { Shard, Tier } from './options.mjs' */
 /** @import { Suite } from './project.mjs' */
+import { SLOTS } from './jobs.mjs';
+
 /** @typedef {Suite & {seconds: number}} TimedSuite */
 
 /** Shorter modules share a Maven process, whose start costs several seconds. */
@@ -39,11 +41,13 @@ export const totalSeconds = (items) => items.reduce((sum, { seconds }) => sum + 
 
 /**
  * Returns the scheduler slots that a job occupies. On a busy host, pods miss their probes, and Trino fails the
- * queries of a worker that does not respond for 20 s.
+ * queries of a worker that does not respond for 20 s. The long pod tests saturate two cores, so they run alone.
  * @param {Suite[]} job
  */
-export const slots = (job) =>
-  job.some((suite) => suite.kind === 'E2E' || matches('TrinoProcessesIT', suite)) ? 2 : 1;
+export function slots(job) {
+  if (job.some(({ kind, long }) => kind === 'E2E' && long === 'all')) return SLOTS;
+  return job.some((suite) => suite.kind === 'E2E' || matches('TrinoProcessesIT', suite)) ? 2 : 1;
+}
 
 /**
  * Returns one shard, by longest-processing-time-first scheduling. Pod tests are distributed first, because
@@ -53,7 +57,9 @@ export const slots = (job) =>
 export function selectShard(suites, { index, count }) {
   /** @type {TimedSuite[][]} */
   const shards = Array.from({ length: count }, () => []);
-  for (const suite of suites.toSorted((a, b) => slots([b]) - slots([a]) || b.seconds - a.seconds)) {
+  /** @param {Suite} suite */
+  const pods = ({ kind }) => Number(kind === 'E2E');
+  for (const suite of suites.toSorted((a, b) => pods(b) - pods(a) || b.seconds - a.seconds)) {
     shards.reduce((least, shard) => (totalSeconds(shard) < totalSeconds(least) ? shard : least)).push(suite);
   }
   return shards[index - 1];

@@ -4,7 +4,15 @@ import { formatEntry, parseLog } from './log.mjs';
 import { withSubmodules } from './maven.mjs';
 import { parseOptions } from './options.mjs';
 import { findSuites, parseSuites, readList, WEB_APP } from './project.mjs';
-import { groupIntoJobs, isInTier, matches, selectShard, tagOptions, totalSeconds } from './selection.mjs';
+import {
+  groupIntoJobs,
+  isInTier,
+  matches,
+  selectShard,
+  slots,
+  tagOptions,
+  totalSeconds,
+} from './selection.mjs';
 import { expectedSeconds, parseTimes, TIMES_FILE, updateTimes } from './times.mjs';
 
 const extended = readList('.ci/extended.txt');
@@ -131,4 +139,11 @@ test('invalid options are rejected', () => {
 
 test('a module is selected or excluded with its submodules', () => {
   assert.match(withSubmodules('web,!:engine-node'), /^web,!engine-node,!engine-node\/analyzer,/);
+});
+
+test('runs the long pod tests alone, and those of CI beside one other job', () => {
+  /** @param {string} name */
+  const slotsOf = (name) => slots(findSuites().filter((suite) => suite.name.endsWith(name)));
+
+  assert.deepEqual(['StreamKillE2E', 'PodAcceptanceE2E', 'ArchiveAcceptanceIT'].map(slotsOf), [3, 2, 1]);
 });
