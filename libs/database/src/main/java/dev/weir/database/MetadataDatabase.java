@@ -36,10 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class MetadataDatabase implements AutoCloseable {
   private static final Duration CONNECTION_WAIT_MAX = Duration.ofSeconds(30);
   private static final int VALIDATION_TIMEOUT_SECONDS = 5;
-  private static final RetryPolicy<Object> DEADLOCKS =
-      Retries.when(SQLException.class, DatabaseFailures::isInnoDbDeadlock)
-          .withMaxAttempts(10)
-          .build();
+  private static final RetryPolicy<Object> ABORTED =
+      Retries.when(SQLException.class, DatabaseFailures::isRepeatable).withMaxAttempts(10).build();
 
   private final AgroalDataSource dataSource;
   private final DatabaseKind kind;
@@ -60,7 +58,7 @@ public final class MetadataDatabase implements AutoCloseable {
   /** A unit of work in a transaction. An exception rolls the transaction back. */
   @FunctionalInterface
   public interface Work<T> {
-    /** Runs the work. It must not commit or roll back, and may run again after a deadlock. */
+    /** Runs the work. It must not commit or roll back, and may run again after a rollback. */
     T run(Connection connection) throws SQLException;
   }
 
@@ -150,11 +148,11 @@ public final class MetadataDatabase implements AutoCloseable {
   /**
    * Runs {@code work} in a transaction and commits it. InnoDB also locks rows and gaps that a
    * statement only examines, so transactions on different rows can deadlock. It then rolls one of
-   * them back, which runs again.
+   * them back, which runs again. So does work whose prepared statement a migration has invalidated.
    */
   public <T> T transact(Work<T> work) {
     try {
-      return Retries.get(DEADLOCKS, () -> transactOnce(work));
+      return Retries.get(ABORTED, () -> transactOnce(work));
     } catch (SQLException e) {
       throw DatabaseFailures.translate(e);
     }

@@ -62,13 +62,13 @@ public final class DatabaseDump {
 
   /** Writes all tables as of one point in time, while the database remains in use. */
   public static void write(MetadataDatabase database, Path file) throws IOException {
-    try (OutputStream plain = Files.newOutputStream(file);
-        OutputStream out = new GZIPOutputStream(plain, BUFFER_BYTES);
-        JsonGenerator json = JSON.createGenerator(out)) {
+    try {
       database.transact(
           connection -> {
             beginSnapshot(database.kind(), connection);
-            try {
+            try (OutputStream plain = Files.newOutputStream(file);
+                OutputStream out = new GZIPOutputStream(plain, BUFFER_BYTES);
+                JsonGenerator json = JSON.createGenerator(out)) {
               writeTables(connection, json);
             } catch (IOException e) {
               throw new UncheckedIOException(e);

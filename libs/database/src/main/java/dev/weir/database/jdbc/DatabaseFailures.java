@@ -8,6 +8,8 @@ import java.sql.SQLException;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.mariadb.jdbc.export.MaxAllowedPacketException;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
 
 /** Translates JDBC failures of the metadata database to {@link WeirException}. */
 public final class DatabaseFailures {
@@ -28,9 +30,15 @@ public final class DatabaseFailures {
 
   private DatabaseFailures() {}
 
-  /** Returns whether InnoDB has rolled back the transaction to resolve a deadlock. */
-  public static boolean isInnoDbDeadlock(SQLException failure) {
-    return failure.getErrorCode() == MYSQL_DEADLOCK;
+  /**
+   * Returns whether a transaction was aborted by an InnoDB deadlock, or by a PostgreSQL statement
+   * whose columns a newer pod has migrated. The driver then prepares that statement again.
+   */
+  public static boolean isRepeatable(SQLException failure) {
+    return failure.getErrorCode() == MYSQL_DEADLOCK
+        || (failure instanceof PSQLException postgres
+            && postgres.getServerErrorMessage() instanceof ServerErrorMessage error
+            && "RevalidateCachedQuery".equals(error.getRoutine()));
   }
 
   private static boolean isPacketTooLarge(SQLException failure) {
