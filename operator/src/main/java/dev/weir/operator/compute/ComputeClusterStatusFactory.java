@@ -246,17 +246,18 @@ final class ComputeClusterStatusFactory {
   /**
    * Returns the time of the cluster's last query. The time is computed from unsynchronized clocks
    * and varies slightly between reconciles, so the stored value is kept if the new value is close
-   * to it.
+   * to it. It is also kept if it is later, because a restarted gateway has forgotten its queries.
    */
   private @Nullable String lastQueryTime(@Nullable AggregateDemand demand) {
     String known = before == null ? null : before.lastQueryTime();
-    if (demand == null || !demand.asked()) {
+    Duration since = demand == null ? null : demand.sinceQuery();
+    if (since == null) {
       return known;
     }
-    Instant last = now.minus(demand.idle()).truncatedTo(ChronoUnit.SECONDS);
+    Instant last = now.minus(since).truncatedTo(ChronoUnit.SECONDS);
     boolean same =
         known != null
-            && Duration.between(Instant.parse(known), last).abs().compareTo(TIME_TOLERANCE) <= 0;
+            && Duration.between(Instant.parse(known), last).compareTo(TIME_TOLERANCE) <= 0;
     return same ? known : last.toString();
   }
 

@@ -102,12 +102,12 @@ final class GatewayStream implements AutoCloseable {
             demand.getQueued(),
             demand.getRunning(),
             Duration.ofMillis(demand.getIdleMillis()),
-            demand.getAsked(),
+            demand.getAsked() ? Duration.ofMillis(demand.getIdleMillis()) : null,
             true);
       }
     }
     return new AggregateDemand(
-        0, 0, Duration.ofMillis(last.report().getUptimeMillis()), false, true);
+        0, 0, Duration.ofMillis(last.report().getUptimeMillis()), null, true);
   }
 
   @Override

@@ -89,21 +89,10 @@ final class WarehouseFeed implements AutoCloseable {
     if (!known) {
       return AggregateDemand.UNKNOWN;
     }
-    int queued = 0;
-    int running = 0;
-    Duration idle = null;
-    boolean everQueried = false;
-    boolean complete = true;
-    for (GatewayStream stream : streams.values()) {
-      AggregateDemand demand = stream.of(cluster);
-      queued += demand.queued();
-      running += demand.running();
-      everQueried |= demand.asked();
-      complete &= demand.complete();
-      idle = idle == null || demand.idle().compareTo(idle) < 0 ? demand.idle() : idle;
-    }
-    return new AggregateDemand(
-        queued, running, idle == null ? Duration.ZERO : idle, everQueried, complete);
+    return streams.values().stream()
+        .map(stream -> stream.of(cluster))
+        .reduce(AggregateDemand::plus)
+        .orElseGet(() -> new AggregateDemand(0, 0, Duration.ZERO, null, true));
   }
 
   @Override

@@ -16,11 +16,11 @@ class ScalingRuleTest {
   private static final Autoscaling SETTINGS = new Autoscaling(0, 4, 4, "10m", null);
 
   private static AggregateDemand demand(int queued, int running) {
-    return new AggregateDemand(queued, running, Duration.ZERO, true, true);
+    return new AggregateDemand(queued, running, Duration.ZERO, null, true);
   }
 
   private static AggregateDemand idle(Duration idle) {
-    return new AggregateDemand(0, 0, idle, true, true);
+    return new AggregateDemand(0, 0, idle, null, true);
   }
 
   private static int nodes(int now, AggregateDemand demand, @Nullable Integer peak) {
@@ -73,11 +73,11 @@ class ScalingRuleTest {
 
   @Test
   void shouldNotScaleDownWhileAGatewayIsNotReporting() {
-    AggregateDemand partly = new AggregateDemand(0, 0, Duration.ofHours(1), true, false);
+    AggregateDemand partly = new AggregateDemand(0, 0, Duration.ofHours(1), null, false);
     assertThat(nodes(3, partly, 0)).isEqualTo(3);
     assertThat(nodes(3, AggregateDemand.UNKNOWN, 0)).isEqualTo(3);
     // Scale up even if a gateway has not reported its demand.
-    assertThat(nodes(1, new AggregateDemand(9, 0, Duration.ZERO, true, false), 0)).isEqualTo(3);
+    assertThat(nodes(1, new AggregateDemand(9, 0, Duration.ZERO, null, false), 0)).isEqualTo(3);
   }
 
   @Test

@@ -18,7 +18,7 @@ public final class TestingDecisions {
   /** Returns the node counts of a cluster that is idle for five minutes, busy, and overloaded. */
   public static List<Integer> nodes(Autoscaling settings) {
     return List.of(0, 3, TOO_MANY).stream()
-        .map(queries -> new AggregateDemand(0, queries, Duration.ofMinutes(5), true, true))
+        .map(queries -> new AggregateDemand(0, queries, Duration.ofMinutes(5), null, true))
         .map(demand -> ScalingRule.decide(settings, 1, demand, 0).nodes())
         .toList();
   }
