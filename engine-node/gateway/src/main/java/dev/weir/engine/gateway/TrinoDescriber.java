@@ -49,9 +49,11 @@ final class TrinoDescriber {
     int parameters = trino.client().check(context, statement, resolution);
     boolean check = !SQL_CLIENTS.contains(context.origin().kind());
     int lost = 0;
+    Duration delay = Duration.ZERO;
     while (true) {
       Cluster cluster = clusters.find(limits.name());
       try {
+        Thread.sleep(delay);
         if (cluster.nodes().getAsInt() == 0) {
           if (check) {
             return withoutColumns(resolution, parameters);
@@ -68,6 +70,7 @@ final class TrinoDescriber {
         NodeLostException node = trino.lost(definition, e, false);
         lost += node.node() == null ? 0 : 1;
         SelectExecution.requireRetryable(node, lost, false);
+        delay = e.retryDelay();
       } catch (InterruptedException e) {
         throw WeirException.interrupted("the statement was interrupted", e);
       }

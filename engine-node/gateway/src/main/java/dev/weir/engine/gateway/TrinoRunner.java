@@ -200,7 +200,12 @@ public final class TrinoRunner implements StatementRunner {
       TrinoPage page;
       try {
         watcher.canceller().enterWait();
-        page = query.next();
+        try {
+          page = query.next();
+        } catch (TrinoLostException e) {
+          Thread.sleep(e.retryDelay());
+          throw e;
+        }
       } catch (InterruptedException e) {
         throw QueryWaits.interrupted(watcher.canceller());
       } finally {

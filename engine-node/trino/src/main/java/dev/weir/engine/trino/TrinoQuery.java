@@ -89,11 +89,9 @@ public final class TrinoQuery implements AutoCloseable {
             .path("message")
             .asText(error.path("errorName").asText())
             .replace(headers.get("X-Trino-User"), "…");
-    if (error.path("errorName").asText().equals("NO_NODES_AVAILABLE")) {
-      Thread.sleep(NODE_LIST_INTERVAL);
-    }
     if (TrinoErrors.isTransient(error)) {
-      throw new TrinoLostException(message, true, null);
+      boolean unlisted = error.path("errorName").asText().equals("NO_NODES_AVAILABLE");
+      throw new TrinoLostException(message, unlisted ? NODE_LIST_INTERVAL : Duration.ZERO);
     }
     throw errors.convert(error, message);
   }
