@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param nodeId this node's ID
  * @param leaderId the leader's ID; empty while there is no leader
- * @param peerIds the IDs of all members, including this node
+ * @param peerIds the IDs of all members; during a change, those of both configurations
  * @param appliedIndex index of the last applied log entry
  * @param term the current Raft term
  */

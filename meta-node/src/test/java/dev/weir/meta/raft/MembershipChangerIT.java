@@ -9,9 +9,15 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.Mutation;
 import dev.weir.meta.state.v1.Transaction;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.protocol.RaftPeer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +37,36 @@ class MembershipChangerIT {
   @Tag("long")
   void shouldGrowAndShrinkRepeatedlyUnderManyWrites() throws Exception {
     changeMembersUnderWrites(32, SNAPSHOT_EVERY_ENTRIES, 500, 3, 5, 3, 5);
+  }
+
+  @Test
+  void shouldReportALeavingMemberUntilItsRemovalIsComplete() throws Exception {
+    try (TestingGroup group = TestingGroup.startOne(folder, 2, SNAPSHOT_EVERY_ENTRIES, 3_000)) {
+      // Given a joint configuration that is newer than the log, and that n1 never acknowledges
+      TestingGroup.retryUntilAvailable(() -> read(group.node(0).orElseThrow()));
+      group.stop(0);
+      List<RaftPeerProto> both =
+          RaftSettings.peers(group.first(2)).stream().map(RaftPeer::getRaftPeerProto).toList();
+      LogEntryProto joint =
+          LogEntryProto.newBuilder()
+              .setTerm(1)
+              .setIndex(1_000)
+              .setConfigurationEntry(
+                  RaftConfigurationProto.newBuilder()
+                      .addAllOldPeers(both)
+                      .addPeers(both.getFirst()))
+              .build();
+      Files.write(
+          RaftSettings.storage(group.dataFolder(0)).resolve("current/raft-meta.conf"),
+          joint.toByteArray());
+
+      // When
+      group.start(0);
+
+      // Then
+      assertThat(group.node(0).orElseThrow().status().peerIds())
+          .containsExactlyInAnyOrder("n0", "n1");
+    }
   }
 
   /**
