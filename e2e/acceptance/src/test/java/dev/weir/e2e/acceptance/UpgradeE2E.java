@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.dist.WeirImages;
 import dev.weir.operator.runtime.Eventually;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.net.URI;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +32,13 @@ class UpgradeE2E {
   private final KubernetesClient client = operated.client();
   private final Stack stack = new Stack(operated, NAMESPACE);
   private final Semaphore writer = new Semaphore(1);
+
+  @AfterEach
+  void leave() {
+    Installation.install(operated.cluster(), operated.binaries(), client, operated.npm().address());
+    Installation.deleteNamespace(client, NAMESPACE);
+    Installation.deleteNamespace(client, NAMESPACE + "-services");
+  }
 
   @Test
   void shouldFailNoRequestAndLoseNoRow() throws Exception {
@@ -112,8 +121,6 @@ class UpgradeE2E {
           .extracting(row -> row.get(0).asLong())
           .containsExactlyElementsOf(written);
     }
-    Installation.deleteNamespace(client, NAMESPACE);
-    services.delete();
     assertThat(Stream.of(charts, queries, inserts).flatMap(load -> load.failures().stream()))
         .isEmpty();
   }
@@ -136,20 +143,22 @@ class UpgradeE2E {
   /** Waits until every pod is ready and runs the image whose reference ends with {@code suffix}. */
   private void awaitImage(String suffix) {
     for (String component : List.of("meta", "gateway", "web", "worker", "compute")) {
-      stack.await(
-          pods ->
-              pods.size() == (component.equals("meta") ? 3 : 1)
-                  && pods.stream()
-                      .allMatch(
-                          pod ->
-                              Readiness.isPodReady(pod)
-                                  && pod.getSpec()
-                                      .getContainers()
-                                      .getFirst()
-                                      .getImage()
-                                      .endsWith(suffix)),
-          component);
+      int replicas = component.equals("meta") ? 3 : 1;
+      // Pods are replaced one at a time, and the timeout of a wait is that of one pod.
+      for (int ordinal = 0; ordinal < replicas; ordinal++) {
+        int replaced = ordinal;
+        stack.await(
+            pods ->
+                pods.size() == replicas
+                    && pods.stream().filter(pod -> runs(pod, suffix)).count() > replaced,
+            component);
+      }
     }
     stack.awaitReady();
+  }
+
+  private static boolean runs(Pod pod, String imageSuffix) {
+    return Readiness.isPodReady(pod)
+        && pod.getSpec().getContainers().getFirst().getImage().endsWith(imageSuffix);
   }
 }

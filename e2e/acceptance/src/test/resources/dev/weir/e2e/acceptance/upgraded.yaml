@@ -4,7 +4,8 @@ kind: Warehouse
 metadata: {name: weir}
 spec:
   storage: {s3: {endpoint: "S3_URL", bucket: example-lake, secretRef: {name: lake-s3}}}
-  database: {external: {url: "POSTGRES_URL", secretRef: {name: lake-postgres}}}
+  # The upgrade guide recommends this parameter for the earlier release.
+  database: {external: {url: "POSTGRES_URL?prepareThreshold=0", secretRef: {name: lake-postgres}}}
   redis: {external: {url: "REDIS_URL", secretRef: {name: lake-redis}}}
   meta: {replicas: 3}
   worker: {replicasMin: 1, replicasMax: 1}
