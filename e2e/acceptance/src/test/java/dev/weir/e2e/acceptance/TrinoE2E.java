@@ -90,6 +90,7 @@ class TrinoE2E {
   private URI web;
   private AcceptanceRestClient admin;
   private double roundSeconds = 1;
+  private double wakeSeconds;
   private int scans;
 
   @BeforeAll
@@ -161,6 +162,7 @@ class TrinoE2E {
     JsonNode rows = admin.rows(id);
 
     // Then
+    wakeSeconds = operated.seconds() - begun;
     operated.printDuration("suspended Trino cluster to the result of Q9", begun);
     assertThat(
             rows.valueStream()
@@ -194,7 +196,8 @@ class TrinoE2E {
     stack.awaitPods(WORKER, 1);
     calibrate();
     String first = pods.names(WORKER).getFirst();
-    Scan scan = scan(80);
+    // One worker needs about half the time that the whole cluster needed to start.
+    Scan scan = scan(Math.max(80, wakeSeconds));
     String query = awaitTask(first);
 
     // When
@@ -303,7 +306,7 @@ class TrinoE2E {
     return operated.seconds() - begun;
   }
 
-  private Scan scan(int workerSeconds) throws Exception {
+  private Scan scan(double workerSeconds) throws Exception {
     return scanRounds((int) Math.clamp(workerSeconds / roundSeconds, 1, 10_000));
   }
 
