@@ -3,6 +3,7 @@ package dev.weir.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.warehouse.Warehouse;
@@ -146,8 +147,8 @@ final class Stack {
   }
 
   /**
-   * Returns what only a change of the resources alters. The ComputeCluster's version is not part of
-   * it, because its status reports recent queries with a delay.
+   * Returns the Warehouse's resource version, and the ComputeCluster's generation and status. Query
+   * statistics are omitted, because the status reports them with a delay.
    */
   List<Object> resourceState() {
     ComputeCluster compute =
@@ -161,7 +162,10 @@ final class Stack {
             .getMetadata()
             .getResourceVersion(),
         compute.getMetadata().getGeneration(),
-        compute.getStatus().conditions());
+        client
+            .getKubernetesSerialization()
+            .convertValue(compute.getStatus(), ObjectNode.class)
+            .remove(List.of("runningQueries", "queuedQueries", "lastQueryTime")));
   }
 
   /** Replaces a component's only pod with one on the given node. */
