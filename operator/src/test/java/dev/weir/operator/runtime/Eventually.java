@@ -21,6 +21,11 @@ public final class Eventually {
 
   /** Returns once the assertion passes. */
   public static void holds(Assertion assertion) throws Exception {
+    holds(Duration.ofMillis(PAUSE_MILLIS), assertion);
+  }
+
+  /** Like {@link #holds(Assertion)}, for an assertion that is expensive to repeat. */
+  public static void holds(Duration pause, Assertion assertion) throws Exception {
     Instant end = Instant.now().plus(TIMEOUT);
     while (true) {
       try {
@@ -32,7 +37,7 @@ public final class Eventually {
         if (Instant.now().isAfter(end)) {
           throw e;
         }
-        Thread.sleep(PAUSE_MILLIS);
+        Thread.sleep(pause);
       }
     }
   }

@@ -56,6 +56,9 @@ class StreamKillE2E {
   private static final String HISTORY = "copy.pgbench_history";
   private static final List<String> ALWAYS_CHANGING = List.of(HISTORY, "from_kafka", "from_api");
 
+  /** Frequent queries would take the CPU time that the streams need. */
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
   /** The columns of each replicated table, in SQL that PostgreSQL and DuckDB both accept. */
   private static final Map<String, String> PGBENCH =
       Map.of(
@@ -209,20 +212,18 @@ class StreamKillE2E {
 
   private static void awaitGrowth(AcceptanceRestClient web) throws Exception {
     Map<String, Long> before = new HashMap<>();
-    Eventually.holds(
-        () -> {
-          for (String table : ALWAYS_CHANGING) {
-            long rows = web.sql("SELECT count(*) FROM " + table).path(0).path(0).asLong();
-            before.putIfAbsent(table, rows);
-          }
-        });
+    for (String table : ALWAYS_CHANGING) {
+      Eventually.holds(POLL_INTERVAL, () -> before.put(table, count(web, table)));
+    }
     for (String table : ALWAYS_CHANGING) {
       Eventually.holds(
-          () ->
-              assertThat(web.sql("SELECT count(*) FROM " + table).path(0).path(0).asLong())
-                  .as(table)
-                  .isGreaterThan(before.get(table)));
+          POLL_INTERVAL,
+          () -> assertThat(count(web, table)).as(table).isGreaterThan(before.get(table)));
     }
+  }
+
+  private static long count(AcceptanceRestClient web, String table) throws Exception {
+    return web.sql("SELECT count(*) FROM " + table).path(0).path(0).asLong();
   }
 
   private static Producer<String, String> producer(StreamSourceServers servers) {

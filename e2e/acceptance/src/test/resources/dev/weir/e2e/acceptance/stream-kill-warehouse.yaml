@@ -4,8 +4,14 @@ metadata: {name: weir}
 spec:
   meta: {replicas: 3}
   gateway: {replicas: 2}
-  # A container's first process cannot be sent SIGKILL from inside the container.
-  podTemplate: {spec: {shareProcessNamespace: true}}
+  podTemplate:
+    spec:
+      # A container's first process cannot be sent SIGKILL from inside the container.
+      shareProcessNamespace: true
+      containers:
+        - name: main
+          # The JVMs are killed before their optimizing compiler has repaid its CPU time.
+          env: [{name: JAVA_TOOL_OPTIONS, value: "-XX:TieredStopAtLevel=1"}]
 ---
 apiVersion: weir.dev/v1alpha1
 kind: ComputeCluster
