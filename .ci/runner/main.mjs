@@ -35,7 +35,7 @@ async function main(options) {
   delete process.env.WEIR_TEST_NO_SUMMARY;
   selectCluster(options);
   const modules = await selectModules(options);
-  const groups = groupIntoJobs(selectSuites(modules, options));
+  const groups = groupIntoJobs(selectSuites(modules, options), options.tier);
   if (flags.has('list')) {
     for (const { seconds, module, name } of groups.flat()) console.log(`${seconds}\t${module}\t${name}`);
     return 0;

@@ -110,7 +110,7 @@ export function classesJob(suites, { tier, maven }) {
   const certain = suites.filter(({ long }) => long === 'none' || tier === 'long' || tier === 'all');
   return {
     name: modules.join(', '),
-    slots: slots(suites),
+    slots: slots(suites, tier),
     command: testCommand(modules, names, [...tagOptions(tier, suites), ...maven]),
     expected: filtered ? [] : certain.map(({ name }) => name),
   };

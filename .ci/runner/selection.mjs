@@ -42,10 +42,11 @@ export const totalSeconds = (items) => items.reduce((sum, { seconds }) => sum + 
 /**
  * Returns the scheduler slots that a job occupies. On a busy host, pods miss their probes, and Trino fails the
  * queries of a worker that does not respond for 20 s. The long pod tests saturate two cores, so they run alone.
- * @param {Suite[]} job
+ * @param {Suite[]} job @param {Tier} tier
  */
-export function slots(job) {
-  if (job.some(({ kind, long }) => kind === 'E2E' && long === 'all')) return SLOTS;
+export function slots(job, tier) {
+  const runsLong = tier === 'long' || tier === 'all';
+  if (runsLong && job.some(({ kind, long }) => kind === 'E2E' && long !== 'none')) return SLOTS;
   return job.some((suite) => suite.kind === 'E2E' || matches('TrinoProcessesIT', suite)) ? 2 : 1;
 }
 
@@ -67,9 +68,9 @@ export function selectShard(suites, { index, count }) {
 
 /**
  * Groups suites into jobs, longest first. A module is never split, because its classes share servers.
- * @param {TimedSuite[]} suites
+ * @param {TimedSuite[]} suites @param {Tier} tier
  */
-export function groupIntoJobs(suites) {
+export function groupIntoJobs(suites, tier) {
   const scripts = suites.filter(({ kind }) => kind === 'script');
   const classes = suites.filter(({ kind }) => kind !== 'script');
   /** @type {TimedSuite[][]} */
@@ -81,6 +82,6 @@ export function groupIntoJobs(suites) {
     else jobs.push(added);
   }
   return [...jobs, ...scripts.map((script) => [script])].sort(
-    (a, b) => slots(b) * totalSeconds(b) - slots(a) * totalSeconds(a),
+    (a, b) => slots(b, tier) * totalSeconds(b) - slots(a, tier) * totalSeconds(a),
   );
 }

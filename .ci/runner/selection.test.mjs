@@ -62,7 +62,7 @@ test('each entry of extended.txt names one integration test', () => {
 test('the jobs of all shards run each suite exactly once', () => {
   for (const count of [1, 2, 5, 8, 40]) {
     const shards = Array.from({ length: count }, (_, i) => selectShard(suites, { index: i + 1, count }));
-    assert.deepEqual(names(shards.flatMap(groupIntoJobs).flat()), names(suites));
+    assert.deepEqual(names(shards.flatMap((shard) => groupIntoJobs(shard, 'all')).flat()), names(suites));
   }
 });
 
@@ -75,6 +75,7 @@ test('short modules share a job, and the longest job is first', () => {
   const [suite] = parse({ AIT: 'class AIT {}' });
   const jobs = groupIntoJobs(
     Object.entries({ a: 5, b: 900, c: 5 }).map(([module, seconds]) => ({ ...suite, module, seconds })),
+    'standard',
   );
   assert.deepEqual(
     jobs.map((job) => job.map(({ module }) => module).join()),
@@ -143,7 +144,10 @@ test('a module is selected or excluded with its submodules', () => {
 
 test('runs the long pod tests alone, and those of CI beside one other job', () => {
   /** @param {string} name */
-  const slotsOf = (name) => slots(findSuites().filter((suite) => suite.name.endsWith(name)));
+  const job = (name) => suites.filter((suite) => matches(name, suite));
 
-  assert.deepEqual(['StreamKillE2E', 'PodAcceptanceE2E', 'ArchiveAcceptanceIT'].map(slotsOf), [3, 2, 1]);
+  assert.equal(slots(job('StreamKillE2E'), 'long'), 3);
+  assert.equal(slots(job('PodAcceptanceE2E'), 'all'), 3);
+  assert.equal(slots(job('PodAcceptanceE2E'), 'extended'), 2);
+  assert.equal(slots(job('ArchiveAcceptanceIT'), 'all'), 1);
 });
