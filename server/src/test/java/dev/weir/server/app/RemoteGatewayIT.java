@@ -466,6 +466,31 @@ class RemoteGatewayIT {
   }
 
   @Test
+  void shouldRestartTheQuietPeriodWhenAnAwaitedQueryEnds() throws Exception {
+    Duration quiet = Duration.ofMillis(300);
+    try (GatewayRpcServer leaving = startServer(local);
+        GatewayPods only =
+            new GatewayPods(
+                () -> addresses(List.of(leaving.port())),
+                List::of,
+                RemoteGatewayIT::channel,
+                ComponentToken.of(SECRET))) {
+      QueryHandle query = new RemoteGateway(only, TIMEOUT).submit(TestingQueryRunner.request(LONG));
+      CountDownLatch following = new CountDownLatch(1);
+      try (QueryHandle.Subscription updates = query.follow(status -> following.countDown())) {
+        assertThat(following.await(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(leaving.drain(() -> 0, quiet, quiet.multipliedBy(2))).isFalse();
+
+        long ended = System.nanoTime();
+        near.find(query.id(), TestingQueryRunner.ADMIN).orElseThrow().cancel();
+
+        assertThat(leaving.drain(() -> 0, quiet, TIMEOUT)).isTrue();
+        assertThat(System.nanoTime() - ended).isGreaterThanOrEqualTo(quiet.toNanos());
+      }
+    }
+  }
+
+  @Test
   void shouldTimeOutLongDrain() {
     try (GatewayRpcServer busy = startServer(local)) {
       assertThat(busy.drain(() -> 1, Duration.ZERO, Duration.ofMillis(100))).isFalse();

@@ -2,6 +2,8 @@ package dev.weir.web.server;
 
 import dev.weir.web.server.notebook.LiveRoutes;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
@@ -24,6 +26,7 @@ public class RequestDrain {
 
   private final Duration timeout;
   private int running;
+  private volatile boolean draining;
 
   /**
    * Creates the request drain.
@@ -42,9 +45,20 @@ public class RequestDrain {
   private void count(RoutingContext context) {
     if (!context.request().path().equals(LiveRoutes.PATH)) {
       begin();
+      context.addHeadersEndHandler(headers -> preventReuse(context));
       context.addEndHandler(end -> end());
     }
     context.next();
+  }
+
+  /** The client's next request would race with the shutdown if it used the same connection. */
+  private void preventReuse(RoutingContext context) {
+    if (draining && context.request().version() == HttpVersion.HTTP_2) {
+      // The highest stream ID admits the requests that the client has already sent.
+      context.request().connection().goAway(0, Integer.MAX_VALUE);
+    } else if (draining) {
+      context.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+    }
   }
 
   private synchronized void begin() {
@@ -61,6 +75,7 @@ public class RequestDrain {
    * server afterward.
    */
   synchronized void stop(@Observes ShutdownDelayInitiatedEvent event) {
+    draining = true;
     long deadline = System.nanoTime() + timeout.toNanos();
     try {
       while (running > 0) {

@@ -249,7 +249,6 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
           client.onNext(ready);
           client.onNext(handler.handle(first.getHead(), file));
           client.onCompleted();
-          lastRequestNanos = System.nanoTime();
         });
     return file;
   }
@@ -354,6 +353,8 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
               } catch (RuntimeException | Error e) {
                 fail(client, failure(e));
               } finally {
+                // After a long wait or transfer, the client still needs time for its next request.
+                lastRequestNanos = System.nanoTime();
                 transfers.decrementAndGet();
               }
             });
