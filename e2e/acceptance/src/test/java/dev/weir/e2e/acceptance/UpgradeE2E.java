@@ -2,11 +2,13 @@ package dev.weir.e2e.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.dist.WeirImages;
 import dev.weir.operator.runtime.Eventually;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /**
  * Upgrades release {@code d04b7dca} to this build with Helm, while clients read and write. The test
@@ -32,6 +36,13 @@ class UpgradeE2E {
   private final KubernetesClient client = operated.client();
   private final Stack stack = new Stack(operated, NAMESPACE);
   private final Semaphore writer = new Semaphore(1);
+
+  @RegisterExtension
+  final TestExecutionExceptionHandler diagnostics =
+      (context, failure) -> {
+        System.out.println(PodDiagnostics.of(client, NAMESPACE));
+        throw failure;
+      };
 
   @AfterEach
   void leave() {
@@ -83,7 +94,7 @@ class UpgradeE2E {
             web,
             token,
             (admin, number) ->
-                assertThat(admin.sql("SELECT sum(amount) + " + number + " FROM orders"))
+                assertThat(sql(admin, "SELECT sum(amount) + " + number + " FROM orders"))
                     .hasToString("[[" + (5050 + number) + "]]"));
     SteadyLoad inserts =
         load(
@@ -93,7 +104,7 @@ class UpgradeE2E {
               // One writer at a time, so that a slow host does not pile up conflicting commits.
               if (writer.tryAcquire()) {
                 try {
-                  admin.sql("INSERT INTO written VALUES (" + number + ")");
+                  sql(admin, "INSERT INTO written VALUES (" + number + ")");
                   written.add((long) number);
                 } finally {
                   writer.release();
@@ -116,13 +127,27 @@ class UpgradeE2E {
     // Then
     System.out.printf(
         "FIGURE meanwhile: charts %s; queries %s; %d inserts%n", charts, queries, written.size());
+    assertThat(Stream.of(charts, queries, inserts).flatMap(load -> load.failures().stream()))
+        .isEmpty();
     try (AcceptanceRestClient admin = AcceptanceRestClient.at(web, token)) {
       assertThat(admin.sql("SELECT id FROM written ORDER BY id"))
           .extracting(row -> row.get(0).asLong())
           .containsExactlyElementsOf(written);
     }
-    assertThat(Stream.of(charts, queries, inserts).flatMap(load -> load.failures().stream()))
-        .isEmpty();
+  }
+
+  /**
+   * Submits a statement once. A stopping web pod of the earlier release closes a connection between
+   * two requests without notice, so the result is requested again after that, as by a browser.
+   */
+  private static JsonNode sql(AcceptanceRestClient admin, String statement) throws Exception {
+    String id = admin.submit(statement);
+    try {
+      return admin.rows(id);
+    } catch (IOException closed) {
+      System.out.println("FIGURE reconnected for " + statement + ": " + closed);
+      return admin.rows(id);
+    }
   }
 
   private interface Request {
