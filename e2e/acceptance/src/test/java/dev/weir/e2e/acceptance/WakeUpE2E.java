@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,6 +43,14 @@ class WakeUpE2E {
    * @param result the client has the rows
    */
   private record WakeUp(double scaled, double scheduled, double admitted, double result) {}
+
+  @AfterEach
+  void leave() {
+    for (String namespace : List.of("wake-up", "wake-up-earlier")) {
+      Installation.deleteNamespace(client, namespace);
+      Installation.deleteNamespace(client, namespace + "-services");
+    }
+  }
 
   @Test
   @Timeout(value = 1, unit = TimeUnit.HOURS)
