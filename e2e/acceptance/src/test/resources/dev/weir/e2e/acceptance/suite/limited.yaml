@@ -6,4 +6,4 @@ spec:
   replicas: 1
   cache: { size: 96Mi }
   node: { resources: { requests: { cpu: 100m, memory: 1Gi }, limits: { memory: 1Gi } } }
-  limits: { resultRowsMax: 10, statementTimeout: 20s }
+  limits: { resultRowsMax: 10 }
