@@ -148,6 +148,23 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(21)
+  void shouldStoreNumberParametersOfAnyMagnitude() throws Exception {
+    admin.sql("CREATE TABLE magnitudes (v DOUBLE)");
+    String insert =
+        """
+        {"sql": "INSERT INTO magnitudes VALUES (?), (?), (?)", "parameters": [1e-50, 1.0E7, 1e300]}
+        """;
+
+    admin.rows(admin.call("POST", "/api/v1/queries", insert).path("id").asText());
+
+    assertThat(admin.sql("FROM magnitudes ORDER BY v"))
+        .extracting(row -> row.get(0).asDouble())
+        .containsExactly(1e-50, 1e7, 1e300);
+    admin.sql("DROP TABLE magnitudes");
+  }
+
+  @Test
   @Order(30)
   void shouldServeTheChartsOfADashboard() throws Exception {
     assertThat(

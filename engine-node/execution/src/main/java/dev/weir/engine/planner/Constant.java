@@ -76,14 +76,15 @@ record Constant(Kind kind, String text) {
   }
 
   /**
-   * Converts a parameter or filter value of a request. Returns null for null or an unsupported
-   * type.
+   * Converts a parameter or filter value of a request. Returns null for null, an unsupported type,
+   * or a scale that no DECIMAL has.
    */
   static @Nullable Constant value(@Nullable Object value) {
     return switch (value) {
       case Long number -> new Constant(Kind.NUMBER, number.toString());
       case Integer number -> new Constant(Kind.NUMBER, number.toString());
-      case BigDecimal number -> new Constant(Kind.NUMBER, number.toPlainString());
+      case BigDecimal number when Math.abs(number.scale()) <= 38 ->
+          new Constant(Kind.NUMBER, number.toPlainString());
       case String text -> new Constant(Kind.TEXT, text);
       case Boolean flag -> new Constant(Kind.BOOLEAN, flag.toString());
       case LocalDate date -> new Constant(Kind.TEMPORAL, date.toString());

@@ -246,6 +246,23 @@ class SqlGatewayIT {
   }
 
   @Test
+  void shouldBindNumbersOfAnyScaleOrRefuseThem() {
+    String padded = "1.5" + "0".repeat(40);
+    for (String number :
+        List.of("1.0E7", "1e37", "1e38", "1e-38", "-1e-39", "6.62607015e-34", "0e-50", padded)) {
+      QueryHandle handle =
+          node.run(with("SELECT (?)::VARCHAR", List.of(new BigDecimal(number)), 0));
+
+      assertThat(new BigDecimal(json(handle).replaceAll("[\\[\\]\"]", "")))
+          .isEqualByComparingTo(number);
+    }
+    for (String number : List.of("1e400", "1e-400", "9".repeat(39), "0." + "3".repeat(39))) {
+      assertThatThrownBy(() -> node.run(with("SELECT ?", List.of(new BigDecimal(number)), 0)))
+          .hasMessageContaining("parameter 1 fits neither");
+    }
+  }
+
+  @Test
   void shouldBindParametersOfEveryType() {
     QueryHandle handle =
         node.run(
