@@ -309,6 +309,7 @@
       <allow pkg="(jakarta|io.(quarkus|smallrye|vertx)|org.(eclipse.microprofile|apache.iceberg))" regex="true"/>
       <!-- A compute node serves its probes without Quarkus. -->
       <file name="ComputeProbes"><allow pkg="com.sun.net.httpserver"/></file>
+      <file name="StopSignals"><allow class="sun.misc.Signal"/></file>
       <!-- Configures the logging backend of a process that does not start Quarkus. -->
       <file name="ConsoleLogging"><allow pkg="(java.util.logging|org.jboss.logmanager)" regex="true"/></file>
     </subpackage>

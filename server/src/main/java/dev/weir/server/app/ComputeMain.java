@@ -11,7 +11,7 @@ import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.sql.DriverManager;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +25,8 @@ final class ComputeMain {
 
   private ComputeMain() {}
 
-  /** Runs the node until the process is terminated. Returns only if the node fails to start. */
-  static void run() throws InterruptedException {
+  /** Runs the node until the process is told to stop, and returns the exit code. */
+  static int run() {
     ConsoleLogging.start();
     // As Quarkus sets it for the other roles: Netty allocates chunks of 64 KiB instead of 4 MiB.
     System.setProperty("io.netty.allocator.maxOrder", "3");
@@ -42,9 +42,13 @@ final class ComputeMain {
       String hint = e instanceof WeirException known ? known.hint() : null;
       LOG.error("the compute node failed to start{}", hint == null ? "" : ": " + hint, e);
       TerminationMessage.OF_CONTAINER.record(e);
-      return;
+      return 1;
     }
-    new CountDownLatch(1).await();
+    CompletableFuture<Integer> stop = new CompletableFuture<>();
+    StopSignals.handle(stop::complete);
+    try (lifecycle) {
+      return stop.join();
+    }
   }
 
   /** Initializes the slowest libraries, in the order in which startup and a query need them. */

@@ -23,7 +23,7 @@ public final class WeirServer {
   private WeirServer() {}
 
   /** Starts the server, passing the arguments to Quarkus. */
-  public static void main(String... args) throws InterruptedException {
+  public static void main(String... args) {
     for (String warning : ServerVariables.warnings(System.getenv().keySet())) {
       System.err.println("WARN " + warning);
     }
@@ -36,8 +36,7 @@ public final class WeirServer {
     }
     ComponentHttps.configure(role, System.getenv());
     if (Role.COMPUTE.name().equalsIgnoreCase(role)) {
-      ComputeMain.run();
-      System.exit(1);
+      System.exit(ComputeMain.run());
     }
     Thread.ofPlatform().daemon().name("early").start(() -> startEarly(role));
     Quarkus.run(null, WeirServer::exit, args);

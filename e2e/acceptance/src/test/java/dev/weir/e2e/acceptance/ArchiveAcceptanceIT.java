@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,13 @@ import org.junit.jupiter.api.Test;
 class ArchiveAcceptanceIT extends AcceptanceSuite {
   @Override
   AcceptanceTarget start(Path temporary) throws IOException {
-    return new ArchiveTarget(temporary);
+    return new ArchiveTarget(temporary, Map.of("WEIR_WEB_DRAIN", "25S"));
+  }
+
+  @Test
+  @Order(285)
+  void shouldCommitAWriteDuringShutdown() throws Exception {
+    WriteDuringShutdown.verify(this, (ArchiveTarget) target);
   }
 
   @Test
