@@ -96,7 +96,8 @@ class RemoteGatewayIT {
         new MetaConfig.Listen("127.0.0.1", 0),
         ComponentToken.of(SECRET),
         of.node().gateway(),
-        of.node().uploads());
+        of.node().uploads(),
+        null);
   }
 
   private GatewayPods pods(String token) {

@@ -281,7 +281,11 @@ class RowStreamsIT {
     StandaloneNode node = local.node();
     try (GatewayRpcServer earlier =
             GatewayRpcServer.open(
-                new MetaConfig.Listen("127.0.0.1", 0), SECRET, node.gateway(), node.uploads());
+                new MetaConfig.Listen("127.0.0.1", 0),
+                SECRET,
+                node.gateway(),
+                node.uploads(),
+                null);
         GatewayPods earlierPods = pods(earlier)) {
       RowStreams client = new RemoteRowStreams(earlierPods, Duration.ofMinutes(1));
       RowBatch batch = new RowBatch(ADMIN, "unused", RowBatch.NDJSON, Map.of());

@@ -50,7 +50,8 @@ class ClusterTracingIT {
                 new MetaConfig.Listen("127.0.0.1", 0),
                 ComponentToken.of(WebProcess.SECRET),
                 cluster.gateway().gateway(),
-                CollaborationIT.NO_UPLOADS);
+                CollaborationIT.NO_UPLOADS,
+                null);
         TestingPostgresDatabase postgres = TestingPostgresDatabase.create()) {
       Map<String, String> tracing =
           Map.of(TracingConfig.ENDPOINT, collector.url(), TracingConfig.SAMPLING_RATIO, "0");

@@ -79,7 +79,8 @@ class CollaborationIT {
                 new MetaConfig.Listen("127.0.0.1", 0),
                 ComponentToken.of(WebProcess.SECRET),
                 cluster.gateway().gateway(),
-                NO_UPLOADS);
+                NO_UPLOADS,
+                null);
         TestingPostgresDatabase postgres = TestingPostgresDatabase.create();
         TestingRedis redis = TestingRedis.start(Files.createDirectory(temp.resolve("redis")))) {
       String gateways = "127.0.0.1:" + gateway.port();

@@ -302,7 +302,8 @@ final class TestingRestWarehouse implements AutoCloseable {
               new MetaConfig.Listen("127.0.0.1", 0),
               TOKEN,
               sql(),
-              new LocalUploads(sql(), uploads, data::preview)));
+              new LocalUploads(sql(), uploads, data::preview),
+              null));
     }
   }
 

@@ -104,7 +104,8 @@ public final class ComputeServer implements AutoCloseable {
               .build()
               .start();
       NodeLease lease =
-          NodeLease.start(meta, config, engine.cluster(), server.getPort(), tasks::running, caches);
+          new NodeLease(meta, config, engine.cluster(), server.getPort(), tasks::running, caches)
+              .start();
       return new ComputeServer(config, tasks, endpoint, server, lease);
     } catch (IOException e) {
       tasks.close();

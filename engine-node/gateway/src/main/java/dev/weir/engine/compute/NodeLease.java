@@ -50,7 +50,7 @@ final class NodeLease implements AutoCloseable {
    *
    * @param running supplies the number of queries running on the node
    */
-  private NodeLease(
+  NodeLease(
       MetaServiceBlockingStub meta,
       ComputeConfig config,
       String cluster,
@@ -66,16 +66,9 @@ final class NodeLease implements AutoCloseable {
   }
 
   /** Starts renewing immediately, and continues even while the meta service is unreachable. */
-  static NodeLease start(
-      MetaServiceBlockingStub meta,
-      ComputeConfig config,
-      String cluster,
-      int port,
-      IntSupplier running,
-      Supplier<CacheUsage> caches) {
-    NodeLease lease = new NodeLease(meta, config, cluster, port, running, caches);
-    lease.renewals.startNow();
-    return lease;
+  NodeLease start() {
+    renewals.startNow();
+    return this;
   }
 
   private Duration renew() {

@@ -98,12 +98,13 @@ class NodeLeaseTest {
   }
 
   private NodeLease start() {
-    return NodeLease.start(
-        MetaServiceGrpc.newBlockingStub(channel),
-        CONFIG,
-        "default",
-        7440,
-        () -> 0,
-        () -> new CacheUsage(0, 0, 0, 0, 0, 0));
+    return new NodeLease(
+            MetaServiceGrpc.newBlockingStub(channel),
+            CONFIG,
+            "default",
+            7440,
+            () -> 0,
+            () -> new CacheUsage(0, 0, 0, 0, 0, 0))
+        .start();
   }
 }

@@ -141,7 +141,7 @@ final class ComputeNodePool implements AutoCloseable {
       refreshing.lock();
       try {
         if (System.nanoTime() - refreshedNanos >= FRESH_NANOS) {
-          loadNodes();
+          refresh();
         }
       } finally {
         refreshing.unlock();
@@ -152,14 +152,6 @@ final class ComputeNodePool implements AutoCloseable {
   /** Reloads the node list from the meta service. */
   void refresh() {
     refreshing.lock();
-    try {
-      loadNodes();
-    } finally {
-      refreshing.unlock();
-    }
-  }
-
-  private void loadNodes() {
     try {
       List<ComputeNode> listed =
           meta.withDeadlineAfter(META_MILLIS, TimeUnit.MILLISECONDS)
@@ -176,6 +168,7 @@ final class ComputeNodePool implements AutoCloseable {
               + e.getStatus());
     } finally {
       refreshedNanos = System.nanoTime();
+      refreshing.unlock();
     }
   }
 

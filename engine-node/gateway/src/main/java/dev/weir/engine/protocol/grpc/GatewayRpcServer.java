@@ -17,11 +17,11 @@ import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The gateway's gRPC server for components in other processes. Listens until closed. */
 public final class GatewayRpcServer implements AutoCloseable {
@@ -47,6 +47,7 @@ public final class GatewayRpcServer implements AutoCloseable {
    * Starts the server.
    *
    * @param token the internal token that callers must present
+   * @param rows null to omit the streaming API
    * @param others additional internal services to expose
    * @throws WeirException PORT_IN_USE
    */
@@ -55,29 +56,9 @@ public final class GatewayRpcServer implements AutoCloseable {
       ComponentToken token,
       QueryGateway gateway,
       FileUploads uploads,
-      BindableService... others) {
-    return listen(listen, token, new GatewayRpcService(gateway, uploads), List.of(others));
-  }
-
-  /** Starts a server that also serves the streaming API. */
-  public static GatewayRpcServer open(
-      MetaConfig.Listen listen,
-      ComponentToken token,
-      QueryGateway gateway,
-      FileUploads uploads,
-      RowStreams rows,
+      @Nullable RowStreams rows,
       BindableService... others) {
     GatewayRpcService queries = new GatewayRpcService(gateway, uploads);
-    List<BindableService> services = new ArrayList<>(List.of(others));
-    services.add(new RowRpcService(rows, queries));
-    return listen(listen, token, queries, services);
-  }
-
-  private static GatewayRpcServer listen(
-      MetaConfig.Listen listen,
-      ComponentToken token,
-      GatewayRpcService queries,
-      List<BindableService> others) {
     NettyServerBuilder server =
         NettyServerBuilder.forAddress(
                 new InetSocketAddress(listen.host(), listen.port()),
@@ -88,9 +69,10 @@ public final class GatewayRpcServer implements AutoCloseable {
             .intercept(GrpcTracing.INTERNAL_SERVER)
             .intercept(token.serverInterceptor())
             .addService(queries);
-    for (BindableService other : others) {
-      server.addService(other);
+    if (rows != null) {
+      server.addService(new RowRpcService(rows, queries));
     }
+    List.of(others).forEach(server::addService);
     try {
       return new GatewayRpcServer(server.build().start(), queries);
     } catch (IOException e) {
