@@ -48,6 +48,8 @@ with connect(os.environ["WEIR_TOKEN"]) as connection, connection.cursor() as cur
     cursor.execute("CREATE TABLE adbc_people (id BIGINT, name VARCHAR, PRIMARY KEY (id))")
     cursor.execute("INSERT INTO adbc_people VALUES (1, 'Ada'), (2, 'Grace')")
     cursor.execute("UPDATE adbc_people SET name = 'Grace Hopper' WHERE id = 2")
+    cursor.execute("EXPLAIN SELECT * FROM adbc_people")
+    assert "adbc_people" in str(cursor.fetchall())
     cursor.execute("SELECT * FROM adbc_people ORDER BY id")
     assert cursor.fetch_arrow_table().to_pylist() == [{"id": 1, "name": "Ada"}, {"id": 2, "name": "Grace Hopper"}]
 

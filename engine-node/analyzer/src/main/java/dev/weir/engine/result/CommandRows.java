@@ -1,15 +1,10 @@
 package dev.weir.engine.result;
 
-import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.types.ArrowTypeMapping;
-import dev.weir.types.SqlType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.vector.BigIntVector;
 import org.apache.arrow.vector.BitVector;
@@ -18,9 +13,6 @@ import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.Float8Vector;
 import org.apache.arrow.vector.VarCharVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
-import org.apache.arrow.vector.types.pojo.ArrowType;
-import org.apache.arrow.vector.types.pojo.Field;
-import org.apache.arrow.vector.types.pojo.FieldType;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -36,18 +28,11 @@ public final class CommandRows {
    */
   public static void write(CommandResult result, BufferAllocator allocator, BatchSink sink)
       throws IOException {
-    List<Field> fields = new ArrayList<>();
-    for (ResultColumn column : result.columns()) {
-      ArrowType type = SqlType.of(column.type()).arrow();
-      Map<String, String> name = Map.of(ArrowTypeMapping.TYPE_NAME, column.type());
-      fields.add(
-          new Field(column.name(), new FieldType(column.nullable(), type, null, name), null));
-    }
-    Schema schema = new Schema(fields);
+    Schema schema = ArrowTypeMapping.schemaOf(result.columns());
     try (VectorSchemaRoot root = VectorSchemaRoot.create(schema, allocator)) {
       root.allocateNew();
       for (int row = 0; row < result.rows().size(); row++) {
-        for (int column = 0; column < fields.size(); column++) {
+        for (int column = 0; column < result.columns().size(); column++) {
           set(root.getVector(column), row, result.rows().get(row).get(column));
         }
       }
