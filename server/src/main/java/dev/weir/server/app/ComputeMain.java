@@ -25,7 +25,7 @@ final class ComputeMain {
 
   private ComputeMain() {}
 
-  /** Runs the node until the process is told to stop, and returns the exit code. */
+  /** Runs the node until the process receives a stop signal, and returns the exit code. */
   static int run() {
     ConsoleLogging.start();
     // As Quarkus sets it for the other roles: Netty allocates chunks of 64 KiB instead of 4 MiB.
@@ -35,6 +35,7 @@ final class ComputeMain {
     System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
     Thread.ofPlatform().daemon().name("early").start(ComputeMain::initializeLibraries);
     Lifecycle lifecycle = new Lifecycle();
+    // Covers a failed startup, and a signal during startup.
     Runtime.getRuntime().addShutdownHook(new Thread(lifecycle::close, "shutdown"));
     try {
       start(lifecycle);

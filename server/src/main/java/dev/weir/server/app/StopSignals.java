@@ -14,6 +14,7 @@ import sun.misc.Signal;
  * Iceberg's hook stops the thread pool that every commit needs.
  */
 final class StopSignals {
+  /** Runs last, because Quarkus exits only after startup. A test JVM keeps its own handlers. */
   void onStart(@Observes @Priority(Integer.MAX_VALUE) StartupEvent event) {
     if (LaunchMode.current() == LaunchMode.NORMAL) {
       handle(Quarkus::asyncExit);

@@ -83,7 +83,7 @@ record Constant(Kind kind, String text) {
     return switch (value) {
       case Long number -> new Constant(Kind.NUMBER, number.toString());
       case Integer number -> new Constant(Kind.NUMBER, number.toString());
-      case BigDecimal number when Math.abs(number.scale()) <= 38 ->
+      case BigDecimal number when Math.abs((long) number.scale()) <= 38 ->
           new Constant(Kind.NUMBER, number.toPlainString());
       case String text -> new Constant(Kind.TEXT, text);
       case Boolean flag -> new Constant(Kind.BOOLEAN, flag.toString());
