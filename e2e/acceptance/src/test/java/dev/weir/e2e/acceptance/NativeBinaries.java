@@ -1,17 +1,18 @@
 package dev.weir.e2e.acceptance;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 
 /** Finds machine code in tar files and their jars, by content and whatever the file's name. */
 final class NativeBinaries {
@@ -40,10 +41,7 @@ final class NativeBinaries {
 
   private void scan(String path, InputStream content) throws IOException {
     if (path.endsWith(".jar")) {
-      ZipInputStream jar = new ZipInputStream(new BufferedInputStream(content, 1 << 16));
-      for (ZipEntry entry = jar.getNextEntry(); entry != null; entry = jar.getNextEntry()) {
-        scan(path + "!" + entry.getName(), jar);
-      }
+      scanJar(path, content.readAllBytes());
       return;
     }
     String header = HexFormat.of().formatHex(content.readNBytes(HEADER_BYTES));
@@ -52,6 +50,18 @@ final class NativeBinaries {
           path, Map.of("3e00", "amd64", "b700", "arm64").getOrDefault(header.substring(36), "ELF"));
     } else if (header.matches("(4d5a(90|78)00|c[ef]faedfe|cafebabe0000000[1-9]).*")) {
       found.put(path, "Windows or macOS");
+    }
+  }
+
+  /** Uses the jar's index, so that only the header of each entry is decompressed. */
+  private void scanJar(String path, byte[] content) throws IOException {
+    try (ZipFile jar =
+        ZipFile.builder().setSeekableByteChannel(new SeekableInMemoryByteChannel(content)).get()) {
+      for (ZipArchiveEntry entry : Collections.list(jar.getEntries())) {
+        try (InputStream file = jar.getInputStream(entry)) {
+          scan(path + "!" + entry.getName(), file);
+        }
+      }
     }
   }
 }
