@@ -15,8 +15,8 @@ podDisruptionBudget:
 commonLabels: {}
 commonAnnotations: {}
 
-# The operator image. A digest takes precedence over the tag, and a released chart sets both: to run another tag, also set
-# the digest to "".
+# The operator image. A digest takes precedence over the tag. A released chart pins both images to the digests in its
+# files/digests.yaml, unless you set a tag, a digest or another repository.
 image:
   repository: weir-operator
   tag: "" # defaults to the chart's appVersion

@@ -45,6 +45,17 @@ labels: {{ include "weir.labels" . }}
 {{- toJson $affinity }}
 {{- end }}
 
+{{- /* The digest of an image, or nothing. Takes the root context and the image's values. A released chart has the digests
+       of its images in a file, by repository: as default values, they would override a user's tag or repository. */ -}}
+{{- define "weir.digest" -}}
+{{- $image := last . }}
+{{- if $image.digest }}
+{{- $image.digest }}
+{{- else if not $image.tag }}
+{{- get ((first .).Files.Get "files/digests.yaml" | fromYaml) $image.repository }}
+{{- end }}
+{{- end }}
+
 {{- /* Rejects entries of extraEnv that contradict other values. */ -}}
 {{- define "weir.checkExtraEnv" -}}
 {{- $values := dict

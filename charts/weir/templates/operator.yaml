@@ -62,12 +62,12 @@ spec:
       securityContext: {{ mergeOverwrite $restricted (.Values.podSecurityContext | default dict) | toYaml | nindent 8 }}
       containers:
         - name: operator
-          image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}{{ with .Values.image.digest }}@{{ . }}{{ end }}"
+          image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}{{ with include "weir.digest" (list $ .Values.image) }}@{{ . }}{{ end }}"
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           env:
             - { name: WEIR_IMAGE_REPOSITORY, value: {{ .Values.dataPlane.repository | quote }} }
             - { name: WEIR_IMAGE_TAG, value: {{ .Values.dataPlane.tag | default .Chart.AppVersion | quote }} }
-            {{- with .Values.dataPlane.digest }}
+            {{- with include "weir.digest" (list $ .Values.dataPlane) }}
             - { name: WEIR_IMAGE_DIGEST, value: {{ . | quote }} }
             {{- end }}
             {{- with .Values.dataPlane.pullSecrets }}

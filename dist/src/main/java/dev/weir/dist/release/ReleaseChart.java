@@ -10,6 +10,7 @@ import dev.weir.dist.oci.ImageName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -46,13 +47,7 @@ record ReleaseChart(Path file) {
           Files.copy(file, chart.resolve(checkout.chart().relativize(file)));
         }
       }
-      String values = Files.readString(chart.resolve("values.yaml"));
-      for (ImageLocation image : images) {
-        for (Map.Entry<String, String> value : image.chartValues().entrySet()) {
-          values = withValue(values, value.getKey(), value.getValue());
-        }
-      }
-      Files.writeString(chart.resolve("values.yaml"), values);
+      pinImages(chart, images);
       for (Map.Entry<String, byte[]> document : documents.entrySet()) {
         Files.write(chart.resolve(document.getKey()), document.getValue());
       }
@@ -61,6 +56,22 @@ record ReleaseChart(Path file) {
           .run("package the chart");
     }
     return new ReleaseChart(folder.resolve("weir-" + version + ".tgz"));
+  }
+
+  /**
+   * Makes the images the defaults of a chart directory. The values {@code tag} and {@code digest}
+   * remain empty, so that the templates can recognize a user's.
+   */
+  private static void pinImages(Path chart, List<ImageLocation> images) throws IOException {
+    String values = Files.readString(chart.resolve("values.yaml"));
+    List<String> digests = new ArrayList<>();
+    for (ImageLocation image : images) {
+      String repository = image.name().repository();
+      values = withValue(values, image.image().chartKey() + ".repository", repository);
+      digests.add("\"%s\": \"%s\"".formatted(repository, image.digest()));
+    }
+    Files.writeString(chart.resolve("values.yaml"), values);
+    Files.write(chart.resolve("files/digests.yaml"), digests);
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.weir.operator.install;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.build.HostCommand;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.kind.Kind;
 import dev.weir.operator.config.OperatorConfig;
@@ -371,6 +372,39 @@ class HelmChartIT {
     assertThat(config.imageTag()).isEqualTo(VERSION);
     assertThat(config.imageDigest()).isEqualTo(dataPlane);
     assertThat(config.imagePullSecrets()).containsExactlyInAnyOrder("one", "two");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', '', '', released",
+    "'', other, '', ''",
+    "mirror/weir, '', '', ''",
+    "'', other, own, own"
+  })
+  void shouldUseTheDigestsOfAReleaseOnlyForItsOwnImages(
+      String repository, String tag, String digest, String expected, @TempDir Path release)
+      throws IOException {
+    Map<String, String> digests =
+        Map.of("", "", "released", "sha256:" + "a".repeat(64), "own", "sha256:" + "b".repeat(64));
+    Path chart = release.resolve("weir");
+    HostCommand.of("cp", "-R", Helm.chart(), chart.toString()).run("copy the chart");
+    Files.writeString(
+        chart.resolve("files/digests.yaml"),
+        "{ weir: '%1$s', weir-operator: '%1$s' }".formatted(digests.get("released")));
+    String values =
+        "--set=crds.install=false,KEY.tag=%s,KEY.digest=%s".formatted(tag, digests.get(digest))
+            + (repository.isEmpty() ? "" : ",KEY.repository=" + repository);
+
+    Container container =
+        container(
+            helm.render(
+                chart.toString(),
+                values.replace("KEY", "image"),
+                values.replace("KEY", "dataPlane")));
+
+    assertThat(container.getImage().replaceFirst("^[^@]*@?", "")).isEqualTo(digests.get(expected));
+    assertThat(Objects.toString(config(container).imageDigest(), ""))
+        .isEqualTo(digests.get(expected));
   }
 
   private static Container container(List<HasMetadata> objects) {
