@@ -83,8 +83,9 @@ public final class DeployCommand implements Callable<Integer> {
             ? deployment.load(context.loader().orElseThrow())
             : deployment.push(repository);
     deployment.installOperator(images, helmOptions);
-    List<String> warehouses = operatorOnly ? List.of() : deployment.listWarehouses();
-    if (operatorOnly
+    boolean skipQuickstart = operatorOnly || !deployment.watchesQuickstart();
+    List<String> warehouses = skipQuickstart ? List.of() : deployment.listWarehouses();
+    if (skipQuickstart
         || !(warehouses.isEmpty() || warehouses.equals(List.of(Deployment.QUICKSTART)))) {
       System.out.println(
           "\nThe operator is ready. No resource was applied; see kubectl get warehouses -A.");

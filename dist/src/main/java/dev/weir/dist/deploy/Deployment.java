@@ -44,10 +44,27 @@ public record Deployment(KubeContext context, ImageSet images) {
   /**
    * Checks that the chart accepts options of Helm that set values.
    *
-   * @throws WeirException with Helm's message if it does not
+   * @throws WeirException with Helm's message if it does not, or if the options select images
    */
   public static void checkValues(Checkout checkout, List<String> options) throws IOException {
-    KubeContext.read(
+    // Comparing the output also finds the values in files, and accepts a copy of the defaults.
+    List<String> defaultImages = new ArrayList<>(options);
+    for (WeirImage image : WeirImage.values()) {
+      defaultImages.add(
+          "--set=%1$s.repository=%2$s,%1$s.tag=,%1$s.digest="
+              .formatted(image.chartKey(), image.shortName()));
+    }
+    if (!render(checkout, options).equals(render(checkout, defaultImages))) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "the values set a repository, tag or digest, but this command installs the images that it builds",
+          "Remove them from image and dataPlane, and select a registry with --repository. To run"
+              + " other images, install the chart with Helm.");
+    }
+  }
+
+  private static String render(Checkout checkout, List<String> options) throws IOException {
+    return KubeContext.read(
         HostCommand.of("helm", "template", "weir", checkout.chart().toString())
             .and("--kube-version=" + Checkout.KUBERNETES_VERSION_MIN)
             .and(options.toArray(String[]::new)),
@@ -127,6 +144,19 @@ public record Deployment(KubeContext context, ImageSet images) {
             .formatted(NAMESPACE));
   }
 
+  /** Returns whether the installed operator watches the quickstart's namespace. */
+  public boolean watchesQuickstart() throws IOException {
+    String watched =
+        KubeContext.read(
+                context
+                    .kubectl("get", "deployment/weir-operator", "--namespace=" + NAMESPACE)
+                    .and("-o", "jsonpath={.spec..env[?(@.name=='WEIR_WATCHED_NAMESPACES')].value}"),
+                "read the operator's namespaces",
+                "Check your permissions, or pass --operator-only.")
+            .strip();
+    return watched.isEmpty() || List.of(watched.split(",", -1)).contains("default");
+  }
+
   /** Returns the Warehouses of all namespaces, as {@code NAMESPACE/NAME}. */
   public List<String> listWarehouses() throws IOException {
     String purpose = "list the Warehouses";
@@ -165,7 +195,8 @@ public record Deployment(KubeContext context, ImageSet images) {
         "waiting for the Warehouse and its ComputeCluster",
         "start the quickstart",
         "See kubectl -n default describe warehouses,computeclusters,pods. The quickstart needs a"
-            + " default StorageClass, 1 CPU and 3 GiB of memory.");
+            + " default StorageClass, 1 CPU and 3 GiB of memory. For a private registry, add --set"
+            + " 'dataPlane.pullSecrets={NAME}'.");
   }
 
   private void run(HostCommand command, String step, String purpose, String hint) {
