@@ -70,7 +70,8 @@ public record Checkout(Path root) {
 
   /** Returns the time of the current commit, or the current time if Git does not know it. */
   Instant commitTime() {
-    HostCommand log = HostCommand.of("git", "log", "-1", "--format=%ct").in(root);
+    HostCommand log =
+        HostCommand.of("git", "log", "-1", "--no-show-signature", "--format=%ct").in(root);
     return HostCommand.exists("git") && log.succeeds()
         ? Instant.ofEpochSecond(Long.parseLong(log.run("read the commit time").strip()))
         : Instant.now();
