@@ -54,6 +54,12 @@ final class ClusterUpCommand implements Callable<Integer> {
           "--weir requires at least one node",
           "Omit --weir, or set --nodes to 1 or more.");
     }
+    if (training && !weir) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "--training applies only to Weir's images",
+          "Add --weir, or omit --training.");
+    }
     Path clone = LaunchContext.root();
     ClusterBinaries binaries =
         new ClusterBinaries(
