@@ -25,7 +25,8 @@ import java.util.zip.ZipFile;
  */
 final class Jars {
   private static final String WEIR_GROUP = "dev.weir";
-  private static final Pattern NATIVE_LIBRARY = Pattern.compile(".*\\.so(_\\w+)?");
+  private static final Pattern NATIVE_LIBRARY =
+      Pattern.compile(".*\\.(so(_\\w+|(\\.\\d+)+)?|dylib|jnilib|dll)");
   private static final Pattern MAVEN_METADATA = Pattern.compile("META-INF/maven/.*/pom.properties");
 
   private final MavenRepository repository;

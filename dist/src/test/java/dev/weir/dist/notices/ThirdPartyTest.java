@@ -69,6 +69,8 @@ class ThirdPartyTest {
     "AGPL-3.0-only, LICENSE, which is not accepted",
     "MIT, a.txt, has no copyright notice",
     "Apache-2.0, linux/liba.so, has a native library whose contents are not listed",
+    "Apache-2.0, linux/liba.so.1.2, has a native library whose contents are not listed",
+    "Apache-2.0, macos/liba.dylib, has a native library whose contents are not listed",
     "Apache-2.0, META-INF/maven/org.example/b/pom.properties, org.example:b inside"
   })
   void shouldFailForAnIncompleteComponent(String license, String file, String problem)
