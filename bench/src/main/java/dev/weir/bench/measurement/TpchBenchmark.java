@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Compares the 22 TPC-H queries, run through Flight SQL, with plain DuckDB in three states:
+ * Times the 22 TPC-H queries through Flight SQL in three states, the warm ones against DuckDB:
  *
  * <ol>
  *   <li>Warm, with the hot tier (Weir's cache of frequently read columns) disabled. Both engines
@@ -76,11 +76,10 @@ public final class TpchBenchmark implements Benchmark {
       }
       tables.run("CHECKPOINT");
       Suite suite = new Suite(run, statements, ConformanceCheck.expected(files, statements));
-      Quantity duckOnFiles =
-          suite.compare("from Parquet", weir, baseline, "DuckDB on the same files", files);
+      suite.compare("from Parquet", weir, baseline, "DuckDB on the same files", files);
 
       weir = run.current();
-      suite.timeFirstPasses(weir, duckOnFiles);
+      suite.timeFirstPasses(weir);
       baseline = run.baseline();
       populateHotTier(run, weir, statements);
       baseline.run(earlier -> populateHotTier(run, earlier, statements));
@@ -90,9 +89,8 @@ public final class TpchBenchmark implements Benchmark {
 
   private record Suite(
       BenchRun run, Map<String, String> statements, Map<String, MaterializedResult> expected) {
-    /** Reports the warm duration of all queries against the peer's, which it returns. */
-    Quantity compare(
-        String mode, WeirInstance weir, Baseline baseline, String peerName, DuckPeer peer)
+    /** Reports the warm duration of all queries against the peer's. */
+    void compare(String mode, WeirInstance weir, Baseline baseline, String peerName, DuckPeer peer)
         throws Exception {
       Set<String> names = statements.keySet();
       ConformanceCheck.report(
@@ -112,14 +110,14 @@ public final class TpchBenchmark implements Benchmark {
       String what = "TPC-H SF%s, %s, sum of 22 medians".formatted(run.tpchScale(), mode);
       run.report().add(BenchResult.ratio(what, sums.get(0), peerName, sums.get(1), TARGET));
       baseline.compare(what, sums.get(0), sums.get(2));
-      return sums.get(1);
     }
 
     /**
      * Times whole passes on a process that has just started. They run back to back, because a
-     * peer's turn would give Weir free time to fill the hot tier and to compile its code.
+     * peer's turn would give Weir free time to fill the hot tier and to compile its code. No ratio
+     * is reported, because the machine's load may have changed since DuckDB was timed.
      */
-    void timeFirstPasses(WeirInstance weir, Quantity duckOnFiles) throws Exception {
+    void timeFirstPasses(WeirInstance weir) throws Exception {
       QuerySetTimer.Engine engine = engine(weir);
       for (int pass = 1; pass <= run.choose(FIRST_PASSES, 2); pass++) {
         long nanos =
@@ -131,12 +129,9 @@ public final class TpchBenchmark implements Benchmark {
                 });
         run.report()
             .add(
-                BenchResult.ratio(
+                BenchResult.info(
                     "TPC-H SF%s, no warm-up, pass %d".formatted(run.tpchScale(), pass),
-                    Quantity.ofNanos(nanos),
-                    "warm DuckDB on the same files",
-                    duckOnFiles,
-                    Target.NONE));
+                    Quantity.ofNanos(nanos).text()));
       }
     }
 
