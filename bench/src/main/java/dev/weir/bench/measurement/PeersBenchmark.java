@@ -10,6 +10,7 @@ import dev.weir.bench.Samples;
 import dev.weir.bench.Target;
 import dev.weir.bench.data.TpchData;
 import dev.weir.bench.peer.DuckPeer;
+import dev.weir.bench.peer.MaterializedResult;
 import dev.weir.bench.peer.PythonPeer;
 import dev.weir.bench.peer.PythonPeer.Outcome;
 import dev.weir.bench.weir.WeirInstance;
@@ -19,13 +20,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
  * Compares Weir on TPC-H with every other engine that can be installed. All engines read Parquet:
  * Weir its own data files, with the hot tier disabled, and the others the files of the TPC-H data
- * generator. A query that a peer fails, or for which it returns another number of rows than Weir,
- * is left out of both sides of that peer's ratio.
+ * generator. A query that a peer fails, or whose row count or column sums differ from Weir's, is
+ * left out of both sides of that peer's ratio.
  */
 public final class PeersBenchmark implements Benchmark {
   private static final int ROUNDS = 3;
@@ -78,24 +80,26 @@ public final class PeersBenchmark implements Benchmark {
     return comparisons;
   }
 
-  /** Times one query. The run that compares the row counts is the only warm-up. */
+  /** Times one query. The run that compares the results is the only warm-up. */
   private static void time(
       BenchRun run, WeirInstance weir, List<Comparison> comparisons, String name, String sql)
       throws Exception {
     UncachedQuery uncached = new UncachedQuery(sql);
-    int rows = weir.flight().query(uncached.next()).rowCount();
+    MaterializedResult expected = weir.flight().query(uncached.next());
     List<InterleavedTimer.Probe> probes = new ArrayList<>();
     probes.add(
         () -> InterleavedTimer.time(() -> weir.flight().execute(uncached.next(), batch -> {})));
     List<Comparison> supported = new ArrayList<>();
     for (Comparison comparison : comparisons) {
       Outcome outcome = comparison.peer.run(sql);
-      if (outcome.error() == null && outcome.rows() == rows) {
+      Optional<String> problem =
+          Optional.ofNullable(outcome.error())
+              .or(() -> expected.differenceToSums(outcome.rows(), outcome.sums()));
+      if (problem.isEmpty()) {
         supported.add(comparison);
         probes.add(() -> comparison.nanos(sql));
       } else {
-        String reason =
-            outcome.error() == null ? outcome.rows() + " rows, expected " + rows : outcome.error();
+        String reason = problem.orElseThrow();
         run.report().progress("  %s %s left out: %s".formatted(name, comparison.engine, reason));
       }
     }

@@ -23,6 +23,9 @@ public final class MaterializedResult {
    */
   private static final double RELATIVE_ERROR_MAX = 1e-9;
 
+  /** Maximum relative difference of sums. Engines round decimal quotients to different scales. */
+  private static final double SUM_ERROR_MAX = 0.01;
+
   private final List<List<@Nullable Object>> rows = new ArrayList<>();
   private List<Field> fields = List.of();
 
@@ -71,6 +74,30 @@ public final class MaterializedResult {
 
   public int rowCount() {
     return rows.size();
+  }
+
+  /**
+   * Describes a difference in the row count or in the sum of a column's numbers, or returns empty
+   * if there is none. For engines whose result types differ from this result's.
+   */
+  public Optional<String> differenceToSums(long rowCount, List<Double> sums) {
+    if (rowCount != rows.size()) {
+      return Optional.of(rowCount + " rows, expected " + rows.size());
+    }
+    if (rowCount > 0 && sums.size() != fields.size()) {
+      return Optional.of(sums.size() + " columns, expected " + fields.size());
+    }
+    for (int column = 0; column < sums.size(); column++) {
+      double expected = 0;
+      for (List<@Nullable Object> row : rows) {
+        expected += row.get(column) instanceof Number number ? number.doubleValue() : 0;
+      }
+      if (Math.abs(sums.get(column) - expected) > SUM_ERROR_MAX * Math.abs(expected)) {
+        return Optional.of(
+            "column %d sums to %s, expected %s".formatted(column + 1, sums.get(column), expected));
+      }
+    }
+    return Optional.empty();
   }
 
   /**

@@ -34,9 +34,10 @@ public final class PythonPeer implements AutoCloseable {
    * The outcome of one query.
    *
    * @param nanos wall time from submission to the last row
-   * @param error the engine's message if the query failed; the other values are then zero
+   * @param sums the sum of each column's numbers
+   * @param error the engine's message if the query failed; the other values are then zero or empty
    */
-  public record Outcome(long nanos, long rows, @Nullable String error) {}
+  public record Outcome(long nanos, long rows, List<Double> sums, @Nullable String error) {}
 
   private final Process process;
   private final Writer requests;
@@ -80,6 +81,7 @@ public final class PythonPeer implements AutoCloseable {
     return new Outcome(
         response.path("nanos").asLong(),
         response.path("rows").asLong(),
+        response.path("sums").valueStream().map(JsonNode::asDouble).toList(),
         response.path("error").textValue());
   }
 

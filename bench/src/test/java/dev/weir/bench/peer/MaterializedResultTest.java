@@ -42,6 +42,20 @@ class MaterializedResultTest {
     }
   }
 
+  @Test
+  void shouldCompareColumnSums() throws Exception {
+    try (BufferAllocator allocator = new RootAllocator();
+        DuckPeer duck = new DuckPeer(allocator)) {
+      MaterializedResult expected = duck.query("VALUES ('a', 1.50), ('b', NULL), ('c', 2.5)");
+
+      assertThat(expected.differenceToSums(3, List.of(0.0, 4.001))).isEmpty();
+      assertThat(expected.differenceToSums(3, List.of(0.0, 5.0)))
+          .contains("column 2 sums to 5.0, expected 4.0");
+      assertThat(expected.differenceToSums(2, List.of(0.0, 4.0))).contains("2 rows, expected 3");
+      assertThat(expected.differenceToSums(3, List.of(0.0))).contains("1 columns, expected 2");
+    }
+  }
+
   private static Optional<String> compare(String first, String second) throws Exception {
     try (BufferAllocator allocator = new RootAllocator();
         DuckPeer duck = new DuckPeer(allocator)) {
