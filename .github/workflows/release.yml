@@ -57,7 +57,9 @@ jobs:
         run: docker login "${REPOSITORY%%/*}" --username "$USERNAME" --password-stdin <<<"$PASSWORD"
       - name: Allow the user namespaces in which the startup caches are trained
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: ./weir release --repository "$REPOSITORY" --output target/release
+      - env:
+          CHARTS: ${{ vars.WEIR_CHART_REPOSITORY }}
+        run: ./weir release --repository "$REPOSITORY" ${CHARTS:+--chart-repository "$CHARTS"} --output target/release
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: release
