@@ -45,6 +45,8 @@ class DeployE2E {
       assertThatThrownBy(() -> withKind.and("--set", "replica=2").run("deploy"))
           .hasMessageContaining("replica")
           .hasMessageNotContaining("base image");
+      assertThatThrownBy(() -> withKind.and("--set", "image.tag=x").run("deploy"))
+          .hasMessageContaining("images that it builds");
 
       // When
       String printed = withKind.and("--set", "podLabels.team=data").run("deploy");
