@@ -6,7 +6,6 @@ import dev.weir.contracts.config.StorageEncryption;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectKeys;
 import dev.weir.storage.ObjectStore;
-import dev.weir.storage.PreconditionFailedException;
 import dev.weir.storage.PutCondition;
 import dev.weir.storage.StoreCapability;
 import io.minio.DeleteObjectsArgs;
@@ -37,18 +36,12 @@ import okhttp3.Dispatcher;
 import okhttp3.Interceptor;
 import okhttp3.OkHttpClient;
 import okhttp3.Response;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * An object store in an S3 bucket. Some servers ignore the conditions of puts or need them in
- * another form, so {@link S3Probe} runs before the first put that depends on one. Cleaning up
- * unfinished multipart uploads is left to the bucket's lifecycle rule ("abort incomplete multipart
- * uploads"). Thread-safe.
+ * An object store in an S3 bucket. Cleaning up unfinished multipart uploads is left to the bucket's
+ * lifecycle rule ("abort incomplete multipart uploads"). Thread-safe.
  */
 public final class S3ObjectStore implements ObjectStore {
-  private static final Logger LOG = LoggerFactory.getLogger(S3ObjectStore.class);
   private static final int CONNECTIONS_MAX = 64;
 
   /**
@@ -67,10 +60,8 @@ public final class S3ObjectStore implements ObjectStore {
   private final ExecutorService executor;
   private final String keyPrefix;
   private final S3Probe probe;
+  private final S3Conditions conditions;
   private volatile List<StoreCapability> capabilities = List.of();
-
-  /** The result of the last probe of conditional writes; null before the first. */
-  private volatile @Nullable StoreCapability conditionalWrites;
 
   private S3ObjectStore(
       StorageConfig.S3 config,
@@ -93,6 +84,7 @@ public final class S3ObjectStore implements ObjectStore {
     this.executor = Executors.newVirtualThreadPerTaskExecutor();
     this.keyPrefix = config.prefix().isEmpty() ? "" : config.prefix() + "/";
     this.probe = new S3Probe(writer, keyPrefix, this::deleteTestObject);
+    this.conditions = new S3Conditions(writer, probe, toString());
   }
 
   /** Creates the store without sending any request. */
@@ -153,50 +145,13 @@ public final class S3ObjectStore implements ObjectStore {
 
   @Override
   public List<StoreCapability> probe() throws IOException {
-    capabilities = List.of(probeConditions(), probe.multipartUploads(config.partBytes()));
+    capabilities = List.of(conditions.probe(), probe.multipartUploads(config.partBytes()));
     return capabilities;
   }
 
   @Override
   public List<StoreCapability> capabilities() {
     return capabilities;
-  }
-
-  private StoreCapability probeConditions() throws IOException {
-    S3Probe.Conditions found = probe.conditionalWrites();
-    boolean enforced = found.capability().findProblem().isEmpty();
-    if (enforced) {
-      writer.use(found.dialect());
-    }
-    conditionalWrites = found.capability();
-    return found.capability();
-  }
-
-  /**
-   * Returns the condition to send. If the store does not evaluate an ETag, it is compared here,
-   * which detects every earlier write but not a simultaneous one.
-   */
-  private PutCondition enforceable(S3Key name, PutCondition condition) throws IOException {
-    if (condition.kind() != PutCondition.Kind.IF_MATCH) {
-      return condition;
-    }
-    StoreCapability known = conditionalWrites;
-    if (known == null) {
-      known = probeConditions();
-      known
-          .findProblem()
-          .ifPresent(
-              problem ->
-                  LOG.warn("the object store is limited: store={} problem={}", this, problem));
-    }
-    if (known.findProblem().isEmpty()) {
-      return condition;
-    }
-    HeadObjectResponse head = writer.head(name);
-    if (head == null || !S3Writer.infoOf(name, head).etag().equals(condition.etag())) {
-      throw new PreconditionFailedException(name.key(), condition);
-    }
-    return PutCondition.NONE;
   }
 
   @Override
@@ -234,7 +189,7 @@ public final class S3ObjectStore implements ObjectStore {
   @Override
   public ObjectInfo put(String key, byte[] content, PutCondition condition) throws IOException {
     S3Key name = nameOf(key);
-    return writer.put(name, content, content.length, enforceable(name, condition));
+    return writer.put(name, content, content.length, conditions.adapt(name, condition));
   }
 
   @Override
@@ -368,7 +323,8 @@ public final class S3ObjectStore implements ObjectStore {
   }
 
   private Upload newUpload(S3Key name, PutCondition condition) throws IOException {
-    return new S3Upload(writer, executor, name, enforceable(name, condition), config.partBytes());
+    return new S3Upload(
+        writer, executor, name, conditions.adapt(name, condition), config.partBytes());
   }
 
   private ListBucketResultV2 requestPage(String prefix, String after, int limit)

@@ -33,9 +33,9 @@ final class S3Probe {
   /**
    * The result of probing conditional writes.
    *
-   * @param dialect the form that the store enforces; meaningless if it lacks the capability
+   * @param dialect the form in which the store enforces If-Match; null if it does not
    */
-  record Conditions(StoreCapability capability, ConditionDialect dialect) {}
+  record Conditions(StoreCapability capability, @Nullable ConditionDialect dialect) {}
 
   /**
    * @param cleanup deletes an object if it can
@@ -65,10 +65,9 @@ final class S3Probe {
   }
 
   private Conditions probe(S3Key key, String etag, ConditionDialect first) throws IOException {
+    boolean overwritten;
     try {
-      if (accepts(key, 1, PutCondition.IF_ABSENT, first)) {
-        return lacking("it ignores If-None-Match", FENCED_FEATURES);
-      }
+      overwritten = accepts(key, 1, PutCondition.IF_ABSENT, first);
     } catch (IOException failure) {
       // Data files are written with the standard header, but not with a generation.
       return lacking(
@@ -77,15 +76,26 @@ final class S3Probe {
               ? "tables cannot be written, and " + FENCED_FEATURES
               : FENCED_FEATURES);
     }
+    if (!overwritten) {
+      return probeIfMatch(key, etag, first);
+    }
+    // The store may still enforce If-Match, which is safer than a comparison by the client.
+    return new Conditions(
+        lacking("it ignores If-None-Match", FENCED_FEATURES).capability(),
+        probeIfMatch(key, putPlainly(key), first).dialect());
+  }
+
+  private Conditions probeIfMatch(S3Key key, String etag, ConditionDialect first)
+      throws IOException {
     try {
-      return probeIfMatch(key, PutCondition.ifMatch(etag), first);
+      return tryIfMatch(key, PutCondition.ifMatch(etag), first);
     } catch (IOException failure) {
       return lacking("it rejects If-Match (" + refusal(failure) + ")", FENCED_FEATURES);
     }
   }
 
   /** Tries the unquoted form only if the standard one fails, and holds it to the same checks. */
-  private Conditions probeIfMatch(S3Key key, PutCondition unchanged, ConditionDialect first)
+  private Conditions tryIfMatch(S3Key key, PutCondition unchanged, ConditionDialect first)
       throws IOException {
     // The stale put reuses the resolved headers, so that the store rejects it and not the writer.
     ConditionDialect dialect = first;
@@ -124,7 +134,7 @@ final class S3Probe {
         new StoreCapability(
             CONDITIONAL_WRITES,
             "the object store lacks conditional writes: " + cause + "; " + effect),
-        ConditionDialect.STANDARD);
+        null);
   }
 
   /** Returns the ETag. A failure is no verdict, because every store supports this request. */

@@ -139,6 +139,20 @@ class S3DeviationsIT {
     assertThat(store.capabilities()).isEqualTo(probed);
   }
 
+  @Test
+  void shouldLeaveIfMatchToAStoreThatIgnoresOnlyIfNoneMatch() throws IOException {
+    deviate("IGNORES_IF_NONE_MATCH REFUSES_QUOTED_ETAG");
+    ObjectInfo first = store.put("fence", new byte[] {1}, PutCondition.NONE);
+    assertThat(store.probe().getFirst().problem()).contains("it ignores If-None-Match");
+
+    ObjectStore.Upload late = store.create("fence", PutCondition.ifMatch(first.etag()));
+    late.write(3);
+    store.put("fence", new byte[] {2}, PutCondition.ifMatch(first.etag()));
+
+    assertThatThrownBy(late::close).isInstanceOf(PreconditionFailedException.class);
+    assertThat(store.readRange("fence", 0, 9)).containsExactly(2);
+  }
+
   /** The requests are the puts with If-None-Match and If-Match, and the start of the upload. */
   @ParameterizedTest
   @ValueSource(ints = {3, 6, 10})

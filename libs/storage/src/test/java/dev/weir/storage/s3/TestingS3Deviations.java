@@ -40,6 +40,7 @@ public final class TestingS3Deviations implements AutoCloseable {
     /** Treats an If-Match without quotes as absent. */
     IGNORES_UNQUOTED_ETAG,
     IGNORES_IF_MATCH,
+    IGNORES_IF_NONE_MATCH,
     IGNORES_CONDITIONS,
     REJECTS_CONDITIONS,
     REJECTS_CHECKSUMS,
@@ -152,6 +153,9 @@ public final class TestingS3Deviations implements AutoCloseable {
       throws IOException, MinioException {
     if (has(Deviation.IGNORES_CONDITIONS)) {
       CONDITIONS.forEach(headers::remove);
+    }
+    if (has(Deviation.IGNORES_IF_NONE_MATCH)) {
+      headers.remove("if-none-match");
     }
     if (has(Deviation.IGNORES_IF_MATCH)
         || (has(Deviation.IGNORES_UNQUOTED_ETAG)
