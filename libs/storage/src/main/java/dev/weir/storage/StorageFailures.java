@@ -63,12 +63,13 @@ public final class StorageFailures {
           "Check that the object store is reachable, then try again.",
           failure);
     }
-    if (find(failure, AccessDeniedException.class) != null) {
+    if (find(failure, AccessDeniedException.class) instanceof AccessDeniedException denied) {
       return new WeirException(
           ErrorCode.UNAVAILABLE,
           action + " failed: the object store denied access",
-          "Check the object store's credentials and permissions, or the owner of the "
-              + "data directory.",
+          denied instanceof StoreAccessDeniedException bucket
+              ? bucket.hint()
+              : "Check the owner and the permissions of the directory.",
           failure);
     }
     return new WeirException(

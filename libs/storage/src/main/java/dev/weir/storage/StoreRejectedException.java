@@ -4,8 +4,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when the store cannot be used until its credentials or encryption key are fixed, so that
- * an immediate retry would not help. The stored objects may well be intact.
+ * Thrown when the store cannot be used until its bucket, credentials or encryption key are fixed,
+ * so that an immediate retry would not help. The stored objects may well be intact.
  */
 public final class StoreRejectedException extends IOException {
   private static final long serialVersionUID = 1L;

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 /** The facts that the URL of an S3 endpoint implies. Pure functions. */
 public final class S3Endpoints {
   /**
-   * The region of a bucket that specifies none. The API server stores it in the resource, so it
-   * cannot be told from an explicit value.
+   * The region of a bucket that specifies none. The API server stores it in the resource, so it is
+   * indistinguishable from an explicit value.
    */
   public static final String DEFAULT_REGION = "us-east-1";
 

@@ -2,6 +2,7 @@ package dev.weir.storage.s3;
 
 import dev.weir.contracts.error.Excerpts;
 import dev.weir.storage.DiskFullException;
+import dev.weir.storage.StoreAccessDeniedException;
 import dev.weir.storage.StoreRejectedException;
 import dev.weir.storage.StoreUnreachableException;
 import dev.weir.storage.WrongRegionException;
@@ -10,7 +11,6 @@ import io.minio.errors.InsufficientDataException;
 import io.minio.errors.InvalidResponseException;
 import io.minio.errors.ServerException;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.security.cert.CertificateException;
 import java.util.Optional;
@@ -161,13 +161,19 @@ final class S3Failures {
           "Check that the key exists and is enabled, and that Weir's credentials may use it.",
           response);
     }
+    if (hasCode(response, "NoSuchBucket")) {
+      return new StoreRejectedException(
+          "the bucket does not exist (NoSuchBucket)",
+          "Create the bucket, or correct its name or the endpoint.",
+          response);
+    }
     if (isMissing(response)) {
       IOException missing = new NoSuchFileException(key);
       missing.initCause(response);
       return missing;
     }
     if (status == 403 || status == 401 || isExpired(response)) {
-      IOException denied = new AccessDeniedException(key, null, detail);
+      IOException denied = new StoreAccessDeniedException(key, detail, hintForDenial(response));
       denied.initCause(response);
       return denied;
     }
@@ -176,6 +182,23 @@ final class S3Failures {
     return isTransient(response)
         ? new StoreUnreachableException(message, response)
         : new IOException(message, response);
+  }
+
+  private static String hintForDenial(ErrorResponseException response) {
+    String source =
+        " Weir reads the credentials from the bucket's Secret, or in standalone mode from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY or the AWS profile.";
+    if (isExpired(response)) {
+      return "Renew the session token, which has expired." + source;
+    }
+    return switch (codeOf(response)) {
+      case "InvalidAccessKeyId" ->
+          "Correct the access key ID, which the store does not know." + source;
+      case "SignatureDoesNotMatch" ->
+          "Correct the secret access key, which does not match the access key ID." + source;
+      case "RequestTimeTooSkewed" -> "Synchronize the clocks of Weir's machine and the store.";
+      default ->
+          "Check that the credentials are valid, and may list the bucket and read, write and delete its objects.";
+    };
   }
 
   /**

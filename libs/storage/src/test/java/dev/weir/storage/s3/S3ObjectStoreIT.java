@@ -9,6 +9,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.ObjectStoreContractTest;
 import dev.weir.storage.PutCondition;
+import dev.weir.storage.StorageFailures;
 import dev.weir.storage.config.ObjectStores;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -97,7 +98,11 @@ class S3ObjectStoreIT extends ObjectStoreContractTest {
     try (ObjectStore stranger = S3ObjectStore.open(config, wrong)) {
       assertThatThrownBy(() -> stranger.list("", "", 1))
           .isInstanceOf(AccessDeniedException.class)
-          .hasMessageNotContaining("wrong-secret");
+          .hasMessageNotContaining("wrong-secret")
+          .satisfies(
+              denied ->
+                  assertThat(StorageFailures.toWeirException("listing", denied).hint())
+                      .startsWith("Correct the secret access key"));
       assertThat(stranger.toString()).doesNotContain("wrong-secret").contains(config.bucket());
     }
     assertThatThrownBy(() -> S3ObjectStore.open(config, Map.of()))
@@ -132,7 +137,8 @@ class S3ObjectStoreIT extends ObjectStoreContractTest {
       stopped = "http://127.0.0.1:" + port.getLocalPort();
     }
 
-    assertUnavailable(StorageConfig.s3(withBucket(known, "no-such-bucket")), "NoSuchBucket");
+    assertUnavailable(
+        StorageConfig.s3(withBucket(known, "no-such-bucket")), "NoSuchBucket", "Create the bucket");
     assertUnavailable(
         StorageConfig.s3(
             new StorageConfig.S3(
@@ -149,16 +155,18 @@ class S3ObjectStoreIT extends ObjectStoreContractTest {
                 StorageConfig.S3.OUTAGE_WAIT_MILLIS,
                 null,
                 null)),
-        "opening the object store");
+        "opening the object store",
+        "reachable");
   }
 
-  private static void assertUnavailable(StorageConfig config, String text) {
+  private static void assertUnavailable(StorageConfig config, String text, String hint) {
     assertThatThrownBy(() -> ObjectStores.open(config))
         .isInstanceOfSatisfying(
             WeirException.class,
             failure -> {
               assertThat(failure.code()).isEqualTo(ErrorCode.UNAVAILABLE);
               assertThat(failure).hasMessageContaining(text);
+              assertThat(failure.hint()).contains(hint);
             });
   }
 
