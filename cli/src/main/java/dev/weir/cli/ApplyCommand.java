@@ -33,8 +33,9 @@ final class ApplyCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     RestClient client = target.client();
+    Set<String> failedBefore = ResourceWaiter.listFailed(client);
     Set<String> applied = sendAll(client, paths, true);
-    return ResourceWaiter.untilSettled(client, applied::contains) ? 0 : 1;
+    return ResourceWaiter.untilSettled(client, applied::contains, failedBefore) ? 0 : 1;
   }
 
   /**

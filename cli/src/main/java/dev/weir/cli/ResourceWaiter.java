@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Waits for applied resources to be reconciled and shows their progress on the terminal. */
 final class ResourceWaiter {
@@ -17,31 +18,52 @@ final class ResourceWaiter {
   /**
    * Waits until every resource is ready or has failed, and prints each outcome once.
    *
-   * @param reportReady selects, by {@link #id}, the ready resources to print. Failures are always
-   *     printed.
-   * @return whether all are ready
+   * @param applied selects resources by {@link #id}. Another resource is printed only if it fails,
+   *     because the applied ones may be the cause.
+   * @param failedBefore the failures of these resources are only warnings, unless they were applied
+   * @return whether no other failure occurred
    */
-  static boolean untilSettled(RestClient client, Predicate<String> reportReady)
+  static boolean untilSettled(
+      RestClient client, Predicate<String> applied, Set<String> failedBefore)
       throws InterruptedException {
     Set<String> printed = new HashSet<>();
     while (true) {
-      JsonNode items = client.get("/api/v1/resources").path("items");
+      JsonNode items = list(client);
       List<JsonNode> pending = inPhase(items, "Pending");
       inPhase(items, "Ready").stream()
-          .filter(item -> reportReady.test(id(item)))
+          .filter(item -> applied.test(id(item)))
           .forEach(item -> print(item, printed));
       if (pending.isEmpty()) {
         // Failures are reported only after the wait has ended, because a resource may fail
         // temporarily while its dependencies are pending.
-        List<JsonNode> failed = inPhase(items, "Failed");
-        failed.forEach(item -> print(item, printed));
         Terminal.endProgress();
-        return failed.isEmpty();
+        boolean succeeded = true;
+        for (JsonNode item : inPhase(items, "Failed")) {
+          if (applied.test(id(item)) || !failedBefore.contains(id(item))) {
+            print(item, printed);
+            succeeded = false;
+          } else {
+            System.err.printf(
+                "Warning: %s had already failed: %s%n", id(item), item.path("message").asText());
+          }
+        }
+        return succeeded;
       }
       JsonNode first = pending.getFirst();
       Terminal.progress("  " + id(first) + ": " + first.path("message").asText("waiting"));
       Thread.sleep(POLL_MILLIS);
     }
+  }
+
+  /** Returns the {@link #id} of each failed resource. */
+  static Set<String> listFailed(RestClient client) {
+    return inPhase(list(client), "Failed").stream()
+        .map(ResourceWaiter::id)
+        .collect(Collectors.toSet());
+  }
+
+  private static JsonNode list(RestClient client) {
+    return client.get("/api/v1/resources").path("items");
   }
 
   private static List<JsonNode> inPhase(JsonNode items, String phase) {

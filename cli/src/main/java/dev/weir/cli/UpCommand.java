@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -124,6 +125,6 @@ final class UpCommand implements Callable<Integer> {
         }
       }
     }
-    return ResourceWaiter.untilSettled(client, id -> true) && accepted;
+    return ResourceWaiter.untilSettled(client, id -> true, Set.of()) && accepted;
   }
 }
