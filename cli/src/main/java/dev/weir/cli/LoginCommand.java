@@ -3,6 +3,8 @@ package dev.weir.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.client.RestClient;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -41,17 +43,16 @@ final class LoginCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     JsonNode created;
-    try (RestClient server = target.client(() -> "");
-        LoopbackCallback callback = new LoopbackCallback(callbackPort)) {
-      ObjectNode request =
-          JsonMappers.LENIENT.createObjectNode().put("redirectUri", callback.uri());
-      JsonNode started = server.post("/api/v1/oidc/authorizations", request);
-      callback.expect(started.path("state").asText());
-      open(started.path("authorizationUrl").asText());
-      request
-          .put("codeVerifier", started.path("codeVerifier").asText())
-          .put("callbackQuery", callback.await());
-      created = server.post("/api/v1/oidc/tokens", request);
+    try (RestClient server = target.client(() -> "")) {
+      try {
+        created = signIn(server, true);
+      } catch (WeirException e) {
+        if (e.code() != ErrorCode.SCOPE_REFUSED) {
+          throw e;
+        }
+        System.err.println(e.getMessage() + " Starting again without them.");
+        created = signIn(server, false);
+      }
     }
     StoredLogin login =
         new StoredLogin(
@@ -65,6 +66,22 @@ final class LoginCommand implements Callable<Integer> {
       System.err.println("Warning: WEIR_TOKEN is set and takes precedence. Run: unset WEIR_TOKEN");
     }
     return 0;
+  }
+
+  /** Runs the code flow once and returns the new token. */
+  private JsonNode signIn(RestClient server, boolean restartable) throws InterruptedException {
+    try (LoopbackCallback callback = new LoopbackCallback(callbackPort)) {
+      ObjectNode request =
+          JsonMappers.LENIENT.createObjectNode().put("redirectUri", callback.uri());
+      JsonNode started =
+          server.post("/api/v1/oidc/authorizations?restartable=" + restartable, request);
+      callback.expect(started.path("state").asText());
+      open(started.path("authorizationUrl").asText());
+      request
+          .put("codeVerifier", started.path("codeVerifier").asText())
+          .put("callbackQuery", callback.await());
+      return server.post("/api/v1/oidc/tokens", request);
+    }
   }
 
   private void open(String url) {

@@ -7,6 +7,7 @@ import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
 import com.nimbusds.oauth2.sdk.AuthorizationResponse;
+import com.nimbusds.oauth2.sdk.ErrorObject;
 import com.nimbusds.oauth2.sdk.OAuth2Error;
 import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.ResponseType;
@@ -45,6 +46,14 @@ import java.util.Map;
 public final class CodeFlow {
   private static final String RETRY = "Start the sign-in again.";
 
+  /**
+   * Ends the code verifier of a sign-in that may restart without the default scopes. RFC 7636
+   * allows the character, and random verifiers never contain it. A refusal is not remembered,
+   * because any caller can forge a callback, and new users would be named after their subject
+   * permanently.
+   */
+  private static final String RESTARTABLE = "~";
+
   private final IdentityProvider provider;
   private final ScopeProbe probe;
 
@@ -56,16 +65,23 @@ public final class CodeFlow {
   /**
    * Builds an authorization request.
    *
+   * @param lastAttempt whether the client cannot restart the sign-in after SCOPE_REFUSED
    * @throws WeirException UNAVAILABLE or INVALID_CONFIGURATION if the sign-in could not complete
    */
-  public BeginSignInResponse begin(String redirectUri) {
+  public BeginSignInResponse begin(String redirectUri, boolean lastAttempt) {
     OIDCProviderMetadata metadata = provider.discovery().reloadMetadata();
     // Report a missing client secret before the user enters a password.
     var unused = provider.credentials();
-    CodeVerifier verifier = new CodeVerifier();
     URI redirect = URI.create(redirectUri);
-    AuthenticationRequest request =
-        request(metadata, redirect, scopes(metadata, redirect), verifier);
+    List<String> configured = OidcScopes.of(provider.settings(), name -> false);
+    boolean optional = !VerifiedIdentity.requiresName(provider.settings());
+    List<String> scopes =
+        optional && lastAttempt ? configured : withDefaults(configured, metadata, redirect);
+    CodeVerifier verifier =
+        new CodeVerifier(
+            new CodeVerifier().getValue()
+                + (optional && !scopes.equals(configured) ? RESTARTABLE : ""));
+    AuthenticationRequest request = request(metadata, redirect, scopes, verifier);
     return BeginSignInResponse.newBuilder()
         .setAuthorizationUrl(request.toURI().toString())
         .setState(request.getState().getValue())
@@ -73,10 +89,10 @@ public final class CodeFlow {
         .build();
   }
 
-  /** Omits the default scopes if the provider would refuse the sign-in because of them. */
-  private List<String> scopes(OIDCProviderMetadata metadata, URI redirect) {
+  /** Adds the default scopes, unless the provider refuses them in a trial request. */
+  private List<String> withDefaults(
+      List<String> configured, OIDCProviderMetadata metadata, URI redirect) {
     Scope offered = metadata.getScopes();
-    List<String> configured = OidcScopes.of(provider.settings(), name -> false);
     List<String> extended =
         OidcScopes.of(provider.settings(), name -> offered == null || offered.contains(name));
     return extended.equals(configured)
@@ -101,7 +117,7 @@ public final class CodeFlow {
    * Redeems the code of the provider's callback. Each claim comes from the ID token, or else from
    * the access token, or else from the UserInfo endpoint.
    *
-   * @throws WeirException UNAUTHENTICATED, UNAVAILABLE, INVALID_CONFIGURATION
+   * @throws WeirException UNAUTHENTICATED, SCOPE_REFUSED, UNAVAILABLE, INVALID_CONFIGURATION
    */
   public VerifiedIdentity complete(CompleteSignInRequest request) {
     URI redirectUri = URI.create(request.getRedirectUri());
@@ -146,7 +162,9 @@ public final class CodeFlow {
       throw refused("The provider's callback belongs to another sign-in.", RETRY);
     }
     if (!callback.indicatesSuccess()) {
-      String cause = IdentityProvider.describe(callback.toErrorResponse().getErrorObject());
+      ErrorObject error = callback.toErrorResponse().getErrorObject();
+      restartIfScopesRefused(error, verifier);
+      String cause = IdentityProvider.describe(error);
       throw refused(
           "The identity provider refused the sign-in: " + cause + ".",
           // Some providers report this code in the description of another error.
@@ -174,11 +192,25 @@ public final class CodeFlow {
     if (response instanceof OIDCTokenResponse success) {
       return success.getOIDCTokens();
     }
+    ErrorObject error = response.toErrorResponse().getErrorObject();
+    restartIfScopesRefused(error, grant.getCodeVerifier());
     throw refused(
         "The identity provider did not redeem the authorization code: "
-            + IdentityProvider.describe(response.toErrorResponse().getErrorObject())
+            + IdentityProvider.describe(error)
             + ".",
         RETRY + " If the error persists, check clientId and clientSecretRef in spec.auth.oidc.");
+  }
+
+  private static void restartIfScopesRefused(ErrorObject error, CodeVerifier verifier) {
+    String cause = IdentityProvider.describe(error);
+    if (verifier.getValue().endsWith(RESTARTABLE) && ProviderDialects.mayRefuseScopes(cause)) {
+      throw new WeirException(
+          ErrorCode.SCOPE_REFUSED,
+          "The identity provider refused the default scopes: " + cause + ".",
+          "Start the sign-in again without them. To avoid this step, ask an administrator to allow"
+              + " the client the scopes 'profile' and 'email', or to list 'openid' in"
+              + " spec.auth.oidc.scopes.");
+    }
   }
 
   private IDTokenClaimsSet validate(JWT idToken, CodeVerifier verifier) {

@@ -96,4 +96,12 @@ final class ProviderDialects {
   static boolean isGoogleAccessToken(String token) {
     return token.startsWith("ya29.");
   }
+
+  /**
+   * Returns whether an error may be due to a requested scope. Okta reports a scope that no rule of
+   * its access policy allows as {@code access_denied}, a code that otherwise means a cancellation.
+   */
+  static boolean mayRefuseScopes(String error) {
+    return error.contains("invalid_scope") || error.contains("Policy evaluation failed");
+  }
 }

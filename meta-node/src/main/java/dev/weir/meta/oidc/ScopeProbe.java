@@ -14,11 +14,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Detects that the client may not request the scopes that Weir adds, which the discovery document
- * does not show. It sends an authorization request without a user: providers validate the scopes
- * before they authenticate.
- *
- * <p>A sign-in's callback cannot serve this purpose, because any caller can forge one, and the
- * command-line clients expect a single redirect. Thread-safe.
+ * does not show. It sends an authorization request without a user: most providers validate the
+ * scopes before they authenticate. With the others, {@link CodeFlow} restarts the sign-in.
+ * Thread-safe.
  */
 final class ScopeProbe {
   private static final Logger LOG = LoggerFactory.getLogger(ScopeProbe.class);

@@ -134,13 +134,17 @@ public record VerifiedIdentity(
     boolean person =
         source.idToken() || hasOpenIdScope(claims) || ProviderDialects.isDelegated(claims);
     boolean nameRequired =
-        settings.getAcceptIdTokens()
-            || !settings.getSubjectClaim().isEmpty()
+        requiresName(settings)
             || ("access".equals(claims.get("token_use")) && !claims.containsKey("aud"));
     return text(claims, "cognito:username")
         .or(() -> text(claims, "username"))
         .filter(name -> !name.equals(subject))
         .orElse(person && nameRequired ? null : subject);
+  }
+
+  /** Returns whether the settings refuse a new person for whom the provider states no name. */
+  static boolean requiresName(OidcSettings settings) {
+    return settings.getAcceptIdTokens() || !settings.getSubjectClaim().isEmpty();
   }
 
   /** Returns whether an access token is valid at the UserInfo endpoint. */

@@ -160,7 +160,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
 
   @Override
   public void beginSignIn(BeginSignInRequest request, StreamObserver<BeginSignInResponse> out) {
-    respond(out, () -> signIn.begin(request.getRedirectUri()));
+    respond(out, () -> signIn.begin(request));
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.config.SecretFolder;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.BeginSignInRequest;
 import dev.weir.contracts.meta.v1.BeginSignInResponse;
 import dev.weir.contracts.meta.v1.CompleteSignInRequest;
 import dev.weir.contracts.meta.v1.CreateTokenRequest;
@@ -99,8 +100,10 @@ public final class SignInService {
         .map(user -> user.principal().toBuilder().setTokenId(ACCESS_TOKEN_ID).build());
   }
 
-  BeginSignInResponse begin(String redirectUri) {
-    return client(log.read(directory::signInPolicy)).flow().begin(redirectUri);
+  BeginSignInResponse begin(BeginSignInRequest request) {
+    return client(log.read(directory::signInPolicy))
+        .flow()
+        .begin(request.getRedirectUri(), request.getLastAttempt());
   }
 
   CreateTokenResponse complete(CompleteSignInRequest request) {

@@ -9,6 +9,7 @@ import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.meta.v1.OidcSettings;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.testing.TestingIdentityProvider;
+import dev.weir.meta.oidc.TestingShapedProvider.Refusal;
 import dev.weir.meta.oidc.TokenShape.Grant;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the documented settings for each provider with the shape of its tokens. */
 class ProviderShapesIT {
@@ -200,6 +203,31 @@ class ProviderShapesIT {
 
     assertThat(lee.principal()).isEqualTo(subject("lee"));
     assertThat(lee.roles()).containsExactly("analysts");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"AFTER_LOGIN", "BY_ACCESS_POLICY", "AT_TOKEN_ENDPOINT"})
+  void shouldRestartOnceIfTheDefaultScopesAreRefusedAfterTheLogin(Refusal refusal)
+      throws IOException {
+    use(TokenShape.DEX, settings -> settings.addScopes("groups"));
+    provider.allowOnly("openid", "groups");
+    provider.refuseScopes(refusal);
+    String person = refusal.name();
+
+    SignInFixture.assertFails(ErrorCode.SCOPE_REFUSED, () -> weir.signIn(person));
+    assertThat(weir.authenticate(weir.signIn(person, true)).principal()).isEqualTo(subject(person));
+    assertThat(weir.begin().getAuthorizationUrl()).as("another user's sign-in").contains("profile");
+
+    provider.allowOnly("openid");
+    assertFailure(() -> weir.signIn(person, true)).startsWith("The identity provider");
+  }
+
+  @Test
+  void shouldRequestTheDefaultScopesInTheLastAttemptIfANameIsRequired() throws IOException {
+    use(TokenShape.DEX, settings -> settings.setAcceptIdTokens(true));
+
+    assertThat(weir.authenticate(weir.signIn("ned", true)).principal())
+        .isEqualTo("ned@example.com");
   }
 
   @Test

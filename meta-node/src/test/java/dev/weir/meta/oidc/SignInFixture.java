@@ -101,7 +101,15 @@ final class SignInFixture implements AutoCloseable {
   }
 
   BeginSignInResponse begin() {
-    return meta.beginSignIn(BeginSignInRequest.newBuilder().setRedirectUri(REDIRECT).build());
+    return begin(false);
+  }
+
+  private BeginSignInResponse begin(boolean lastAttempt) {
+    return meta.beginSignIn(
+        BeginSignInRequest.newBuilder()
+            .setRedirectUri(REDIRECT)
+            .setLastAttempt(lastAttempt)
+            .build());
   }
 
   /** Signs in at the provider, and returns the query of its callback. */
@@ -121,7 +129,11 @@ final class SignInFixture implements AutoCloseable {
 
   /** Runs the code flow and returns Weir's token. */
   String signIn(String subject) {
-    BeginSignInResponse started = begin();
+    return signIn(subject, false);
+  }
+
+  String signIn(String subject, boolean lastAttempt) {
+    BeginSignInResponse started = begin(lastAttempt);
     return complete(started, authorize(started.getAuthorizationUrl(), subject));
   }
 

@@ -30,6 +30,15 @@ final class TestingShapedProvider implements AutoCloseable {
   private final Map<String, Grant> grantsByToken = new ConcurrentHashMap<>();
   private volatile List<String> allowedScopes;
   private volatile boolean browsersOnly;
+  private volatile Refusal refusal = Refusal.BEFORE_LOGIN;
+
+  /** When and how the provider refuses a scope. */
+  enum Refusal {
+    BEFORE_LOGIN,
+    AFTER_LOGIN,
+    BY_ACCESS_POLICY,
+    AT_TOKEN_ENDPOINT
+  }
 
   TestingShapedProvider(TokenShape shape, TestingIdentityProvider signer) throws IOException {
     this.shape = shape;
@@ -50,6 +59,10 @@ final class TestingShapedProvider implements AutoCloseable {
   /** Restricts the client without changing the discovery document. */
   void allowOnly(String... scopes) {
     allowedScopes = List.of(scopes);
+  }
+
+  void refuseScopes(Refusal how) {
+    refusal = how;
   }
 
   /** Makes the authorization endpoint unreachable for Weir. */
@@ -108,11 +121,20 @@ final class TestingShapedProvider implements AutoCloseable {
     }
     Set<String> scopes = Set.of(query.get("scope").getFirst().split(" ", -1));
     String result;
-    if (!scopes.stream()
-        .allMatch(scope -> allowedScopes.contains(scope) || scope.startsWith("api://"))) {
-      result = "error=invalid_scope";
-    } else if (silent) {
+    boolean allowed =
+        scopes.stream()
+            .allMatch(scope -> allowedScopes.contains(scope) || scope.startsWith("api://"));
+    if (silent && (allowed || refusal != Refusal.BEFORE_LOGIN)) {
       result = "error=login_required";
+    } else if (!allowed) {
+      responsesByCode.put("refused", Map.of("error", "invalid_scope"));
+      result =
+          switch (refusal) {
+            case BEFORE_LOGIN, AFTER_LOGIN -> "error=invalid_scope";
+            case BY_ACCESS_POLICY ->
+                "error=access_denied&error_description=Policy+evaluation+failed";
+            case AT_TOKEN_ENDPOINT -> "code=refused";
+          };
     } else {
       Grant grant =
           new Grant(
@@ -160,7 +182,7 @@ final class TestingShapedProvider implements AutoCloseable {
   private static void send(HttpExchange call, Map<String, Object> json) throws IOException {
     byte[] body = JSONObjectUtils.toJSONString(json).getBytes(StandardCharsets.UTF_8);
     call.getResponseHeaders().set("Content-Type", "application/json");
-    call.sendResponseHeaders(200, body.length);
+    call.sendResponseHeaders(json.containsKey("error") ? 400 : 200, body.length);
     call.getResponseBody().write(body);
     call.close();
   }

@@ -75,13 +75,20 @@ public final class SingleSignOnService {
     return Optional.of(new AuthorizationServer(current.getOidc().getIssuerUrl(), scopes));
   }
 
-  /** Starts a sign-in whose callback goes to {@code redirectUri}. */
-  public OidcAuthorizationResponse begin(String redirectUri) {
+  /**
+   * Starts a sign-in whose callback goes to {@code redirectUri}.
+   *
+   * @param restartable whether the caller starts again after SCOPE_REFUSED, then with false
+   */
+  public OidcAuthorizationResponse begin(String redirectUri, boolean restartable) {
     BeginSignInResponse started =
         call(
             () ->
                 meta.beginSignIn(
-                    BeginSignInRequest.newBuilder().setRedirectUri(redirectUri).build()));
+                    BeginSignInRequest.newBuilder()
+                        .setRedirectUri(redirectUri)
+                        .setLastAttempt(!restartable)
+                        .build()));
     return new OidcAuthorizationResponse(
         started.getAuthorizationUrl(), started.getState(), started.getCodeVerifier());
   }
@@ -108,8 +115,9 @@ public final class SingleSignOnService {
   }
 
   /** Starts the sign-in of a command-line client. */
-  public OidcAuthorizationResponse beginOnLoopback(@Nullable OidcAuthorizationRequest request) {
-    return begin(requireLoopback(request == null ? null : request.redirectUri()));
+  public OidcAuthorizationResponse beginOnLoopback(
+      @Nullable OidcAuthorizationRequest request, boolean restartable) {
+    return begin(requireLoopback(request == null ? null : request.redirectUri()), restartable);
   }
 
   /** Completes the sign-in of a command-line client and returns its token. */

@@ -77,6 +77,8 @@ public enum ErrorCode {
   QUERY_NOT_FOUND(404),
   /** The token is missing, unknown, revoked or expired. */
   UNAUTHENTICATED(401),
+  /** The identity provider refused the scopes that Weir added. Restart the sign-in without them. */
+  SCOPE_REFUSED(401),
   /** The principal lacks the required privilege. */
   PERMISSION_DENIED(403),
   /** A concurrent commit won. The statement had no effect and can be retried. */

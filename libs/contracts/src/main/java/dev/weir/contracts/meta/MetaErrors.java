@@ -127,7 +127,7 @@ public final class MetaErrors {
 
   private static Status statusOf(ErrorCode code) {
     return switch (code) {
-      case UNAUTHENTICATED -> Status.UNAUTHENTICATED;
+      case UNAUTHENTICATED, SCOPE_REFUSED -> Status.UNAUTHENTICATED;
       case PERMISSION_DENIED -> Status.PERMISSION_DENIED;
       case ALREADY_EXISTS -> Status.ALREADY_EXISTS;
       case COMMIT_CONFLICT -> Status.ABORTED;

@@ -1,6 +1,7 @@
 package dev.weir.web.server.access;
 
 import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.web.AccessServices;
 import dev.weir.web.api.access.NewTokenResponse;
@@ -14,6 +15,7 @@ import dev.weir.web.session.SingleSignOnService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -30,6 +32,7 @@ import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -78,17 +81,20 @@ public class OidcEndpoint {
       @Context UriInfo uri,
       @Context HttpHeaders headers,
       @QueryParam("next") @Nullable String next) {
+    return begin(uri, headers, PendingSignIn.pageOrHome(next), true).build();
+  }
+
+  private Response.ResponseBuilder begin(
+      UriInfo uri, HttpHeaders headers, String page, boolean restartable) {
     SignInCookies cookies = cookies(uri, headers);
-    String page = PendingSignIn.pageOrHome(next);
     try {
-      OidcAuthorizationResponse started = signOn.begin(callbackUri(uri, headers));
+      OidcAuthorizationResponse started = signOn.begin(callbackUri(uri, headers), restartable);
       return redirect(started.authorizationUrl())
           .cookie(cookies.clearAbandoned())
           .cookie(
-              cookies.setPending(started.state(), new PendingSignIn(started.codeVerifier(), page)))
-          .build();
+              cookies.setPending(started.state(), new PendingSignIn(started.codeVerifier(), page)));
     } catch (WeirException e) {
-      return failed(cookies, page, e).build();
+      return failed(cookies, page, e);
     }
   }
 
@@ -115,7 +121,11 @@ public class OidcEndpoint {
           .cookie(SessionCookie.set(opened, cookies.secure()))
           .build();
     } catch (WeirException e) {
-      return failed(cookies, page, e).cookie(cookies.clearPending(state)).build();
+      Response.ResponseBuilder next =
+          e.code() == ErrorCode.SCOPE_REFUSED
+              ? begin(uri, headers, page, false)
+              : failed(cookies, page, e);
+      return next.cookie(cookies.clearPending(state)).build();
     }
   }
 
@@ -127,8 +137,14 @@ public class OidcEndpoint {
       operationId = "createOidcAuthorization",
       summary = "Starts a sign-in whose callback goes to a loopback address")
   public OidcAuthorizationResponse authorize(
+      @Parameter(
+              description =
+                  "Also requests the default scopes. After the error SCOPE_REFUSED, start again without this parameter.")
+          @QueryParam("restartable")
+          @DefaultValue("false")
+          boolean restartable,
       @RequestBody(required = true) OidcAuthorizationRequest request) {
-    return signOn.beginOnLoopback(request);
+    return signOn.beginOnLoopback(request, restartable);
   }
 
   /** Completes the sign-in of a command-line client. */
