@@ -65,10 +65,10 @@ public final class CodeFlow {
   /**
    * Builds an authorization request.
    *
-   * @param lastAttempt whether the client cannot restart the sign-in after SCOPE_REFUSED
+   * @param restartable whether the client can restart the sign-in after SCOPE_REFUSED
    * @throws WeirException UNAVAILABLE or INVALID_CONFIGURATION if the sign-in could not complete
    */
-  public BeginSignInResponse begin(String redirectUri, boolean lastAttempt) {
+  public BeginSignInResponse begin(String redirectUri, boolean restartable) {
     OIDCProviderMetadata metadata = provider.discovery().reloadMetadata();
     // Report a missing client secret before the user enters a password.
     var unused = provider.credentials();
@@ -76,7 +76,7 @@ public final class CodeFlow {
     List<String> configured = OidcScopes.of(provider.settings(), name -> false);
     boolean optional = !VerifiedIdentity.requiresName(provider.settings());
     List<String> scopes =
-        optional && lastAttempt ? configured : withDefaults(configured, metadata, redirect);
+        optional && !restartable ? configured : withDefaults(configured, metadata, redirect);
     CodeVerifier verifier =
         new CodeVerifier(
             new CodeVerifier().getValue()

@@ -103,7 +103,7 @@ public final class SignInService {
   BeginSignInResponse begin(BeginSignInRequest request) {
     return client(log.read(directory::signInPolicy))
         .flow()
-        .begin(request.getRedirectUri(), request.getLastAttempt());
+        .begin(request.getRedirectUri(), request.getRestartable());
   }
 
   CreateTokenResponse complete(CompleteSignInRequest request) {

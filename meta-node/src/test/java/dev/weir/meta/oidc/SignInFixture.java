@@ -108,7 +108,7 @@ final class SignInFixture implements AutoCloseable {
     return meta.beginSignIn(
         BeginSignInRequest.newBuilder()
             .setRedirectUri(REDIRECT)
-            .setLastAttempt(lastAttempt)
+            .setRestartable(!lastAttempt)
             .build());
   }
 

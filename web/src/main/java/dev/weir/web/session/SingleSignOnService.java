@@ -87,7 +87,7 @@ public final class SingleSignOnService {
                 meta.beginSignIn(
                     BeginSignInRequest.newBuilder()
                         .setRedirectUri(redirectUri)
-                        .setLastAttempt(!restartable)
+                        .setRestartable(restartable)
                         .build()));
     return new OidcAuthorizationResponse(
         started.getAuthorizationUrl(), started.getState(), started.getCodeVerifier());
