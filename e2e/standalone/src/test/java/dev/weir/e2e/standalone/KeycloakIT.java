@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -74,6 +75,51 @@ class KeycloakIT {
     assertThat(session(ann, "refresh_token").statusCode()).isEqualTo(401);
     assertThat(session(keycloak.tokens("other", "ann"), "access_token").body())
         .contains("another audience");
+  }
+
+  @Test
+  @Order(2)
+  void shouldRestartOnceWithoutTheDefaultScopes() throws IOException {
+    TestingBrowser browser = new TestingBrowser(uri -> uri);
+    URI first = TestingBrowser.location(browser.get(uri("/api/v1/oidc/start?next=/sql")));
+    URI second = refuseScopes(browser, first);
+    assertThat(first.getQuery()).contains("profile");
+    assertThat(second.getQuery()).contains("scope=openid").doesNotContain("profile");
+    assertThat(TestingBrowser.location(browser.get(browser.authorize(second, "ann"))))
+        .hasPath("/sql");
+
+    URI restarted =
+        refuseScopes(browser, TestingBrowser.location(browser.get(uri("/api/v1/oidc/start"))));
+    assertThat(refuseScopes(browser, restarted)).hasPath("/login");
+
+    // A client of an earlier release cannot restart.
+    String loopback = "{\"redirectUri\": \"http://127.0.0.1:7499/callback\"}";
+    assertThat(browser.call("POST", uri("/api/v1/oidc/authorizations"), loopback).body())
+        .contains("scope=openid")
+        .doesNotContain("profile");
+
+    Path refusing =
+        Files.writeString(
+            folder.resolve("browser.mjs"),
+            """
+            #!/usr/bin/env node
+            const query = new URL(process.argv[2]).searchParams;
+            await fetch(`${query.get("redirect_uri")}?error=invalid_scope&state=${query.get("state")}`);
+            """);
+    assertThat(refusing.toFile().setExecutable(true)).isTrue();
+    assertThat(
+            weir.with(Map.of("BROWSER", refusing.toString()))
+                .run("login", "--callback-port", "0")
+                .err())
+        .containsOnlyOnce("Starting again")
+        .contains("UNAUTHENTICATED");
+  }
+
+  /** Responds to an authorization request as a provider that refuses its scopes. */
+  private static URI refuseScopes(TestingBrowser browser, URI authorization) {
+    String state = authorization.getQuery().replaceFirst(".*\\b(state=[^&]+).*", "$1");
+    return TestingBrowser.location(
+        browser.get(uri("/api/v1/oidc/callback?error=invalid_scope&" + state)));
   }
 
   @Test

@@ -37,6 +37,11 @@ class ResourceStatusIT {
       assertThat(applied.err()).contains("Warning: spec.readOnly: this setting is not implemented");
       assertThat(applied.out()).contains("Connection/writable: spec.readOnly: ");
       assertThat(applied.exitCode()).isEqualTo(1);
+
+      Path empty = Files.writeString(folder.resolve("empty.yaml"), "# No resources.\n");
+      assertThat(weir.succeed("apply", "-f", empty.toString()).err())
+          .contains("Warning: Connection/writable had already failed");
+      assertThat(weir.run("apply", "-f", file.toString()).exitCode()).isEqualTo(1);
     } finally {
       weir.succeed("delete", "connection", "writable");
     }
