@@ -77,11 +77,12 @@ class BenchSmokeIT {
   }
 
   @Test
-  void shouldRunEveryTpchQueryOnClickHouseAndDataFusion() throws Exception {
+  void shouldCompareTpchWithThePeersThatReturnTheSameValues() throws Exception {
+    // ClickHouse computes the bounds of query 6 in floating point, and returns another sum.
     assertThat(measure("peers").lines())
         .extracting(BenchResult::description)
         .contains(
-            "TPC-H against clickhouse, 22 of 22 queries",
+            "TPC-H against clickhouse, 21 of 22 queries",
             "TPC-H against datafusion, 22 of 22 queries");
   }
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Semaphore;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +32,13 @@ class UpgradeE2E {
   private static final String NAMESPACE = "upgraded";
   private static final String CHART =
       "/api/v1/dashboards/" + NAMESPACE + "~sales/charts/total/data";
+
+  /**
+   * A gateway of the earlier release cannot commit after SIGTERM, which stops Iceberg's worker
+   * pool. Such an insert must change nothing. {@link WriteDuringShutdown} covers this build.
+   */
+  private static final Pattern COMMIT_AFTER_SIGTERM =
+      Pattern.compile("could not commit to \\S+ Task \\S+ rejected from \\S*ThreadPoolExecutor");
 
   private final OperatedCluster operated = OperatedCluster.shared();
   private final KubernetesClient client = operated.client();
@@ -128,6 +136,7 @@ class UpgradeE2E {
     System.out.printf(
         "FIGURE meanwhile: charts %s; queries %s; %d inserts%n", charts, queries, written.size());
     assertThat(Stream.of(charts, queries, inserts).flatMap(load -> load.failures().stream()))
+        .filteredOn(failure -> !COMMIT_AFTER_SIGTERM.matcher(failure).find())
         .isEmpty();
     try (AcceptanceRestClient admin = AcceptanceRestClient.at(web, token)) {
       assertThat(admin.sql("SELECT id FROM written ORDER BY id"))
