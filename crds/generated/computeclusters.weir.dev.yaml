@@ -172,7 +172,8 @@ spec:
                     type: integer
                   spill:
                     description: Disk space per node for query data that does not
-                      fit in memory. Defaults to 20000Mi, and to 0 for Trino.
+                      fit in memory. Defaults to 25% of `cache.size`, to 20000Mi in
+                      standalone mode, and to 0 for Trino.
                     maxLength: 32
                     minLength: 1
                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$

@@ -41,7 +41,7 @@ public record QueryLimits(
         @Size(min = 1, max = 32)
         @JsonPropertyDescription(
             "Disk space per node for query data that does not fit in memory. Defaults "
-                + "to 20000Mi, and to 0 for Trino.")
+                + "to 25% of `cache.size`, to 20000Mi in standalone mode, and to 0 for Trino.")
         @Nullable String spill,
     @Min(1)
         @Max(10000000000d)

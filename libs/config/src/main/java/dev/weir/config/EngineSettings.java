@@ -1,5 +1,6 @@
 package dev.weir.config;
 
+import dev.weir.contracts.config.ComputeVolume;
 import dev.weir.contracts.config.EngineConfig;
 import java.lang.management.ManagementFactory;
 import java.util.OptionalLong;
@@ -54,7 +55,16 @@ final class EngineSettings {
                 config.queries().queuedMax().orElse(admission.queuedMax()),
                 admission.timeoutMillisMax()))
         .withStatementTimeout(config.statementTimeout().orElse(null))
+        .withSpillBytesMax(spillBytes(defaults.sqlEngine(), config, role))
         .withCaches(caches(defaults.caches(), config, role));
+  }
+
+  /** Only the volume of a compute pod has a size, from which the operator derives the cache's. */
+  private static long spillBytes(EngineConfig.SqlEngine defaults, ServerConfig config, Role role) {
+    OptionalLong cache = config.cache().bytes();
+    return role == Role.COMPUTE && cache.isPresent()
+        ? ComputeVolume.spillBytes(cache.getAsLong())
+        : defaults.spillBytesMax();
   }
 
   private static EngineConfig.Caches caches(

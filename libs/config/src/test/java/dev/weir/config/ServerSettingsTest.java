@@ -146,6 +146,20 @@ class ServerSettingsTest {
     assertThat(engine.caches().hotBytesMax()).isEqualTo(7);
   }
 
+  @ParameterizedTest
+  @CsvSource({"compute, 50", "all, 20000", "meta, 20000"})
+  void shouldFitTheSpillLimitOfAComputePodIntoItsVolume(String role, long mebibytes) {
+    variables.put(PodEnvironment.ROLE, role);
+    variables.put(PodEnvironment.CLUSTER, "default");
+    variables.put(PodEnvironment.META_TARGET, "meta:7420");
+    variables.put(PodEnvironment.ADDRESS, "127.0.0.1");
+    // The operator's value for a volume of 200Mi.
+    variables.put(PodEnvironment.CACHE_BYTES, Long.toString(140L << 20));
+
+    assertThat(ServerSettings.of(variables).engine().sqlEngine().spillBytesMax())
+        .isEqualTo(mebibytes << 20);
+  }
+
   @Test
   void shouldTakeAPasswordLiterally() {
     variables.put(PodEnvironment.DATABASE_URL, "jdbc:postgresql://db/weir?password=a$$b${c}\\,d");

@@ -11,7 +11,6 @@ import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.yaml.ResourceWriter;
 import dev.weir.operator.backup.BackupProblems;
 import dev.weir.operator.compute.ComputeProblems;
-import dev.weir.operator.compute.TrinoProblems;
 import dev.weir.operator.content.ContentPipeline;
 import dev.weir.operator.pod.PodProblems;
 import dev.weir.operator.warehouse.WarehouseProblems;
@@ -86,7 +85,7 @@ public final class SpecValidator {
                   () ->
                       new Verdict(
                           Verdict.Outcome.ALLOWED,
-                          String.join("; ", TrinoProblems.warnings(cluster.getSpec()))));
+                          String.join("; ", ComputeProblems.warnings(cluster.getSpec()))));
       case Backup backup ->
           BackupProblems.find(backup, client).map(Verdict::refused).orElse(Verdict.ALLOWED);
       default -> {

@@ -195,7 +195,7 @@ final class ComputeClusterStatusFactory {
 
   private List<String> warnings(Warehouse warehouse) {
     ObjectRef named = warehouse.getSpec().defaultComputeClusterRef();
-    List<String> warnings = new ArrayList<>(TrinoProblems.warnings(cluster.getSpec()));
+    List<String> warnings = new ArrayList<>(ComputeProblems.warnings(cluster.getSpec()));
     if (cluster.getSpec().runsTrino()
         && named != null
         && named.name().equals(cluster.getMetadata().getName())) {

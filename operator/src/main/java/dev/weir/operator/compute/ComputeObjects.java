@@ -1,5 +1,6 @@
 package dev.weir.operator.compute;
 
+import dev.weir.contracts.config.ComputeVolume;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.cluster.Cache;
 import dev.weir.crds.cluster.CacheStrategy;
@@ -25,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class ComputeObjects {
   static final PodDefaults DEFAULTS = new PodDefaults("1", "4Gi");
 
-  /** The fraction of a node's disk that caches data files. Queries spill to the rest. */
-  private static final BigDecimal CACHE_SHARE = new BigDecimal("0.7");
+  private static final BigDecimal CACHE_SHARE = BigDecimal.valueOf(ComputeVolume.CACHE_PERCENT, 2);
 
   /** The termination grace period, in which running queries can finish. */
   private static final long GRACE_SECONDS = 120;

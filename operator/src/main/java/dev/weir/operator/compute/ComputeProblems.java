@@ -1,7 +1,9 @@
 package dev.weir.operator.compute;
 
+import dev.weir.contracts.config.ComputeVolume;
 import dev.weir.crds.cluster.Cache;
 import dev.weir.crds.cluster.ComputeCluster;
+import dev.weir.crds.cluster.ComputeClusterSpec;
 import dev.weir.crds.validation.Problems;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.ObservedObjects;
@@ -11,8 +13,10 @@ import dev.weir.operator.disk.ClaimedDisks;
 import dev.weir.operator.disk.DiskChange;
 import dev.weir.operator.pod.Claims;
 import dev.weir.operator.pod.PodProblems;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +34,28 @@ public final class ComputeProblems {
             .withName(cluster.getSpec().warehouseRef().name())
             .get();
     return findInSpec(cluster, warehouse, client).or(() -> findInDisks(cluster, client));
+  }
+
+  /** Returns the warnings about settings that are accepted but unsafe. */
+  public static List<String> warnings(ComputeClusterSpec spec) {
+    if (spec.runsTrino()) {
+      return TrinoProblems.warnings(spec);
+    }
+    String spill = spec.limits().spill();
+    int freePercent = 100 - ComputeVolume.CACHE_PERCENT;
+    BigDecimal free = bytes(spec.cache().size()).multiply(BigDecimal.valueOf(freePercent, 2));
+    if (spill == null || bytes(spill).compareTo(free) <= 0) {
+      return List.of();
+    }
+    return List.of(
+        ("spec.limits.spill (%s) exceeds the %d%% of spec.cache.size (%s) that the cache leaves"
+                + " free, so one query can fill a node's volume and get its pod evicted; remove"
+                + " or lower the limit, or raise spec.cache.size")
+            .formatted(spill, freePercent, spec.cache().size()));
+  }
+
+  private static BigDecimal bytes(String quantity) {
+    return Quantity.getAmountInBytes(new Quantity(quantity));
   }
 
   /**

@@ -306,7 +306,7 @@ class WebhookIT {
   }
 
   @Test
-  void shouldWarnOfEachUnimplementedField() throws Exception {
+  void shouldWarnOfEachUnimplementedFieldAndOfASpillLimitThatCannotFit() throws Exception {
     startOperator(webhook.config());
     webhook.awaitActive();
 
@@ -321,6 +321,11 @@ class WebhookIT {
             oidc: {issuerUrl: 'https://id.example.com', clientId: a, clientSecretRef: {name: a, key: b}}
         """);
     assertWarnings("kind: Warehouse\nspec: {}");
+    String cluster =
+        "kind: ComputeCluster\nspec: {warehouseRef: {name: local}, cache: {size: 10Gi}, limits: {%s}}";
+    assertWarnings(cluster.formatted(""));
+    assertWarnings(cluster.formatted("spill: 3Gi"));
+    assertWarnings(cluster.formatted("spill: 3073Mi"), "spec.limits.spill");
   }
 
   private void assertWarnings(String yaml, String... paths) throws Exception {
@@ -335,7 +340,9 @@ class WebhookIT {
           assertThat(warnings.take())
               .map(
                   warning ->
-                      warning.replaceFirst(".*\"(\\S+): this setting is not implemented.*", "$1"))
+                      warning.replaceFirst(
+                          ".*\"(\\S+)(: this setting is not implemented| \\S+ exceeds the 30%).*",
+                          "$1"))
               .containsExactly(paths);
         });
   }

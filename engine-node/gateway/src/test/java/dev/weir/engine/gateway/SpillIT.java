@@ -88,7 +88,8 @@ class SpillIT {
   @Test
   void shouldRejectQueryBeyondSpillLimitAndRecover() throws Exception {
     try (TestingNode node = node(folder.resolve("spill"), 8 * MIB)) {
-      assertFails(node, ErrorCode.OUT_OF_MEMORY);
+      assertThat(assertFails(node, ErrorCode.OUT_OF_MEMORY))
+          .hasMessageContainingAll("spec.limits.spill", "25% of its spec.cache.size");
 
       assertThat(TestingNode.json(node.run("SELECT 1"))).isEqualTo("[[1]]");
       assertThat(bytesIn(folder.resolve("spill"))).isZero();
@@ -110,11 +111,12 @@ class SpillIT {
     }
   }
 
-  private static void assertFails(TestingNode node, ErrorCode code) {
+  private static WeirException assertFails(TestingNode node, ErrorCode code) {
     WeirException failure = catchThrowableOfType(WeirException.class, () -> node.run(SORT));
     assertThat(failure).isNotNull();
     assertThat(failure.code()).as(failure.toString()).isEqualTo(code);
     assertThat(failure.hint()).isNotBlank();
+    return failure;
   }
 
   private static long bytesIn(Path spill) throws IOException {

@@ -284,6 +284,12 @@ public record EngineConfig(
     return with(copy -> copy.caches = sizes);
   }
 
+  public EngineConfig withSpillBytesMax(long bytes) {
+    return with(
+        copy ->
+            copy.sqlEngine = new SqlEngine(sqlEngine.threads(), sqlEngine.memoryBytesMax(), bytes));
+  }
+
   private EngineConfig with(Consumer<Copy> change) {
     Copy copy = new Copy();
     change.accept(copy);
@@ -294,7 +300,7 @@ public record EngineConfig(
         resultFolder,
         cacheFolder,
         copy.secretsFolder,
-        sqlEngine,
+        copy.sqlEngine,
         copy.admission,
         statement,
         result,
@@ -305,6 +311,7 @@ public record EngineConfig(
   private final class Copy {
     String cluster = cluster();
     Path secretsFolder = secretsFolder();
+    SqlEngine sqlEngine = sqlEngine();
     Admission admission = admission();
     Caches caches = caches();
   }

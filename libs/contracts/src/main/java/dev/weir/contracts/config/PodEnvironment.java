@@ -102,7 +102,10 @@ public final class PodEnvironment {
    */
   public static final String SQL_MEMORY = "WEIR_SQL_MEMORY";
 
-  /** Size of the disk cache for data files in bytes. Read by gateway and compute pods. */
+  /**
+   * Size of the disk cache for data files in bytes. Read by gateway and compute pods. It also
+   * determines a compute pod's default spill limit; see {@link ComputeVolume}.
+   */
   public static final String CACHE_BYTES = "WEIR_CACHE_BYTES";
 
   /** Name of a {@link FileCacheStrategy}; defaults to LOAD_ON_DEMAND. Read by compute pods. */

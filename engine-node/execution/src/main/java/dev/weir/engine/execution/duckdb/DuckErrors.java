@@ -1,5 +1,6 @@
 package dev.weir.engine.execution.duckdb;
 
+import dev.weir.contracts.config.ComputeVolume;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
@@ -49,6 +50,9 @@ public final class DuckErrors {
     if (type.isEmpty()) {
       return new WeirException(ErrorCode.INTERNAL, "the SQL engine failed: " + raw, null, e);
     }
+    if (exceedsSpillLimit(error)) {
+      return spillLimitExceeded(e);
+    }
     ErrorCode code = code(type, error, raw);
     // The first line is the error. Later lines list candidates, which become the hint.
     String message = PATHS.matcher(raw.lines().findFirst().orElse(raw)).replaceAll("$1");
@@ -56,6 +60,24 @@ public final class DuckErrors {
       message = "a value cannot be converted or computed";
     }
     return new WeirException(code, message, hint(code, raw), position(error, positions), e);
+  }
+
+  /** DuckDB has one error type for both memory and spill space, but names the setting. */
+  public static boolean exceedsSpillLimit(EngineError error) {
+    return error.type().equals("out of memory")
+        && error.message().contains("max_temp_directory_size");
+  }
+
+  /** Returns the error for a statement that {@link #exceedsSpillLimit exceeds the spill limit}. */
+  public static WeirException spillLimitExceeded(SQLException cause) {
+    return new WeirException(
+        ErrorCode.OUT_OF_MEMORY,
+        "the statement exceeds its memory and the node's spill limit, which is the ComputeCluster's"
+            + " spec.limits.spill or, by default on Kubernetes, "
+            + ComputeVolume.SPILL_PERCENT
+            + "% of its spec.cache.size",
+        "Process fewer rows or columns, or raise that setting or the node's memory.",
+        cause);
   }
 
   private static ErrorCode code(String type, EngineError error, String message) {

@@ -135,21 +135,20 @@ final class ResourceBudget {
   /**
    * Returns the total spill limit in bytes of all running operations. A spill limit applies per
    * cluster rather than per query, so each cluster counts once. Clusters without a spill limit
-   * share the node's limit.
+   * share the node's limit with the others, because that limit is sized to fit the volume.
    */
   private long spillOfClaims() {
     Map<String, Long> byCluster = new HashMap<>();
+    long nodeBytes = claims.isEmpty() ? node.spillBytesMax() : 0;
     for (Claim claim : claims) {
       ClusterDefinition cluster = claim.cluster;
       if (cluster.hasSpillBytes()) {
         byCluster.merge(cluster.getName(), cluster.getSpillBytes(), Math::max);
       } else {
-        byCluster.put("", node.spillBytesMax());
+        nodeBytes = node.spillBytesMax();
       }
     }
-    return byCluster.isEmpty()
-        ? node.spillBytesMax()
-        : byCluster.values().stream().mapToLong(Long::longValue).sum();
+    return Math.max(nodeBytes, byCluster.values().stream().mapToLong(Long::longValue).sum());
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.weir.engine.write.table;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.execution.duckdb.DuckErrors;
 import dev.weir.engine.execution.duckdb.EngineError;
 import dev.weir.storage.StorageFailures;
 import java.io.IOException;
@@ -49,6 +50,9 @@ public final class SqlFailures {
 
   /** Translates a write failure for which no more specific explanation was found. */
   public static WeirException of(SQLException failure, Path folder) {
+    if (DuckErrors.exceedsSpillLimit(EngineError.of(failure))) {
+      return DuckErrors.spillLimitExceeded(failure);
+    }
     String message = messageOf(failure);
     return switch (kindOf(failure)) {
       case CONVERSION, INPUT -> new WeirException(ErrorCode.VALUE_ERROR, message, null, failure);
