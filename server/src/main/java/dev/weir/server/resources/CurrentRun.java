@@ -58,8 +58,7 @@ public final class CurrentRun {
   /** Summarizes the last and next run for the single message column of {@code weir get}. */
   private static String summary(JsonNode status, LastRun run) {
     String next = status.path("nextRunTime").textValue();
-    boolean failed = status.path("lastRunState").asText().equals("Failed");
-    return (run.time() == null ? "" : "; last run " + run.time() + (failed ? " failed" : ""))
+    return (run.time() == null ? "" : "; last run " + run.time() + (run.failed() ? " failed" : ""))
         + (next == null ? "" : "; next run " + next)
         + (run.error() == null ? "" : "; error: " + run.error().lines().findFirst().orElse(""));
   }

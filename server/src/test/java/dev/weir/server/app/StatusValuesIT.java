@@ -111,6 +111,21 @@ class StatusValuesIT {
   }
 
   @Test
+  void shouldNotKeepTheProblemOfANotebookThatPrecededItsTable() {
+    setUp("earlynotebook");
+    String stored = access.named("/api/v1/notebooks/#");
+    apply("Notebook", "#", "title: T, schedule: {cron: '0 7 1 1 *'}, " + cell("FROM #_late"));
+    assertThat(status()).doesNotContain("RunFailed");
+    assertThat(access.admin.get(stored).body()).contains("lastError");
+
+    access.sql("CREATE TABLE #_late (id INT)");
+    access.runNotebook("#");
+
+    assertThat(status()).contains("Succeeded").doesNotContain("RunFailed", "lastError");
+    assertThat(access.admin.get(stored).body()).doesNotContain("lastError");
+  }
+
+  @Test
   void shouldHideTheErrorsOfTables() throws IOException {
     setUp("quotedtables");
     apply("Table", "#1", "dynamic: {targetLag: 1 day, query: 'SELECT person::INT AS n FROM #'}");

@@ -262,7 +262,10 @@ public final class NotebookService {
    * read from another store.
    */
   public void addRuns(Caller caller, Slug slug, ObjectNode resource) {
-    runs.addTo(new ContentKey(caller.tenant(), ContentKind.NOTEBOOK, slug.text()), resource);
+    runs.addTo(
+        new ContentKey(caller.tenant(), ContentKind.NOTEBOOK, slug.text()),
+        Long.MAX_VALUE,
+        resource);
   }
 
   /**
@@ -278,7 +281,7 @@ public final class NotebookService {
   private NotebookResponse toResponse(Caller caller, StoredContent stored) {
     String slug = stored.key().slug();
     ObjectNode document = store.document(stored);
-    runs.addTo(stored.key(), document);
+    runs.addTo(stored.key(), stored.summary().updatedEpochMillis(), document);
     return new NotebookResponse(
         slug,
         document,

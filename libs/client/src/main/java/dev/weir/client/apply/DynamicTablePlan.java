@@ -93,6 +93,7 @@ final class DynamicTablePlan {
             + " s"
             + (suspended ? "; suspended" : "")
             + (error == null ? "" : "; the refresh fails: " + error);
-    return ApplyOutcome.asSpecified(outcome.facts(), message).with(new LastRun(null, error));
+    return ApplyOutcome.asSpecified(outcome.facts(), message)
+        .with(new LastRun(null, error != null, error));
   }
 }

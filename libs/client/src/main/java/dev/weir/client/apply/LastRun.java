@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * would block until the next successful run.
  *
  * @param time start time in RFC 3339 format; null before the first run
+ * @param failed whether that run failed; if not, {@code error} prevents the next run
  * @param error the failure; null if the run succeeded or no further run is expected
  */
-public record LastRun(@Nullable String time, @Nullable String error) {
+public record LastRun(@Nullable String time, boolean failed, @Nullable String error) {
   /**
    * Extracts the last run from a status.
    *
@@ -24,7 +25,12 @@ public record LastRun(@Nullable String time, @Nullable String error) {
   public static LastRun of(JsonNode status, boolean active) {
     return new LastRun(
         status.path("lastRunTime").textValue(),
+        hasFailed(status),
         active ? status.path("lastError").textValue() : null);
+  }
+
+  static boolean hasFailed(JsonNode status) {
+    return status.path("lastRunState").asText().equals("Failed");
   }
 
   /**
@@ -43,6 +49,6 @@ public record LastRun(@Nullable String time, @Nullable String error) {
         .setTrue(
             ConditionType.DEGRADED,
             Reason.RUN_FAILED,
-            time == null ? error : "the run at " + time + " failed: " + error);
+            failed && time != null ? "the run at " + time + " failed: " + error : error);
   }
 }

@@ -20,6 +20,8 @@ final class NotebookKind implements KindApplier<Notebook, NotebookStatus> {
   @Override
   public ApplyOutcome<NotebookStatus> apply(RestClient api, Notebook resource, Claim claim) {
     JsonNode status = WebContent.apply(api, COLLECTION, resource, claim);
+    // Without a failed run, lastError is a problem that validation found when the spec was stored.
+    boolean failing = resource.getSpec().runsAutomatically() && LastRun.hasFailed(status);
     int cells = resource.getSpec().cells().size();
     return ApplyOutcome.asSpecified(
             new NotebookStatus(
@@ -32,7 +34,7 @@ final class NotebookKind implements KindApplier<Notebook, NotebookStatus> {
                 status.path("nextRunTime").asText(null),
                 null),
             ApplyOutcome.count(cells, "cell"))
-        .with(LastRun.of(status, resource.getSpec().runsAutomatically()));
+        .with(LastRun.of(status, failing));
   }
 
   @Override

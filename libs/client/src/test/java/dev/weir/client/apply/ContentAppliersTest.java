@@ -121,6 +121,39 @@ class ContentAppliersTest extends AppliersFixture {
     assertThat(status.sent()).isZero();
   }
 
+  @ParameterizedTest
+  @CsvSource({", AsSpecified", "Succeeded, AsSpecified", "Failed, RunFailed"})
+  void shouldNotReportTheValidationProblemOfANotebookAsAFailedRun(String state, String reason) {
+    // Given
+    WeirResource<?, ?> notebook =
+        ResourceParser.parseOne(
+            Notebook.class,
+            "notebook",
+            """
+            apiVersion: weir.dev/v1alpha1
+            kind: Notebook
+            metadata: {name: early, annotations: {%s: resource}}
+            spec:
+              warehouseRef: {name: local}
+              title: Early
+              after: [orders]
+              cells: [{name: a, type: Query, sql: FROM orders}]
+            """
+                .formatted(ApiGroup.MANAGED_BY));
+    ObjectNode stored = ResourceWriter.toTree(notebook);
+    stored.putObject("status").put("lastRunState", state).put("lastError", "no table orders");
+    server.set("/api/v1/notebooks/early", "{\"resource\":" + stored + "}");
+
+    // When
+    ApplyResult applied = appliers.apply(notebook, NOW);
+
+    // Then
+    assertReady(applied, "True", reason);
+    assertThat(condition(applied, "Degraded").reason()).isEqualTo(reason);
+    assertThat(((NotebookStatus) applied.status()).lastError())
+        .isEqualTo("Failed".equals(state) ? "no table orders" : null);
+  }
+
   @Test
   void shouldCountTheRowsOfATableWithoutAWrite() throws IOException {
     Table table = (Table) add("flights/table.yaml").getFirst().resource();
