@@ -92,7 +92,7 @@
     <allow pkg="dev.weir.database"/>
     <allow pkg="io.agroal"/>
     <allow pkg="org.flywaydb"/>
-    <allow pkg="(org.postgresql|org.mariadb.jdbc|javax.sql)" regex="true"/>
+    <allow pkg="(org.h2|org.postgresql|org.mariadb.jdbc|javax.sql)" regex="true"/>
   </subpackage>
 
   <subpackage name="queue">

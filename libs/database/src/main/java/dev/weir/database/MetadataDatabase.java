@@ -13,18 +13,13 @@ import dev.weir.database.jdbc.PostgresConnections;
 import dev.weir.database.jdbc.ServerConnections;
 import dev.weir.database.jdbc.ServerMonitor;
 import io.agroal.api.AgroalDataSource;
-import io.agroal.api.AgroalDataSourceListener;
-import io.agroal.api.configuration.AgroalConnectionPoolConfiguration.ConnectionValidator;
-import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
-import io.agroal.api.security.NamePrincipal;
-import io.agroal.api.security.SimplePassword;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.flywaydb.core.api.MigrationVersion;
 import org.jspecify.annotations.Nullable;
 
@@ -34,21 +29,34 @@ import org.jspecify.annotations.Nullable;
  * WeirException}. Thread-safe.
  */
 public final class MetadataDatabase implements AutoCloseable {
-  private static final Duration CONNECTION_WAIT_MAX = Duration.ofSeconds(30);
-  private static final int VALIDATION_TIMEOUT_SECONDS = 5;
+  /** The free disk space that the embedded database needs to resume writing after a failure. */
+  public static final long DISK_RESERVE_BYTES = 32L << 20;
+
   private static final RetryPolicy<Object> ABORTED =
       Retries.when(SQLException.class, DatabaseFailures::isRepeatable).withMaxAttempts(10).build();
 
-  private final AgroalDataSource dataSource;
   private final DatabaseKind kind;
+
+  // Either the embedded database is set, or the three fields of a database server are.
+  private final @Nullable EmbeddedDatabase embedded;
+  private final @Nullable AgroalDataSource dataSource;
   private final @Nullable ServerConnections server;
   private final @Nullable ServerMonitor monitor;
+
+  private MetadataDatabase(EmbeddedDatabase embedded) {
+    this.kind = DatabaseKind.H2;
+    this.embedded = embedded;
+    this.dataSource = null;
+    this.server = null;
+    this.monitor = null;
+  }
 
   private MetadataDatabase(
       AgroalDataSource dataSource,
       DatabaseKind kind,
-      @Nullable ServerConnections server,
-      @Nullable ServerMonitor monitor) {
+      ServerConnections server,
+      ServerMonitor monitor) {
+    this.embedded = null;
     this.dataSource = dataSource;
     this.kind = kind;
     this.server = server;
@@ -115,14 +123,14 @@ public final class MetadataDatabase implements AutoCloseable {
           "The metadata database cannot be used: H2 does not support a custom CA.",
           "Remove ca.crt from the database's Secret.");
     }
-    AgroalDataSource dataSource = pool(config, DatabaseKind.H2, Map.of());
+    EmbeddedDatabase embedded = new EmbeddedDatabase(config);
     try {
-      SchemaMigrations.H2.apply(dataSource, schema);
+      SchemaMigrations.H2.apply(embedded.pool(), schema);
     } catch (SQLException | RuntimeException e) {
-      dataSource.close();
+      embedded.close();
       throw e;
     }
-    return new MetadataDatabase(dataSource, DatabaseKind.H2, null, null);
+    return new MetadataDatabase(embedded);
   }
 
   private static MetadataDatabase openServer(
@@ -136,11 +144,12 @@ public final class MetadataDatabase implements AutoCloseable {
     // that.
     Map<String, String> untimed = new HashMap<>(server.properties());
     untimed.remove(ServerConnections.SOCKET_TIMEOUT);
-    try (AgroalDataSource migrating = pool(config, kind, untimed)) {
+    try (AgroalDataSource migrating = ConnectionPools.create(config, kind, untimed)) {
       migrations.apply(migrating, schema);
     }
     ServerMonitor monitor = new ServerMonitor(server);
-    AgroalDataSource dataSource = pool(config, kind, server.properties(), monitor);
+    AgroalDataSource dataSource =
+        ConnectionPools.create(config, kind, server.properties(), monitor);
     monitor.start();
     return new MetadataDatabase(dataSource, kind, server, monitor);
   }
@@ -148,7 +157,8 @@ public final class MetadataDatabase implements AutoCloseable {
   /**
    * Runs {@code work} in a transaction and commits it. InnoDB also locks rows and gaps that a
    * statement only examines, so transactions on different rows can deadlock. It then rolls one of
-   * them back, which runs again. So does work whose prepared statement a migration has invalidated.
+   * them back, which runs again. So does work whose prepared statement a migration has invalidated,
+   * and work that a failure of the embedded database has interrupted.
    */
   public <T> T transact(Work<T> work) {
     try {
@@ -159,28 +169,11 @@ public final class MetadataDatabase implements AutoCloseable {
   }
 
   private <T> T transactOnce(Work<T> work) throws SQLException {
-    try (Connection connection = connect()) {
-      connection.setAutoCommit(false);
-      try {
-        T result = work.run(connection);
-        connection.commit();
-        return result;
-      } catch (SQLException | RuntimeException e) {
-        rollBack(connection, e);
-        throw e;
-      }
+    if (embedded != null) {
+      return embedded.transact(work);
     }
-  }
-
-  /**
-   * Rolls back the transaction. If the rollback fails too, as on a lost connection, that failure
-   * does not replace the original {@code cause}.
-   */
-  private static void rollBack(Connection connection, Exception cause) {
-    try {
-      connection.rollback();
-    } catch (SQLException e) {
-      cause.addSuppressed(e);
+    try (Connection connection = connect()) {
+      return Transactions.run(connection, work);
     }
   }
 
@@ -248,13 +241,14 @@ public final class MetadataDatabase implements AutoCloseable {
 
   /**
    * Borrows an auto-commit connection from the pool. The caller may hold it for a long time and
-   * must close it.
+   * must close it. A connection to the embedded database does not outlast a failed write.
    */
   public Connection connect() throws SQLException {
     if (monitor != null) {
       monitor.requireAvailable();
     }
-    return dataSource.getConnection();
+    return (embedded != null ? embedded.pool() : Objects.requireNonNull(dataSource))
+        .getConnection();
   }
 
   /**
@@ -286,40 +280,11 @@ public final class MetadataDatabase implements AutoCloseable {
     if (monitor != null) {
       monitor.close();
     }
-    dataSource.close();
-  }
-
-  private static AgroalDataSource pool(
-      DatabaseConfig config,
-      DatabaseKind kind,
-      Map<String, String> properties,
-      AgroalDataSourceListener... listeners)
-      throws SQLException {
-    AgroalDataSourceConfigurationSupplier supplier =
-        new AgroalDataSourceConfigurationSupplier()
-            .connectionPoolConfiguration(
-                pool ->
-                    pool.maxSize(config.connectionsMax())
-                        .acquisitionTimeout(CONNECTION_WAIT_MAX)
-                        .validateOnBorrow(kind != DatabaseKind.H2)
-                        .connectionValidator(
-                            ConnectionValidator.defaultValidatorWithTimeout(
-                                VALIDATION_TIMEOUT_SECONDS))
-                        .connectionFactoryConfiguration(
-                            factory -> {
-                              factory
-                                  .connectionProviderClass(kind.driver())
-                                  .jdbcUrl(config.url())
-                                  .autoCommit(true);
-                              properties.forEach(factory::jdbcProperty);
-                              if (config.user() != null) {
-                                factory.principal(new NamePrincipal(config.user()));
-                              }
-                              if (config.password() != null) {
-                                factory.credential(new SimplePassword(config.password()));
-                              }
-                              return factory;
-                            }));
-    return AgroalDataSource.from(supplier, listeners);
+    if (dataSource != null) {
+      dataSource.close();
+    }
+    if (embedded != null) {
+      embedded.close();
+    }
   }
 }

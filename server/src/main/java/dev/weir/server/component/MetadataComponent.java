@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * while it is unavailable. Thread-safe.
  */
 public final class MetadataComponent implements AutoCloseable {
-  private static final long DISK_RESERVE_BYTES = 32L << 20;
-
   private final Lifecycle lifecycle = new Lifecycle();
   private final Supplier<MetadataDatabase> database;
   private final Supplier<Coordination> coordination;
@@ -46,11 +44,12 @@ public final class MetadataComponent implements AutoCloseable {
   }
 
   /**
-   * Fails if the disk is almost full, because the embedded H2 database shuts down when a write hits
-   * a full disk. Query history and audit entries then stay buffered in memory.
+   * Fails if the disk is almost full, to leave the remaining space of the embedded database to
+   * users' changes. Query history and audit entries then stay buffered in memory.
    */
   private static MetadataDatabase requireSpace(MetadataDatabase database, Path data) {
-    if (database.kind() == DatabaseKind.H2 && data.toFile().getUsableSpace() < DISK_RESERVE_BYTES) {
+    if (database.kind() == DatabaseKind.H2
+        && data.toFile().getUsableSpace() < MetadataDatabase.DISK_RESERVE_BYTES) {
       throw new WeirException(
           ErrorCode.DISK_FULL,
           "The query history and the audit log cannot be updated: the disk is almost full.",

@@ -5,12 +5,22 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.TestingDisk;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -149,6 +159,66 @@ class FullDiskIT {
         .filteredOn(query -> query.sql().equals("DROP TABLE t"))
         .hasSize(10);
     assertThat(node.rows("SHOW NAMESPACES")).contains("again").doesNotContain("full");
+  }
+
+  @Test
+  void shouldReadTheMetadataDbWhileFullAndRetainAcknowledgedWrites() throws Exception {
+    MetadataDatabase database = node.node().metadata().database();
+    database.transact(
+        connection ->
+            JdbcStatements.update(
+                connection, "CREATE TABLE note (id VARCHAR PRIMARY KEY, body CLOB)"));
+    Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+
+    for (int round = 0; round < 2; round++) {
+      disk.leaveFree(MIB);
+      try (ExecutorService threads = Executors.newCachedThreadPool()) {
+        List<Future<?>> writers = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+          writers.add(threads.submit(() -> assertDiskFull(() -> fill(database, acknowledged))));
+        }
+        while (!writers.stream().allMatch(Future::isDone)) {
+          assertStored(database, Set.copyOf(acknowledged));
+        }
+        for (Future<?> writer : writers) {
+          writer.get();
+        }
+      }
+
+      disk.leaveFree(0);
+      assertStored(database, acknowledged);
+      assertDiskFull(() -> insertNote(database));
+      assertThat(node.node().metadata().checkDatabase().ready()).isTrue();
+      disk.leaveFree(ROOM);
+      acknowledged.add(insertNote(database));
+    }
+
+    node.close();
+    node = new TestingLocal(disk.folder().resolve("data"));
+    assertStored(node.node().metadata().database(), acknowledged);
+  }
+
+  private static void fill(MetadataDatabase database, Set<String> acknowledged) {
+    for (int i = 0; i < 1_000; i++) {
+      acknowledged.add(insertNote(database));
+    }
+  }
+
+  private static String insertNote(MetadataDatabase database) {
+    String id = UUID.randomUUID().toString();
+    database.transact(
+        connection ->
+            JdbcStatements.update(
+                connection, "INSERT INTO note VALUES (?, ?)", id, id.repeat(500)));
+    return id;
+  }
+
+  private static void assertStored(MetadataDatabase database, Set<String> ids) {
+    List<String> bodies =
+        database.transact(
+            connection ->
+                JdbcStatements.list(connection, "SELECT body FROM note", row -> row.getString(1)));
+    assertThat(ids).allMatch(id -> bodies.contains(id.repeat(500)));
   }
 
   private static void assertDiskFull(ThrowingCallable statement) {

@@ -1,0 +1,108 @@
+package dev.weir.database;
+
+import dev.weir.contracts.config.DatabaseConfig;
+import dev.weir.database.jdbc.DatabaseKind;
+import io.agroal.api.AgroalDataSource;
+import io.agroal.api.AgroalDataSourceListener;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.h2.engine.Database;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
+import org.h2.mvstore.MVStore;
+import org.h2.store.fs.FileUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An open H2 database with its connection pool. Uses H2's engine classes, because JDBC does not
+ * show a failed database: its connections remain valid, and its errors have various codes.
+ * Thread-safe.
+ */
+final class H2Instance implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(H2Instance.class);
+
+  private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+  private final AgroalDataSource pool;
+  private final Database engine;
+  private final MVStore store;
+
+  H2Instance(DatabaseConfig config, boolean readOnly) throws SQLException {
+    pool =
+        ConnectionPools.create(
+            config,
+            DatabaseKind.H2,
+            readOnly ? Map.of("ACCESS_MODE_DATA", "r") : Map.of(),
+            new AgroalDataSourceListener() {
+              @Override
+              public void onConnectionCreation(Connection connection) {
+                connections.add(connection);
+              }
+
+              @Override
+              public void onConnectionDestroy(Connection connection) {
+                connections.remove(connection);
+              }
+            });
+    try (Connection first = pool.getConnection()) {
+      engine = session(first).getDatabase();
+      store = engine.getStore().getMvStore();
+    } catch (SQLException | RuntimeException e) {
+      pool.close();
+      throw e;
+    }
+  }
+
+  /** Returns whether the connection's transaction has changed or locked a row. */
+  static boolean hasChanges(Connection connection) throws SQLException {
+    return session(connection).hasPendingTransaction();
+  }
+
+  private static SessionLocal session(Connection connection) throws SQLException {
+    return (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
+  }
+
+  AgroalDataSource pool() {
+    return pool;
+  }
+
+  /** Returns whether H2 has closed the file, as it does after any failed write. */
+  boolean isClosed() {
+    return store.getPanicException() != null || store.isClosed();
+  }
+
+  boolean isReadOnly() {
+    return engine.isReadOnly();
+  }
+
+  /** Returns the free bytes of the database's disk, without limit for a database in memory. */
+  long freeBytes() {
+    String path = engine.getDatabasePath();
+    return path == null
+        ? Long.MAX_VALUE
+        : Path.of(FileUtils.unwrap(path)).getParent().toFile().getUsableSpace();
+  }
+
+  /**
+   * Closes every connection before it returns, including those that the pool is closing in the
+   * background. A session of a failed database unregisters the file's name in H2, which would
+   * otherwise detach the next instance. Idempotent.
+   */
+  @Override
+  public void close() {
+    pool.close();
+    connections.forEach(H2Instance::closeFailed);
+  }
+
+  private static void closeFailed(Connection connection) {
+    try {
+      connection.close();
+    } catch (SQLException e) {
+      LOG.debug("a connection to the failed metadata DB was closed with an error", e);
+    }
+  }
+}
