@@ -21,6 +21,7 @@
     <dependency><groupId>dev.weir</groupId><artifactId>queue</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>report</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-rest-jackson</artifactId></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-websockets-next</artifactId></dependency>
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId></dependency>

@@ -1,5 +1,7 @@
 package dev.weir.web.search;
 
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.files.FileTrees;
 import dev.weir.web.api.search.HitKind;
 import java.io.IOException;
@@ -11,9 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field.Store;
 import org.apache.lucene.document.StoredField;
@@ -31,13 +35,15 @@ import org.apache.lucene.search.Query;
 import org.apache.lucene.search.ScoreDoc;
 import org.apache.lucene.search.SearcherManager;
 import org.apache.lucene.search.TermQuery;
+import org.apache.lucene.store.AlreadyClosedException;
 import org.apache.lucene.store.FSDirectory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * A per-process search index in a temporary directory. It is rebuilt from the database and the
- * catalog after a restart. Thread-safe.
+ * catalog after a restart, and after a failed write, which permanently closes a Lucene writer.
+ * Thread-safe.
  */
 final class LuceneIndex implements SearchIndex {
   private static final Logger LOG = LoggerFactory.getLogger(LuceneIndex.class);
@@ -51,15 +57,37 @@ final class LuceneIndex implements SearchIndex {
 
   private final Path path;
   private final FSDirectory directory;
-  private final IndexWriter writer;
-  private final SearcherManager searchers;
-  private final Map<String, Map<String, String>> stamps = new ConcurrentHashMap<>();
+  private volatile Generation current;
+
+  /**
+   * A writer, its searchers, and the stamps of the objects that it has indexed, by tenant.
+   *
+   * @param lost tenants whose entries a failure has discarded, until their stamps are read again
+   */
+  private record Generation(
+      IndexWriter writer,
+      SearcherManager searchers,
+      Map<String, Map<String, String>> stamps,
+      Set<String> lost) {
+
+    Map<String, String> stampsOf(String tenant) {
+      return stamps.computeIfAbsent(tenant, name -> new ConcurrentHashMap<>());
+    }
+  }
 
   private LuceneIndex(Path path) throws IOException {
     this.path = path;
     this.directory = FSDirectory.open(path);
-    this.writer = new IndexWriter(directory, new IndexWriterConfig(SearchWords.ANALYZER));
-    this.searchers = new SearcherManager(writer, null);
+    this.current = newGeneration();
+  }
+
+  private Generation newGeneration() throws IOException {
+    IndexWriter writer = new IndexWriter(directory, new IndexWriterConfig(SearchWords.ANALYZER));
+    return new Generation(
+        writer,
+        new SearcherManager(writer, null),
+        new ConcurrentHashMap<>(),
+        ConcurrentHashMap.newKeySet());
   }
 
   /**
@@ -67,8 +95,11 @@ final class LuceneIndex implements SearchIndex {
    * longer exist.
    */
   static LuceneIndex open() {
+    return open(Path.of(System.getProperty("java.io.tmpdir")));
+  }
+
+  static LuceneIndex open(Path parent) {
     try {
-      Path parent = Path.of(System.getProperty("java.io.tmpdir"));
       try (DirectoryStream<Path> others =
           Files.newDirectoryStream(parent, DIRECTORY_PREFIX + "*")) {
         for (Path other : others) {
@@ -79,7 +110,8 @@ final class LuceneIndex implements SearchIndex {
         }
       }
       return new LuceneIndex(
-          Files.createTempDirectory(DIRECTORY_PREFIX + ProcessHandle.current().pid() + "-"));
+          Files.createTempDirectory(
+              parent, DIRECTORY_PREFIX + ProcessHandle.current().pid() + "-"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -99,31 +131,101 @@ final class LuceneIndex implements SearchIndex {
 
   @Override
   public Map<String, String> stamps(String tenant) {
-    return stamps.computeIfAbsent(tenant, name -> new ConcurrentHashMap<>());
+    Generation generation = recover();
+    generation.lost().remove(tenant);
+    return generation.stampsOf(tenant);
+  }
+
+  /** Returns the current generation, after replacing a failed one with an empty one. */
+  private Generation recover() {
+    return current.writer().isOpen() ? current : replaceFailed();
+  }
+
+  private synchronized Generation replaceFailed() {
+    Generation failed = current;
+    if (failed.writer().isOpen()) {
+      return failed;
+    }
+    try {
+      // Waits for a rollback in another thread, which still holds the directory's lock.
+      failed.writer().rollback();
+      Generation next = newGeneration();
+      next.lost().addAll(failed.lost());
+      next.lost().addAll(failed.stamps().keySet());
+      current = next;
+      failed.searchers().close();
+      return next;
+    } catch (IOException e) {
+      throw unwritable(e);
+    }
+  }
+
+  /** Returns the generation that the tenant's search has been synchronized with. */
+  private Generation requireComplete(String tenant) {
+    Generation generation = current;
+    if (generation.lost().contains(tenant)) {
+      throw rebuilding();
+    }
+    return generation;
+  }
+
+  private static WeirException rebuilding() {
+    return new WeirException(
+        ErrorCode.UNAVAILABLE,
+        "The search index is being rebuilt after a failed write.",
+        "Try again.");
+  }
+
+  /** Closes the writer, because the stamps may describe entries that it has not stored. */
+  private WeirException abandon(Generation generation, Exception failure) {
+    WeirException error = unwritable(failure);
+    try {
+      generation.writer().rollback();
+    } catch (IOException e) {
+      error.addSuppressed(e);
+    }
+    return error;
+  }
+
+  private WeirException unwritable(Exception failure) {
+    // The JDK has no exception type for a full disk, and Lucene has already deleted its files.
+    boolean full =
+        Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+            .anyMatch(cause -> String.valueOf(cause.getMessage()).contains("No space left"));
+    return new WeirException(
+        full ? ErrorCode.DISK_FULL : ErrorCode.UNAVAILABLE,
+        "The search index cannot be written: "
+            + (full ? "the disk is full." : failure.getMessage()),
+        "Check that the server's temporary directory is writable and has free space, and try again.",
+        failure);
   }
 
   @Override
   public void write(String tenant, List<SearchObject> objects) {
+    Generation generation = requireComplete(tenant);
+    IndexWriter writer = generation.writer();
     try {
       for (SearchObject object : objects) {
         Term key = new Term(KEY, tenant + "\n" + object.key());
         List<Document> documents = documents(tenant, object);
         if (documents.isEmpty()) {
           writer.deleteDocuments(key);
-          stamps(tenant).remove(object.key());
+          generation.stampsOf(tenant).remove(object.key());
         } else {
           writer.updateDocuments(key, documents);
-          stamps(tenant).put(object.key(), object.stamp());
+          generation.stampsOf(tenant).put(object.key(), object.stamp());
         }
       }
-      searchers.maybeRefreshBlocking();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      generation.searchers().maybeRefreshBlocking();
+    } catch (IOException | AlreadyClosedException e) {
+      throw abandon(generation, e);
     }
   }
 
   @Override
   public void replace(String tenant, List<SearchObject> objects) {
+    Generation generation = recover();
+    IndexWriter writer = generation.writer();
     Map<String, String> written = new ConcurrentHashMap<>();
     Iterable<Document> documents =
         objects.stream()
@@ -144,10 +246,11 @@ final class LuceneIndex implements SearchIndex {
         // Lucene adds the new documents and deletes the old ones atomically.
         writer.updateDocuments(all, documents);
       }
-      stamps.put(tenant, written);
-      searchers.maybeRefreshBlocking();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      generation.stamps().put(tenant, written);
+      generation.searchers().maybeRefreshBlocking();
+      generation.lost().remove(tenant);
+    } catch (IOException | AlreadyClosedException e) {
+      throw abandon(generation, e);
     }
   }
 
@@ -158,6 +261,7 @@ final class LuceneIndex implements SearchIndex {
     if (words.isEmpty() && owner.isEmpty()) {
       return List.of();
     }
+    SearcherManager searchers = requireComplete(tenant).searchers();
     SearchHighlighter highlighter = new SearchHighlighter(words);
     try {
       IndexSearcher searcher = searchers.acquire();
@@ -178,6 +282,8 @@ final class LuceneIndex implements SearchIndex {
       } finally {
         searchers.release(searcher);
       }
+    } catch (AlreadyClosedException e) {
+      throw rebuilding();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -198,10 +304,10 @@ final class LuceneIndex implements SearchIndex {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     try {
-      searchers.close();
-      writer.rollback();
+      current.searchers().close();
+      current.writer().rollback();
       directory.close();
       FileTrees.delete(path);
     } catch (IOException e) {
