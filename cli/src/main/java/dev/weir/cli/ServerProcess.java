@@ -5,18 +5,25 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.datadir.DataDirectory;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** The standalone server process, which the CLI starts, monitors and stops. */
 final class ServerProcess {
-  private static final int READY_SECONDS_MAX = 120;
   private static final int STOP_SECONDS_MAX = 30;
   private static final long POLL_MILLIS = 25;
+
+  /** After this time, polling slows down, so that answering it does not count as progress. */
+  private static final Duration FAST_POLLING = Duration.ofSeconds(20);
+
+  private static final long SLOW_POLL_MILLIS = 1_000;
   private static final int LOG_LINES_SHOWN = 15;
 
   private final Process process;
@@ -52,25 +59,45 @@ final class ServerProcess {
 
   /**
    * Waits until all components are ready. Fails with UNAVAILABLE and the tail of the log if the
-   * process exits or times out.
+   * process exits or stops making {@linkplain StartupProgress progress}.
    */
   void awaitReady() throws InterruptedException {
     long started = System.nanoTime();
+    StartupProgress progress = new StartupProgress();
     while (RestClient.probe(url() + "/health/ready") != 200) {
-      long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - started);
+      Duration elapsed = Duration.ofNanos(System.nanoTime() - started);
       if (!process.isAlive()) {
         throw notStarted("The server exited with code " + process.exitValue() + ".");
       }
-      if (seconds > READY_SECONDS_MAX) {
-        throw notStarted("The server is not ready after " + seconds + " s.");
+      boolean slow = elapsed.compareTo(FAST_POLLING) > 0;
+      if (slow) {
+        Duration cpu = process.info().totalCpuDuration().orElse(Duration.ZERO);
+        Optional<String> reason = progress.findReasonToGiveUp(elapsed, cpu);
+        if (reason.isPresent()) {
+          throw notStarted(reason.get() + " " + describeReadiness());
+        }
       }
-      Terminal.progress("  starting, %d s".formatted(seconds));
-      Thread.sleep(POLL_MILLIS);
+      Terminal.progress("  starting, %d s".formatted(elapsed.toSeconds()));
+      Thread.sleep(slow ? SLOW_POLL_MILLIS : POLL_MILLIS);
     }
     Terminal.endProgress();
   }
 
+  /** Names the components that are not ready, if the server responds. */
+  private String describeReadiness() {
+    if (RestClient.probe(url() + "/healthz") < 0) {
+      return "It does not respond on port " + port + ".";
+    }
+    try {
+      RestClient.forCommand(url(), "").copy("/healthz", "*/*", OutputStream.nullOutputStream());
+      return "It became ready only afterwards.";
+    } catch (WeirException notReady) {
+      return String.valueOf(notReady.getMessage());
+    }
+  }
+
   private WeirException notStarted(String message) {
+    Terminal.endProgress();
     Path log = folder.logs().resolve("weir.log");
     String tail = "";
     try {
