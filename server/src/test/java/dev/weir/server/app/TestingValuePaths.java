@@ -24,6 +24,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -54,6 +55,7 @@ import org.apache.arrow.flight.sql.impl.FlightSql.CommandStatementIngest.TableDe
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.memory.RootAllocator;
 import org.apache.arrow.util.AutoCloseables;
+import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.ipc.ArrowStreamReader;
 import org.duckdb.DuckDBDriver;
 import org.postgresql.PGConnection;
@@ -261,12 +263,16 @@ final class TestingValuePaths implements AutoCloseable {
               flight.getExecuteSchema(select(row), token).getSchema().getFields().toString());
       assertThat(stream.next()).isTrue();
       List<String> cells =
-          stream.getRoot().getFieldVectors().stream()
-              .map(vector -> JsonCells.of(vector).apply(0))
-              .toList();
+          stream.getRoot().getFieldVectors().stream().map(TestingValuePaths::firstCell).toList();
       assertThat(stream.next()).isFalse();
       return cells;
     }
+  }
+
+  private static String firstCell(FieldVector vector) {
+    ByteArrayOutputStream json = new ByteArrayOutputStream();
+    new JsonCells(vector).write(0, json::write);
+    return json.toString(StandardCharsets.UTF_8);
   }
 
   List<String> readPostgresText(List<TypeValue> row) throws SQLException {

@@ -160,6 +160,7 @@ class ClusterResultsIT {
         "SELECT id, relname FROM orders, pg_class WHERE relname = 'orders' AND id < 3 ORDER BY id",
         "PIVOT orders ON region USING count(*) ORDER BY id",
         "SELECT 42",
+        "SELECT range, repeat('x', if(range = 1, 17000000, 1)) FROM range(3)",
         "VALUES (1, 'a'), (2, NULL)",
         "SELECT * FROM range(5000)",
         "FROM orders SELECT max(id) WHERE region = 'nowhere'",

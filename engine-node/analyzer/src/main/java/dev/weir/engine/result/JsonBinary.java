@@ -2,26 +2,38 @@ package dev.weir.engine.result;
 
 import java.math.BigInteger;
 import java.util.Arrays;
+import org.apache.arrow.memory.ArrowBuf;
+import org.apache.arrow.vector.VarBinaryVector;
 
-/** Decodes the types that DuckDB exports in its own binary format. */
+/** Encodes binary values, and decodes the types that DuckDB exports in its own binary format. */
 final class JsonBinary {
   /** Size of the BIGNUM header, which holds the sign and length. */
   private static final int BIGNUM_HEADER_BYTES = 3;
 
   private JsonBinary() {}
 
+  static JsonColumn base64(VarBinaryVector vector) {
+    return (row, out) ->
+        out.base64(vector.getDataBuffer(), vector.getStartOffset(row), vector.getValueLength(row));
+  }
+
   /**
-   * Formats a BIT value as a string of zeros and ones. The first byte of the value holds the number
-   * of padding bits at the start of the second byte.
+   * Writes BIT values as strings of zeros and ones. The first byte of a value holds the number of
+   * padding bits at the start of the second byte.
    */
-  static String bits(byte[] value) {
-    int padding = value[0];
-    StringBuilder text = new StringBuilder();
-    for (int i = Byte.SIZE + padding; i < value.length * Byte.SIZE; i++) {
-      int bit = value[i / Byte.SIZE] >> (Byte.SIZE - 1 - i % Byte.SIZE) & 1;
-      text.append((char) ('0' + bit));
-    }
-    return text.toString();
+  static JsonColumn bits(VarBinaryVector vector) {
+    return (row, out) -> {
+      ArrowBuf data = vector.getDataBuffer();
+      long start = vector.getStartOffset(row);
+      long end = (start + vector.getValueLength(row)) * Byte.SIZE;
+      out.raw('"');
+      for (long i = (start + 1) * Byte.SIZE + data.getByte(start); i < end; i++) {
+        out.flushIfFull();
+        int bit = data.getByte(i / Byte.SIZE) >> (Byte.SIZE - 1 - (int) (i % Byte.SIZE)) & 1;
+        out.raw((char) ('0' + bit));
+      }
+      out.raw('"');
+    };
   }
 
   /**

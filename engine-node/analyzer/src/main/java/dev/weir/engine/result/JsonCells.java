@@ -1,25 +1,42 @@
 package dev.weir.engine.result;
 
-import dev.weir.contracts.files.UncheckedIo;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.function.IntFunction;
+import java.io.OutputStream;
 import org.apache.arrow.vector.FieldVector;
 
-/** Formats single values as JSON, as {@link JsonRowWriter} does. */
+/** Writes single values of a vector as JSON, as {@link JsonRowWriter} does. Not thread-safe. */
 public final class JsonCells {
-  private JsonCells() {}
+  /** Receives the JSON of a value in pieces, and may throw to stop a value that is too large. */
+  @FunctionalInterface
+  public interface Receiver {
+    void receive(byte[] json, int offset, int length);
+  }
 
-  /** Returns a function from a row number to the JSON of its value. It is not thread-safe. */
-  public static IntFunction<String> of(FieldVector vector) {
-    JsonColumn column = JsonColumn.of(vector);
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    JsonOutput out = new JsonOutput(bytes);
-    return row -> {
-      bytes.reset();
-      column.write(row, out);
-      UncheckedIo.run(out::flush);
-      return bytes.toString(StandardCharsets.UTF_8);
-    };
+  private final JsonColumn column;
+  private final Target target = new Target();
+  private final JsonOutput out = new JsonOutput(target);
+
+  public JsonCells(FieldVector vector) {
+    this.column = JsonColumn.of(vector);
+  }
+
+  /** Writes one value. The instance must not be used again after the receiver has thrown. */
+  public void write(int row, Receiver receiver) {
+    target.receiver = receiver;
+    column.write(row, out);
+    out.flush();
+  }
+
+  private static final class Target extends OutputStream {
+    private Receiver receiver = (json, offset, length) -> {};
+
+    @Override
+    public void write(int value) {
+      write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] json, int offset, int length) {
+      receiver.receive(json, offset, length);
+    }
   }
 }

@@ -40,9 +40,8 @@ interface JsonColumn {
               vector instanceof VarCharVector strings
                   ? text(strings)
                   : (row, out) -> out.text(String.valueOf(vector.getObject(row)));
-          case BINARY -> (row, out) -> out.base64(((VarBinaryVector) vector).get(row));
-          case BITS ->
-              (row, out) -> out.quotedAscii(JsonBinary.bits(((VarBinaryVector) vector).get(row)));
+          case BINARY -> JsonBinary.base64((VarBinaryVector) vector);
+          case BITS -> JsonBinary.bits((VarBinaryVector) vector);
           case DATE -> (row, out) -> JsonTemporal.day(((DateDayVector) vector).get(row), out);
           case TIME -> JsonTemporal.time(vector);
           case TIMESTAMP -> JsonTemporal.timestamp(vector);

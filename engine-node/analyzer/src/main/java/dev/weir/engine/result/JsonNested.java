@@ -1,8 +1,7 @@
 package dev.weir.engine.result;
 
-import dev.weir.contracts.files.UncheckedIo;
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.arrow.vector.FieldVector;
@@ -39,6 +38,7 @@ final class JsonNested {
         }
         out.raw(names.get(i));
         columns.get(i).write(row, out);
+        out.flushIfFull();
       }
       out.raw('}');
     };
@@ -77,23 +77,14 @@ final class JsonNested {
         if (textKeys) {
           key.write(i, out);
         } else {
-          out.text(keyText(key, i));
+          new KeyText(out).write(key, i);
         }
         out.raw(':');
         value.write(i, out);
+        out.flushIfFull();
       }
       out.raw('}');
     };
-  }
-
-  /** Returns a map key's JSON text, because JSON object keys must be strings. */
-  private static String keyText(JsonColumn key, int row) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    JsonOutput out = new JsonOutput(bytes);
-    key.write(row, out);
-    UncheckedIo.run(out::flush);
-    String json = bytes.toString(StandardCharsets.UTF_8);
-    return json.startsWith("\"") ? json.substring(1, json.length() - 1) : json;
   }
 
   private static byte[] nameWithColon(String name) {
@@ -101,7 +92,7 @@ final class JsonNested {
     JsonOutput out = new JsonOutput(bytes);
     out.text(name);
     out.raw(':');
-    UncheckedIo.run(out::flush);
+    out.flush();
     return bytes.toByteArray();
   }
 
@@ -112,7 +103,46 @@ final class JsonNested {
         out.raw(',');
       }
       element.write(i, out);
+      out.flushIfFull();
     }
     out.raw(']');
+  }
+
+  /** Writes the JSON of one map key as a string, because JSON object keys must be strings. */
+  private static final class KeyText extends OutputStream {
+    private final JsonOutput out;
+    private boolean started;
+    private boolean quoted;
+    private boolean last;
+
+    KeyText(JsonOutput out) {
+      this.out = out;
+    }
+
+    void write(JsonColumn key, int row) {
+      JsonOutput json = new JsonOutput(this);
+      out.raw('"');
+      key.write(row, json);
+      last = true;
+      json.flush();
+      out.raw('"');
+    }
+
+    @Override
+    public void write(int value) {
+      write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    /** Omits the quotes of a key that is a string. The closing quote is in the last flush. */
+    @Override
+    public void write(byte[] json, int offset, int length) {
+      int from = offset;
+      if (!started) {
+        started = true;
+        quoted = json[offset] == '"';
+        from += quoted ? 1 : 0;
+      }
+      out.escaped(json, from, offset + length - from - (quoted && last ? 1 : 0));
+    }
   }
 }

@@ -2,6 +2,7 @@ package dev.weir.engine.result;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -10,8 +11,8 @@ import java.util.Base64;
 import org.apache.arrow.memory.ArrowBuf;
 
 /**
- * Writes JSON as bytes into a growable buffer that is periodically flushed to a stream. Not
- * thread-safe.
+ * Writes JSON as bytes into a buffer that is periodically flushed to a stream, also within a large
+ * value. A failure of the stream is an {@link java.io.UncheckedIOException}. Not thread-safe.
  */
 final class JsonOutput {
   /**
@@ -29,6 +30,12 @@ final class JsonOutput {
   private static final double PLAIN_MAX = 1e21;
 
   private static final int FLUSH_THRESHOLD_BYTES = 64 * 1024;
+
+  /**
+   * Size of the pieces in which a value is encoded. A multiple of 3, so Base64 needs no padding.
+   */
+  private static final int PIECE_BYTES = 48 * 1024;
+
   private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] NULL = {'n', 'u', 'l', 'l'};
 
@@ -40,15 +47,19 @@ final class JsonOutput {
     this.out = out;
   }
 
-  /** Ends a row, and flushes if enough output is buffered. */
-  void rowEnd() throws IOException {
+  /** Flushes if enough output is buffered. Must be called in every loop over values. */
+  void flushIfFull() {
     if (size >= FLUSH_THRESHOLD_BYTES) {
       flush();
     }
   }
 
-  void flush() throws IOException {
-    out.write(bytes, 0, size);
+  void flush() {
+    try {
+      out.write(bytes, 0, size);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     size = 0;
   }
 
@@ -90,29 +101,44 @@ final class JsonOutput {
   /** Writes a quoted and escaped string. */
   void text(String value) {
     byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
-    ensureCapacity(utf8.length + 2);
-    bytes[size++] = '"';
-    int start = size;
-    System.arraycopy(utf8, 0, bytes, size, utf8.length);
-    size += utf8.length;
-    escapeFrom(start);
+    raw('"');
+    escaped(utf8, 0, utf8.length);
     raw('"');
   }
 
   /** Writes a quoted and escaped UTF-8 string from an Arrow buffer. */
   void text(ArrowBuf from, long at, int length) {
-    ensureCapacity(length + 2);
-    bytes[size++] = '"';
-    int start = size;
-    from.getBytes(at, bytes, size, length);
-    size += length;
-    escapeFrom(start);
+    raw('"');
+    for (int done = 0; done < length; ) {
+      flushIfFull();
+      int piece = Math.min(PIECE_BYTES, length - done);
+      ensureCapacity(piece);
+      from.getBytes(at + done, bytes, size, piece);
+      size += piece;
+      escapeFrom(size - piece);
+      done += piece;
+    }
     raw('"');
   }
 
-  void base64(byte[] value) {
+  /** Writes a part of a UTF-8 string, escaped and without quotes. */
+  void escaped(byte[] utf8, int offset, int length) {
+    flushIfFull();
+    ensureCapacity(length);
+    System.arraycopy(utf8, offset, bytes, size, length);
+    size += length;
+    escapeFrom(size - length);
+  }
+
+  void base64(ArrowBuf from, long at, int length) {
     raw('"');
-    raw(Base64.getEncoder().encode(value));
+    for (int done = 0; done < length; ) {
+      flushIfFull();
+      byte[] piece = new byte[Math.min(PIECE_BYTES, length - done)];
+      from.getBytes(at + done, piece);
+      raw(Base64.getEncoder().encode(piece));
+      done += piece.length;
+    }
     raw('"');
   }
 

@@ -2,6 +2,7 @@ package dev.weir.engine.result;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
 import org.apache.arrow.vector.VectorSchemaRoot;
 
@@ -25,26 +26,38 @@ public final class JsonRowWriter {
   /** Writes the rows {@code from} (inclusive) to {@code to} (exclusive) of a batch. */
   public void write(VectorSchemaRoot batch, int from, int to) throws IOException {
     List<JsonColumn> columns = batch.getFieldVectors().stream().map(JsonColumn::of).toList();
-    for (int row = from; row < to; row++) {
-      if (!first) {
+    try {
+      for (int row = from; row < to; row++) {
+        write(columns, row);
+      }
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  private void write(List<JsonColumn> columns, int row) {
+    if (!first) {
+      out.raw(',');
+    }
+    first = false;
+    out.raw('[');
+    for (int i = 0; i < columns.size(); i++) {
+      if (i > 0) {
         out.raw(',');
       }
-      first = false;
-      out.raw('[');
-      for (int i = 0; i < columns.size(); i++) {
-        if (i > 0) {
-          out.raw(',');
-        }
-        columns.get(i).write(row, out);
-      }
-      out.raw(']');
-      out.rowEnd();
+      columns.get(i).write(row, out);
     }
+    out.raw(']');
+    out.flushIfFull();
   }
 
   /** Ends the array; the stream is not closed. */
   public void end() throws IOException {
     out.raw(']');
-    out.flush();
+    try {
+      out.flush();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
   }
 }

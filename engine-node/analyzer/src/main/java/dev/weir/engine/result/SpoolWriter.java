@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Writes the batches of one result as an Arrow IPC stream and records the position of each batch.
  */
 final class SpoolWriter implements ResultSpool.ResultWriter {
+  /** Larger batches are split, because an export loads one whole batch at a time. */
+  static final long BLOCK_BYTES = 16L << 20;
+
   private static final int END_OF_STREAM = 0;
 
   private final ResultStore store;
@@ -50,6 +53,10 @@ final class SpoolWriter implements ResultSpool.ResultWriter {
 
   @Override
   public void batch(VectorSchemaRoot batch) throws IOException {
+    BatchSlices.send(batch, BLOCK_BYTES, this::append);
+  }
+
+  private void append(VectorSchemaRoot batch) throws IOException {
     try (ArrowRecordBatch unloaded = new VectorUnloader(batch).getRecordBatch()) {
       ArrowBlock block = MessageSerializer.serialize(out, unloaded);
       blocks.add(

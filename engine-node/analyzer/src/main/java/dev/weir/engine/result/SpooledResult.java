@@ -126,14 +126,12 @@ final class SpooledResult implements StoredResult {
       lastUsedMillis = store.millis();
       out.write(cached);
     } else if (whole && bytes <= CACHED_JSON_BYTES_MAX) {
-      ByteArrayOutputStream copy = new ByteArrayOutputStream();
+      CachingStream copy = new CachingStream(out);
       writeJson(0, rowCount, copy);
-      byte[] encoded = copy.toByteArray();
-      if (encoded.length <= CACHED_JSON_BYTES_MAX) {
-        json = encoded;
-        store.recordGrowth(encoded.length);
+      if (copy.size <= CACHED_JSON_BYTES_MAX) {
+        json = copy.bytes.toByteArray();
+        store.recordGrowth(copy.bytes.size());
       }
-      out.write(encoded);
     } else {
       writeJson(offset, Math.min(rowsMax, Math.max(0, rowCount - offset)), out);
     }
@@ -207,8 +205,9 @@ final class SpooledResult implements StoredResult {
   private void writeJson(long offset, long rows, OutputStream out) throws IOException {
     StoredBytes from = beginRead();
     try (VectorSchemaRoot root = VectorSchemaRoot.create(schema, allocator)) {
-      JsonRowWriter json = new JsonRowWriter(out);
       long end = offset + rows;
+      checkLargeRows(from, offset, end, root);
+      JsonRowWriter json = new JsonRowWriter(out);
       for (int i = ResultBlock.indexOf(blocks, offset); i < blocks.size(); i++) {
         ResultBlock block = blocks.get(i);
         if (block.firstRow() >= end) {
@@ -223,6 +222,21 @@ final class SpooledResult implements StoredResult {
       json.end();
     } finally {
       endRead();
+    }
+  }
+
+  /** Runs before the first byte is written, so that the failure can become an error response. */
+  private void checkLargeRows(StoredBytes from, long offset, long end, VectorSchemaRoot root)
+      throws IOException {
+    for (int i = ResultBlock.indexOf(blocks, offset);
+        i < blocks.size() && blocks.get(i).firstRow() < end;
+        i++) {
+      ResultBlock block = blocks.get(i);
+      if (block.rows() == 1 && block.bodyBytes() > SpoolWriter.BLOCK_BYTES) {
+        load(from, block, root);
+        JsonRowLimit.check(root, block.firstRow() + 1);
+        root.clear();
+      }
     }
   }
 
@@ -273,6 +287,31 @@ final class SpooledResult implements StoredResult {
           ErrorCode.QUERY_NOT_FOUND,
           "The result of this query has expired.",
           "Run the statement again.");
+    }
+  }
+
+  /** Forwards JSON and copies it while it is small. It can be far larger than the Arrow data. */
+  private static final class CachingStream extends OutputStream {
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private final OutputStream out;
+    private long size;
+
+    CachingStream(OutputStream out) {
+      this.out = out;
+    }
+
+    @Override
+    public void write(int value) throws IOException {
+      write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] from, int offset, int length) throws IOException {
+      size += length;
+      if (size <= CACHED_JSON_BYTES_MAX) {
+        bytes.write(from, offset, length);
+      }
+      out.write(from, offset, length);
     }
   }
 }

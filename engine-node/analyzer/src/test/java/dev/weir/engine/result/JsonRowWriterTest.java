@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.junit.jupiter.api.AfterAll;
@@ -195,8 +197,46 @@ class JsonRowWriterTest {
                     .isEqualTo(Double.parseDouble(row.get(1).textValue())));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      value = {
+        "repeat(concat('ü\"', chr(1)), 200000) | to_json(v)",
+        "repeat('abcde', 200000)::BLOB | to_json(to_base64(v))",
+        "repeat('011', 300001)::BIT | to_json(v::VARCHAR)",
+        "range(200000) | to_json(v)",
+        "MAP(range(100000), range(100000)) | to_json(v)",
+        "MAP {range(200000): 1} | json_object(to_json(range(200000))::VARCHAR, 1)",
+        "MAP {repeat('abcde', 200000)::BLOB: 1} | json_object(to_base64(map_keys(v)[1]), 1)"
+      })
+  void shouldWriteALargeValueInSmallPieces(String value, String expected) throws Exception {
+    // Given
+    String from = " FROM (SELECT " + value + " AS v)";
+    List<Integer> pieces = new ArrayList<>();
+    ByteArrayOutputStream bytes =
+        new ByteArrayOutputStream() {
+          @Override
+          public synchronized void write(byte[] piece, int offset, int length) {
+            pieces.add(length);
+            super.write(piece, offset, length);
+          }
+        };
+
+    // When
+    String json = json("SELECT v" + from, bytes);
+
+    // Then
+    JsonNode text = new ObjectMapper().readTree(json("SELECT " + expected + from));
+    assertThat(json).isEqualTo("[[" + text.at("/0/0").asText() + "]]");
+    assertThat(pieces).allMatch(length -> length < 256 << 10);
+  }
+
   private static String json(String sql) throws Exception {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    return json(sql, new ByteArrayOutputStream());
+  }
+
+  private static String json(String sql, ByteArrayOutputStream bytes) throws Exception {
     JsonRowWriter rows = new JsonRowWriter(bytes);
     duck.drain(
         sql,

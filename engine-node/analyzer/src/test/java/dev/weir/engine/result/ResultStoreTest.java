@@ -105,6 +105,25 @@ class ResultStoreTest {
   }
 
   @Test
+  void shouldRefuseOnlyThePageOfARowThatIsTooLargeAsJson() throws Exception {
+    // Given a row of 20 MB that has 160 MB as JSON
+    String sql = "SELECT repeat('x', [1, 20000000, 1][i + 1])::BLOB::BIT FROM range(3) r(i)";
+    try (ResultStore store = store(0, 0);
+        SpooledResult result = spool(store, sql)) {
+      ByteArrayOutputStream page = new ByteArrayOutputStream();
+
+      // When / Then
+      assertThatThrownBy(() -> result.writeJsonRows(0, 3, page))
+          .isInstanceOfSatisfying(
+              WeirException.class,
+              failure -> assertThat(failure.code()).isEqualTo(ErrorCode.RESULT_TOO_LARGE))
+          .hasMessageContaining("Row 2 exceeds the limit of 150 MiB");
+      assertThat(page.size()).isZero();
+      assertThat(json(result, 2, 1)).isEqualTo("[[\"01111000\"]]");
+    }
+  }
+
+  @Test
   void shouldRejectTooManyColumns() throws Exception {
     // Given
     try (ResultStore store = store(ALL_IN_HEAP, ALL_IN_HEAP)) {

@@ -33,6 +33,6 @@ final class EventSink implements BatchSink {
   }
 
   private void send(VectorSchemaRoot batch) throws IOException {
-    events.send(RunEvent.newBuilder().setBatch(BatchMessages.message(batch)).build());
+    BatchMessages.send(batch, piece -> events.send(RunEvent.newBuilder().setBatch(piece).build()));
   }
 }

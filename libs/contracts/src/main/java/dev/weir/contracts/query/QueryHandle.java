@@ -3,7 +3,6 @@ package dev.weir.contracts.query;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.WeirException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -77,16 +76,21 @@ public interface QueryHandle {
    *
    * @param offset 0-based index of the first row
    * @param rowsMax maximum number of rows to write
-   * @throws WeirException the query's own failure, or QUERY_NOT_FOUND if the result has expired
+   * @throws WeirException the query's own failure; QUERY_NOT_FOUND if the result has expired;
+   *     RESULT_TOO_LARGE, before any output, if one of the rows is too large
    */
   void writeJsonRows(long offset, int rowsMax, OutputStream out) throws IOException;
 
-  /** Returns the first rows of {@link #writeJsonRows} as a tree. */
+  /**
+   * Returns the first rows of {@link #writeJsonRows} as a tree.
+   *
+   * @throws WeirException RESULT_TOO_LARGE if the tree would take too much of the heap
+   */
   default JsonNode readJsonRows(ObjectMapper mapper, int rowsMax) {
-    ByteArrayOutputStream json = new ByteArrayOutputStream();
+    JsonRowsBuffer json = new JsonRowsBuffer(Runtime.getRuntime().maxMemory());
     try {
       writeJsonRows(0, rowsMax, json);
-      return mapper.readTree(json.toByteArray());
+      return json.parse(mapper);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

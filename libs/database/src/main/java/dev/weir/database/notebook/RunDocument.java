@@ -2,6 +2,8 @@ package dev.weir.database.notebook;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
@@ -85,6 +87,11 @@ public final class RunDocument {
     try {
       query.writeJsonRows(0, ROWS_MAX, bytes);
     } catch (IOException tooLarge) {
+      return null;
+    } catch (WeirException e) {
+      if (e.code() != ErrorCode.RESULT_TOO_LARGE) {
+        throw e;
+      }
       return null;
     }
     remainingBytes -= bytes.buffer.size();

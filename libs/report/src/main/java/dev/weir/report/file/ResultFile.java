@@ -104,7 +104,7 @@ public final class ResultFile implements AutoCloseable {
         scan(
             result.getValue(),
             (statement, columns) -> {
-              String select = select(columns, ResultFile::cellValue, UnaryOperator.identity());
+              String select = select(columns, ResultFile::cellAndLength, UnaryOperator.identity());
               try (ResultSet rows = statement.executeQuery(select)) {
                 book.add(result.getKey(), columns, rows);
               }
@@ -181,6 +181,15 @@ public final class ResultFile implements AutoCloseable {
     return ("CASE WHEN regexp_full_match(%1$s, '%2$s') AND NOT regexp_full_match(%1$s, '%3$s')"
             + " THEN chr(39) || %1$s ELSE %1$s END")
         .formatted(text(alias), FORMULA, NEGATIVE_NUMBER);
+  }
+
+  /** Returns the two expressions that {@link WorkbookWriter#add} reads for a column. */
+  private static String cellAndLength(Field column, String alias) {
+    if (isScalar(column)) {
+      return cellValue(column, alias) + ", 0";
+    }
+    return "left(%1$s, %2$s), length(%1$s)"
+        .formatted(cellValue(column, alias), WorkbookWriter.READ_CHARS_MAX);
   }
 
   /**

@@ -37,6 +37,9 @@ final class WorkbookWriter implements AutoCloseable {
 
   private static final int CELL_CHARS_MAX = 32_767;
 
+  /** Length to which the caller cuts strings, so that a large value never reaches the heap. */
+  static final int READ_CHARS_MAX = CELL_CHARS_MAX + 1;
+
   /** Length to which long strings are truncated, leaving room for the truncation marker. */
   private static final int SHORTENED_CHARS = 32_700;
 
@@ -45,6 +48,7 @@ final class WorkbookWriter implements AutoCloseable {
   private static final int DIGITS_MAX = 15;
   private static final long EXACT_MAX = 999_999_999_999_999L;
   private static final int FLUSHED_ROWS = 1_000;
+  private static final int FLUSHED_CHARS = 4 << 20;
   private static final String TIMESTAMP = "yyyy-mm-dd hh:mm:ss";
 
   /**
@@ -87,13 +91,19 @@ final class WorkbookWriter implements AutoCloseable {
     book.setCompressionLevel(Deflater.BEST_SPEED);
   }
 
-  /** Adds all {@code rows}, whose columns are numbers, booleans, dates, timestamps or text. */
+  /**
+   * Adds all rows.
+   *
+   * @param rows two values for each column: a number, boolean, date, timestamp or string of at most
+   *     {@link #READ_CHARS_MAX} characters, and the full length of the string
+   */
   void add(String name, List<Field> columns, ResultSet rows) throws SQLException, IOException {
     List<String> formats = columns.stream().map(this::timestampFormat).toList();
     Worksheet sheet = begin(name, columns);
     int sheets = 1;
     int row = 1;
     long total = 0;
+    long bufferedChars = 0;
     shortenedCells = 0;
     while (rows.next()) {
       if (row == rowsMax) {
@@ -103,12 +113,18 @@ final class WorkbookWriter implements AutoCloseable {
         row = 1;
       }
       for (int column = 0; column < columns.size(); column++) {
-        put(sheet, row, column, value(rows, column + 1, columns.get(column)), formats.get(column));
+        Object value = value(rows, 2 * column + 1, columns.get(column));
+        if (value instanceof String text) {
+          bufferedChars += text.length();
+          value = fit(text, rows.getLong(2 * column + 2), row);
+        }
+        put(sheet, row, column, value, formats.get(column));
       }
       row++;
       total++;
-      if (row % FLUSHED_ROWS == 0) {
+      if (row % FLUSHED_ROWS == 0 || bufferedChars > FLUSHED_CHARS) {
         sheet.flush();
+        bufferedChars = 0;
       }
     }
     end(sheet, row, columns.size());
@@ -137,7 +153,8 @@ final class WorkbookWriter implements AutoCloseable {
       Worksheet sheet = book.newWorksheet(sheetName("Notes"));
       for (int row = 0; row < all.size(); row++) {
         String note = all.get(row);
-        sheet.inlineString(row, 0, escaped(note.length() > CELL_CHARS_MAX ? shorten(note) : note));
+        sheet.inlineString(
+            row, 0, escaped(note.length() > CELL_CHARS_MAX ? shorten(note, note.length()) : note));
       }
       end(sheet, all.size(), 1);
     }
@@ -229,7 +246,7 @@ final class WorkbookWriter implements AutoCloseable {
         sheet.style(row, column).format(timestampFormat).set();
       }
       // An inline string is never evaluated as a formula.
-      default -> sheet.inlineString(row, column, escaped(fit(value.toString(), row)));
+      default -> sheet.inlineString(row, column, escaped(value.toString()));
     }
   }
 
@@ -247,25 +264,27 @@ final class WorkbookWriter implements AutoCloseable {
     };
   }
 
-  private String fit(String text, int row) {
+  private String fit(String text, long fullLength, int row) {
     if (text.length() <= CELL_CHARS_MAX) {
       return text;
     }
+    // Excel counts UTF-16 units, which are known only for a string that was not cut.
+    long length = fullLength > READ_CHARS_MAX ? fullLength : text.length();
     if (!options.shortenCells()) {
       throw new WeirException(
           ErrorCode.VALUE_ERROR,
           "A string in row %,d has %,d characters, but an Excel cell is limited to %,d."
-              .formatted(row, text.length(), CELL_CHARS_MAX),
+              .formatted(row, length, CELL_CHARS_MAX),
           "Export to CSV or Parquet, or omit the column that has the long string.");
     }
     shortenedCells++;
-    return shorten(text);
+    return shorten(text, length);
   }
 
-  private static String shorten(String text) {
+  private static String shorten(String text, long length) {
     int end = SHORTENED_CHARS - (Character.isLowSurrogate(text.charAt(SHORTENED_CHARS)) ? 1 : 0);
     return text.substring(0, end)
-        + String.format(Locale.ROOT, "… (first %,d of %,d characters)", end, text.length());
+        + String.format(Locale.ROOT, "… (first %,d of %,d characters)", end, length);
   }
 
   /**

@@ -166,6 +166,19 @@ class ResultFileTest {
   }
 
   @Test
+  void shouldWriteEveryRowOfManyLongStrings() throws IOException {
+    try (ResultFile file = ResultFile.create(FileOptions.EXPORT)) {
+      String sql = "SELECT range AS n, repeat('x', 32767) AS t FROM range(140)";
+
+      assertThat(file.writeWorkbook(Map.of("rows", rows(sql)), List.of())).isEmpty();
+
+      assertThat(sheets(file).get("rows").stream().skip(1))
+          .hasSize(140)
+          .allMatch(row -> row.getCellText(1).length() == 32_767);
+    }
+  }
+
+  @Test
   void shouldFailWhenTheRowStreamIsAborted() throws IOException {
     ArrowResultSource expiring =
         out -> {

@@ -1,8 +1,5 @@
 package dev.weir.storage.result;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryHandle;
@@ -32,7 +29,6 @@ public final class JobResultStore {
   private static final String KEY_PREFIX = "jobs/";
   private static final int PART_ROWS = 10_000;
   private static final int PAGE_SIZE = 1_000;
-  private static final JsonFactory JSON = new JsonFactory();
 
   private final ObjectStore store;
 
@@ -85,33 +81,20 @@ public final class JobResultStore {
   public void writeJsonRows(String job, long rows, long offset, int rowsMax, OutputStream out)
       throws IOException {
     long end = offset >= rows ? offset : offset + Math.min(rowsMax, rows - offset);
-    try (JsonGenerator json =
-        JSON.createGenerator(out).disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)) {
-      json.writeStartArray();
-      for (long at = offset; at < end; ) {
-        long part = at / PART_ROWS * PART_ROWS;
-        long partEnd = Math.min(end, part + PART_ROWS);
-        try (InputStream in = open(part(job, part));
-            JsonParser rowsOfPart = JSON.createParser(new GZIPInputStream(in))) {
-          copy(rowsOfPart, at - part, partEnd - part, json);
-        }
-        at = partEnd;
+    for (long at = offset; at < end; ) {
+      long part = at / PART_ROWS * PART_ROWS;
+      long partEnd = Math.min(end, part + PART_ROWS);
+      try (InputStream stored = open(part(job, part));
+          InputStream in = new GZIPInputStream(stored)) {
+        out.write(at == offset ? '[' : ',');
+        JsonRowCopier.copy(in, at - part, partEnd - part, out);
       }
-      json.writeEndArray();
+      at = partEnd;
     }
-  }
-
-  private static void copy(JsonParser rows, long from, long to, JsonGenerator json)
-      throws IOException {
-    rows.nextToken();
-    for (long row = 0; row < to; row++) {
-      rows.nextToken();
-      if (row < from) {
-        rows.skipChildren();
-      } else {
-        json.copyCurrentStructure(rows);
-      }
+    if (end == offset) {
+      out.write('[');
     }
+    out.write(']');
   }
 
   /** See {@link QueryHandle#writeArrow}. Throws QUERY_NOT_FOUND if the result has expired. */

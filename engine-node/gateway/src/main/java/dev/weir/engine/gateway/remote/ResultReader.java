@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.task.wire.BatchAssembler;
 import dev.weir.engine.task.wire.BatchMessages;
 import java.io.IOException;
 import org.apache.arrow.memory.BufferAllocator;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ResultReader implements AutoCloseable {
   private final BufferAllocator allocator;
   private final BatchSink sink;
+  private final BatchAssembler batches;
   private @Nullable Schema schema;
   private @Nullable VectorSchemaRoot root;
   private boolean started;
@@ -27,6 +29,7 @@ final class ResultReader implements AutoCloseable {
   ResultReader(BufferAllocator allocator, BatchSink sink) {
     this.allocator = allocator;
     this.sink = sink;
+    this.batches = new BatchAssembler(allocator);
   }
 
   /** Returns whether the sink has been started. */
@@ -42,16 +45,22 @@ final class ResultReader implements AutoCloseable {
     }
   }
 
-  void batch(ByteString message) throws IOException {
-    VectorSchemaRoot rows = start();
-    load(message, rows);
+  void batch(ByteString piece) throws IOException {
+    VectorSchemaRoot rows;
+    try (ArrowRecordBatch batch = assemble(piece)) {
+      if (batch == null) {
+        return;
+      }
+      rows = start();
+      new VectorLoader(rows).load(batch);
+    }
     sink.batch(rows);
     rows.clear();
   }
 
-  private void load(ByteString message, VectorSchemaRoot rows) {
-    try (ArrowRecordBatch batch = BatchMessages.batch(message, allocator)) {
-      new VectorLoader(rows).load(batch);
+  private @Nullable ArrowRecordBatch assemble(ByteString piece) {
+    try {
+      return batches.add(piece);
     } catch (IOException e) {
       throw unreadable(e);
     }
@@ -71,6 +80,9 @@ final class ResultReader implements AutoCloseable {
 
   /** Completes the sink after the last batch. */
   void end() throws IOException {
+    if (!batches.isComplete()) {
+      throw unreadable(new IOException("the last batch is incomplete"));
+    }
     var unused = start();
     sink.end();
   }
@@ -89,6 +101,7 @@ final class ResultReader implements AutoCloseable {
 
   @Override
   public void close() {
+    batches.close();
     if (root != null) {
       root.close();
     }

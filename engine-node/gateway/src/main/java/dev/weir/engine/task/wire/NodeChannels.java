@@ -18,8 +18,8 @@ public final class NodeChannels {
   private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 5;
 
   /**
-   * Maximum size of a message from a compute node. Large because a single result row cannot be
-   * split across messages.
+   * Maximum size of a message from a compute node. Large because a node of an earlier release sends
+   * a result row of any size in one message.
    */
   private static final int MESSAGE_BYTES_MAX = 1 << 30;
 

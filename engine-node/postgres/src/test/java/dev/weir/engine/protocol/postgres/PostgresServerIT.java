@@ -370,6 +370,9 @@ class PostgresServerIT {
     try (TestingPgClient client = signIn(server)) {
       assertThat(client.query("SELECT '" + "x".repeat(2 << 20) + "'"))
           .containsExactly("E 54000", "Z I");
+      for (String value : List.of("repeat('x', 17000000)::BLOB", "[[repeat(chr(1), 6000000)]]")) {
+        assertThat(client.query("SELECT " + value)).endsWith("E 54000", "Z I");
+      }
       assertThat(client.query("SET a.b = 1;".repeat(10_001))).containsExactly("E 54000", "Z I");
       assertThat(client.send('Q', (Object) new byte[] {(byte) 0xC3, 0}).untilReady())
           .containsExactly("E 22021", "Z I");

@@ -6,7 +6,6 @@ import dev.weir.engine.protocol.postgres.type.Encoder;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
 import dev.weir.engine.protocol.postgres.wire.MessageBuffer;
 import dev.weir.engine.protocol.postgres.wire.PgException;
-import dev.weir.engine.protocol.postgres.wire.SqlState;
 import dev.weir.engine.result.BatchSink;
 import java.io.IOException;
 import java.util.List;
@@ -84,10 +83,12 @@ final class RowSink implements BatchSink {
 
   /** The gateway records any other exception than a WeirException as an internal error. */
   private static WeirException forGateway(PgException failure) {
-    return new WeirException(
-        failure.state() == SqlState.QUERY_CANCELED ? ErrorCode.CANCELLED : ErrorCode.VALUE_ERROR,
-        String.valueOf(failure.getMessage()),
-        failure.hint(),
-        failure);
+    ErrorCode code =
+        switch (failure.state()) {
+          case QUERY_CANCELED -> ErrorCode.CANCELLED;
+          case PROGRAM_LIMIT_EXCEEDED -> ErrorCode.RESULT_TOO_LARGE;
+          default -> ErrorCode.VALUE_ERROR;
+        };
+    return new WeirException(code, String.valueOf(failure.getMessage()), failure.hint(), failure);
   }
 }

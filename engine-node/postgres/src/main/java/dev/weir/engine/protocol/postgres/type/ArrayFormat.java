@@ -38,6 +38,11 @@ final class ArrayFormat {
           value.truncate(0);
           element.write(i, value);
           quoteIfNeeded(value.array(), value.size(), out);
+          if (value.size() > MessageBuffer.CHUNK_BYTES) {
+            // Each column has such a buffer, and the row limit does not bound their sum.
+            value.truncate(0);
+            value.shrink();
+          }
         }
       }
       out.int8('}');

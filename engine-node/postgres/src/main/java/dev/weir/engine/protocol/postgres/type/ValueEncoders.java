@@ -17,7 +17,6 @@ import java.time.ZoneId;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.IntFunction;
 import org.apache.arrow.vector.BaseVariableWidthVector;
 import org.apache.arrow.vector.BitVector;
 import org.apache.arrow.vector.FieldVector;
@@ -100,15 +99,11 @@ public final class ValueEncoders {
   private static Encoder scalar(
       FieldVector vector, TypeName source, PgType type, boolean binary, ZoneId zone) {
     if (SqlType.of(source) == SqlType.BIT || SqlType.of(source) == SqlType.BIGNUM) {
-      IntFunction<String> json = JsonCells.of(vector);
-      IntFunction<String> text = row -> json.apply(row).replace("\"", "");
-      return binary
-          ? (row, out) -> NumberFormats.binary(new BigDecimal(text.apply(row)), out)
-          : (row, out) -> out.text(text.apply(row));
+      Encoder digits = unquoted(json(vector));
+      return binary ? numeric(digits) : digits;
     }
     if (!source.members().isEmpty()) {
-      IntFunction<String> json = JsonCells.of(vector);
-      return (row, out) -> out.text(json.apply(row));
+      return json(vector);
     }
     return switch (vector) {
       case BitVector v ->
@@ -117,7 +112,7 @@ public final class ValueEncoders {
               : (row, out) -> out.int8(v.get(row) == 0 ? 'f' : 't');
       case VarCharVector v when binary && type == PgType.UUID -> (row, out) -> uuid(v, row, out);
       case VarCharVector v -> bytes(v);
-      case VarBinaryVector v -> binary ? bytes(v) : (row, out) -> hex(v.get(row), out);
+      case VarBinaryVector v -> binary ? bytes(v) : (row, out) -> hex(v, row, out);
       default -> {
         Encoder number = NumberFormats.encoder(vector, source, type, binary);
         // DuckDB exports a TIME WITH TIME ZONE without its offset.
@@ -162,11 +157,40 @@ public final class ValueEncoders {
     };
   }
 
-  private static void hex(byte[] value, MessageBuffer out) {
+  private static Encoder json(FieldVector vector) {
+    JsonCells json = new JsonCells(vector);
+    return (row, out) -> json.write(row, out::bytes);
+  }
+
+  private static Encoder unquoted(Encoder json) {
+    return (row, out) -> {
+      int start = out.size();
+      json.write(row, out);
+      if (out.array()[start] == '"') {
+        System.arraycopy(out.array(), start + 1, out.array(), start, out.size() - start - 2);
+        out.truncate(out.size() - 2);
+      }
+    };
+  }
+
+  private static Encoder numeric(Encoder digits) {
+    return (row, out) -> {
+      int start = out.size();
+      digits.write(row, out);
+      String text = new String(out.array(), start, out.size() - start, StandardCharsets.US_ASCII);
+      out.truncate(start);
+      NumberFormats.binary(new BigDecimal(text), out);
+    };
+  }
+
+  /** Reserves the space first, so that a value above the row limit is never copied. */
+  private static void hex(VarBinaryVector vector, int row, MessageBuffer out) {
     out.text("\\x");
-    for (byte b : value) {
-      out.int8(HEX[b >> 4 & 0xF]);
-      out.int8(HEX[b & 0xF]);
+    int at = out.extend(Math.clamp(2L * vector.getValueLength(row), 0, Integer.MAX_VALUE));
+    byte[] target = out.array();
+    for (byte b : vector.get(row)) {
+      target[at++] = HEX[b >> 4 & 0xF];
+      target[at++] = HEX[b & 0xF];
     }
   }
 
