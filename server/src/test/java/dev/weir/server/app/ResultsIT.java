@@ -94,6 +94,16 @@ class ResultsIT {
     }
   }
 
+  @Test
+  void shouldRefuseARowThatIsTooLargeAsJson() {
+    String id = admin.succeed("SELECT repeat('x', 20000000)::BLOB::BIT").path("id").asText();
+
+    HttpResponse<String> response = admin.get("/api/v1/queries/" + id + "/rows");
+
+    assertThat(response.statusCode()).isEqualTo(413);
+    assertThat(response.body()).contains("RESULT_TOO_LARGE", "150 MiB");
+  }
+
   private void assertPage(String id, String query, long offset, int count) {
     JsonNode page = TestingApi.json(admin.get("/api/v1/queries/" + id + "/rows" + query));
     assertThat(page.path("offset").asLong()).as(query).isEqualTo(offset);
