@@ -87,6 +87,20 @@ class ModelsIT {
     return admin.rows(access.named(query));
   }
 
+  /**
+   * Returns a model with an unknown column, and 30 columns that each use the previous one twice.
+   */
+  private static String doubling() {
+    StringBuilder spec =
+        new StringBuilder(
+            "`table`: `#_orders`, `columns`: [{`name`: `bad`, `expression`: `missing`},"
+                + " {`name`: `c0`, `expression`: `amount`}");
+    for (int i = 1; i < 30; i++) {
+      spec.append(", {`name`: `c%d`, `expression`: `c%d + c%<d`}".formatted(i, i - 1));
+    }
+    return spec.append(']').toString().replace('`', '"');
+  }
+
   private static String message(HttpResponse<String> response) {
     return TestingApi.error(response).path("message").asText();
   }
@@ -169,6 +183,8 @@ class ModelsIT {
                 assertThat(
                         message(access.tryPut(admin, model, access.resource("Model", "#", spec))))
                     .contains(problem));
+    assertThat(message(access.tryPut(admin, model, access.resource("Model", "#", doubling()))))
+        .contains("expands to more than 100000 characters", "missing");
     assertThat(message(admin.delete(model))).contains("is used by dashboards");
 
     access.sql("INSERT INTO #_customers VALUES (0, 'NY', 0)");

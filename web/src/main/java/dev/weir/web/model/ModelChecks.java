@@ -24,8 +24,11 @@ import dev.weir.web.api.catalog.CatalogColumn;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.chart.QueryChecks;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -38,6 +41,11 @@ import java.util.stream.Stream;
  * Not thread-safe.
  */
 final class ModelChecks {
+  /**
+   * Longer statements are not described once the model is known to be invalid. The columns that
+   * precede one which expands too far are almost as long, and each takes seconds to bind.
+   */
+  private static final int INVALID_MODEL_CHARS_MAX = 4_000;
 
   private final QueryGateway gateway;
   private final CatalogService catalog;
@@ -68,16 +76,38 @@ final class ModelChecks {
     }
     // The statements below would only repeat the problems of a table or join.
     if (problems.isEmpty()) {
-      for (int i = 0; i < source.columns().size(); i++) {
-        String name = source.columns().get(i).name();
-        describe("spec.columns[" + i + "].expression", () -> ModelStatements.field(source, name));
-      }
-      for (int i = 0; i < source.measures().size(); i++) {
-        String name = source.measures().get(i).name();
-        describe("spec.measures[" + i + "]", () -> ModelStatements.measure(source, name));
-      }
+      checkExpressions();
     }
     return problems;
+  }
+
+  private void checkExpressions() {
+    Map<String, Supplier<String>> statements = new LinkedHashMap<>();
+    for (int i = 0; i < source.columns().size(); i++) {
+      String name = source.columns().get(i).name();
+      statements.put(
+          "spec.columns[" + i + "].expression", () -> ModelStatements.field(source, name));
+    }
+    for (int i = 0; i < source.measures().size(); i++) {
+      String name = source.measures().get(i).name();
+      statements.put("spec.measures[" + i + "]", () -> ModelStatements.measure(source, name));
+    }
+    boolean invalid = statements.values().stream().anyMatch(sql -> length(sql).isEmpty());
+    statements.forEach(
+        (path, sql) -> {
+          if (!invalid || length(sql).orElse(0) <= INVALID_MODEL_CHARS_MAX) {
+            describe(path, sql);
+          }
+        });
+  }
+
+  /** Returns the length of a statement; empty if an invalid expression prevents writing it. */
+  private static OptionalInt length(Supplier<String> sql) {
+    try {
+      return OptionalInt.of(sql.get().length());
+    } catch (WeirException invalid) {
+      return OptionalInt.empty();
+    }
   }
 
   /** Returns the sorted tables that the model reads, after {@link #run}. */
