@@ -25,6 +25,9 @@ final class PredicateReader {
    */
   private static final int IN_MAX = 1_000;
 
+  /** Maximum nesting of AND and OR that is used to skip files. It bounds the recursion. */
+  private static final int DEPTH_MAX = 100;
+
   private final ColumnScope scope;
   private final List<@Nullable Object> parameters;
 
@@ -34,12 +37,16 @@ final class PredicateReader {
   }
 
   Expression read(@Nullable Expr condition) {
+    return read(condition, 0);
+  }
+
+  private Expression read(@Nullable Expr condition, int depth) {
     if (!(condition instanceof Expr.Operation(_, Operator operator, List<Expr> operands))) {
       return condition instanceof Expr.Call call ? function(call) : ANY;
     }
     return switch (operator) {
-      case AND -> combine(operands, Expressions::and);
-      case OR -> combine(operands, Expressions::or);
+      case AND -> combine(operands, Expressions::and, depth);
+      case OR -> combine(operands, Expressions::or, depth);
       case EQUAL -> comparison(operands, Operation.EQ);
       case LESS -> comparison(operands, Operation.LT);
       case LESS_OR_EQUAL -> comparison(operands, Operation.LT_EQ);
@@ -56,12 +63,15 @@ final class PredicateReader {
     };
   }
 
-  private Expression combine(List<Expr> operands, BinaryOperator<Expression> operator) {
-    Expression combined = read(operands.getFirst());
-    for (Expr operand : operands.subList(1, operands.size())) {
-      combined = operator.apply(combined, read(operand));
+  private Expression combine(List<Expr> operands, BinaryOperator<Expression> operator, int depth) {
+    if (depth >= DEPTH_MAX) {
+      return ANY;
     }
-    return combined;
+    List<Expression> predicates = new ArrayList<>(operands.size());
+    for (Expr operand : operands) {
+      predicates.add(read(operand, depth + 1));
+    }
+    return BalancedPredicates.combine(predicates, operator);
   }
 
   private Expression comparison(List<Expr> operands, Operation operation) {

@@ -75,11 +75,16 @@ public final class TablePredicates {
     for (Query.Select select : statement.root().findAll(Query.Select.class)) {
       readSelect(select, statement, keys, found);
     }
+    Map<RelationKey, List<Expression>> uses = new HashMap<>();
     for (Map.Entry<Node, TableReference> entry : statement.tables().entrySet()) {
       RelationKey key = keys.apply(entry.getValue());
       Expression expression = found.getOrDefault(entry.getKey(), Expressions.alwaysTrue());
-      predicates.merge(key, expression, Expressions::or);
+      uses.computeIfAbsent(key, unused -> new ArrayList<>()).add(expression);
     }
+    uses.forEach(
+        (key, each) ->
+            predicates.merge(
+                key, BalancedPredicates.combine(each, Expressions::or), Expressions::or));
   }
 
   private void readSelect(

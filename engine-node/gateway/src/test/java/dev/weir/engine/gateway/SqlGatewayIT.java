@@ -403,7 +403,21 @@ class SqlGatewayIT {
     assertFails("", ErrorCode.SYNTAX_ERROR);
     assertFails("SELECT '" + "x".repeat(10_000_000) + "'", ErrorCode.STATEMENT_TOO_LARGE);
     assertFails("SELECT " + "1,".repeat(9_999) + "1", ErrorCode.TOO_MANY_COLUMNS);
-    assertFails("SELECT " + "(".repeat(5_000) + "1" + ")".repeat(5_000), ErrorCode.SYNTAX_ERROR);
+  }
+
+  @Test
+  void shouldRunLongChainsAndRefuseDeeperNestingClearly() {
+    assertThat(json(node.run("SELECT 1" + "+1".repeat(899)))).isEqualTo("[[900]]");
+    assertThat(json(node.run("SELECT id FROM t WHERE id = 2" + " OR id = 9".repeat(6_000))))
+        .isEqualTo("[[2]]");
+
+    for (String deep :
+        List.of("(".repeat(5_000) + "1" + ")".repeat(5_000), "1" + "+1".repeat(1_500))) {
+      assertThatThrownBy(() -> node.run("SELECT " + deep))
+          .isInstanceOfSatisfying(
+              WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.SYNTAX_ERROR))
+          .hasMessage("the statement is nested too deeply: the limit is 1,000 levels");
+    }
   }
 
   @Test

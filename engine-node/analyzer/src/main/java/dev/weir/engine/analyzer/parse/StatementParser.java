@@ -69,6 +69,9 @@ public final class StatementParser {
 
   private WeirException syntaxError(String sql, EditedText edited, SyntaxTree.Failure failure) {
     SourceText source = new SourceText(edited.text());
+    if (DepthErrors.matches(failure.message())) {
+      return DepthErrors.tooDeep();
+    }
     if (!failure.syntaxError()) {
       return new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,

@@ -4,6 +4,7 @@ import dev.weir.contracts.config.ComputeVolume;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.parse.DepthErrors;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -52,6 +53,9 @@ public final class DuckErrors {
     }
     if (exceedsSpillLimit(error)) {
       return spillLimitExceeded(e);
+    }
+    if (DepthErrors.matches(raw)) {
+      return DepthErrors.tooDeep();
     }
     ErrorCode code = code(type, error, raw);
     // The first line is the error. Later lines list candidates, which become the hint.
