@@ -35,6 +35,7 @@ import picocli.CommandLine.Spec;
     description = "Check Weir's prerequisites on this machine and suggest fixes.")
 final class DoctorCommand implements Callable<Integer> {
   private static final long DISK_BYTES_MIN = 2_000_000_000L;
+  private static final int PORT_MAX = 65_535;
   private static final long MEMORY_BYTES_MIN = 2_000_000_000L;
 
   @Mixin LocalServerOptions target;
@@ -44,7 +45,7 @@ final class DoctorCommand implements Callable<Integer> {
       names = "--port",
       defaultValue = "${WEIR_PORT:-7400}",
       description = "HTTP port to check.")
-  int port;
+  String portText;
 
   private boolean healthy = true;
 
@@ -86,9 +87,7 @@ final class DoctorCommand implements Callable<Integer> {
           "process " + process.pid() + " at " + process.url(),
           "See " + folder.logs().resolve("weir.log"));
     } else {
-      checkPort(port, "web, REST, Iceberg REST");
-      checkPort(port + 10, "Flight SQL");
-      checkPort(port + 32, "the PostgreSQL protocol");
+      checkPorts();
     }
     return healthy ? 0 : 1;
   }
@@ -119,6 +118,8 @@ final class DoctorCommand implements Callable<Integer> {
     }
     ServerVariables.warnings(variables.keySet())
         .forEach(warning -> System.out.printf("! %-12s %s%n", "settings", warning));
+    ServerVariables.findAotWarning(variables)
+        .ifPresent(warning -> System.out.printf("! %-12s %s%n", "settings", warning));
     return settings;
   }
 
@@ -170,12 +171,24 @@ final class DoctorCommand implements Callable<Integer> {
     }
   }
 
+  private void checkPorts() {
+    try {
+      int port = UpCommand.parsePort(portText);
+      checkPort(port, "web, REST, Iceberg REST");
+      checkPort(port + 10, "Flight SQL");
+      checkPort(port + 32, "the PostgreSQL protocol");
+    } catch (WeirException e) {
+      report("port", false, e.getMessage(), String.valueOf(e.hint()));
+    }
+  }
+
   private void checkPort(int number, String purpose) {
     report(
         "port " + number,
-        LoopbackPorts.isFree(number),
+        number <= PORT_MAX && LoopbackPorts.isFree(number),
         "for " + purpose,
-        "Another process is using the port. Choose another port with --port P.");
+        (number <= PORT_MAX ? "Another process is using the port." : "The port is out of range.")
+            + " Choose another port with --port P.");
   }
 
   private void report(String check, boolean passed, String detail, String remedy) {

@@ -50,7 +50,7 @@ final class UpCommand implements Callable<Integer> {
       description =
           "HTTP port; Flight SQL listens on this port + 10, and the PostgreSQL protocol on"
               + " this port + 32 (default: ${DEFAULT-VALUE}).")
-  int port;
+  String portText;
 
   @Option(
       names = "--detach",
@@ -61,13 +61,12 @@ final class UpCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     long started = System.nanoTime();
-    if (port < 1 || port > 65_535 - FLIGHT_PORT_OFFSET) {
-      throw new WeirException(
-          ErrorCode.BAD_REQUEST, "--port must be from 1 to " + (65_535 - FLIGHT_PORT_OFFSET) + ".");
-    }
+    int port = parsePort(portText);
     paths.forEach(YamlFiles::under);
     ServerVariables.warnings(System.getenv().keySet())
         .forEach(warning -> System.err.println("Warning: " + warning));
+    ServerVariables.findAotWarning(System.getenv())
+        .ifPresent(warning -> System.err.println("Warning: " + warning));
     DataDirectory folder = target.folder();
     folder.prepare();
     try (DataDirectoryLock free = DataDirectoryLock.acquire(folder)) {
@@ -103,6 +102,19 @@ final class UpCommand implements Callable<Integer> {
       return allReady ? 0 : 1;
     }
     return server.awaitExit();
+  }
+
+  /** Parses the HTTP port, which must leave room for the Flight SQL port. */
+  static int parsePort(String text) {
+    int max = 65_535 - FLIGHT_PORT_OFFSET;
+    int port = text.matches("\\+?0*\\d{1,5}") ? Integer.parseInt(text) : 0;
+    if (port < 1 || port > max) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "--port or WEIR_PORT is \"%s\", but must be from 1 to %d.".formatted(text, max),
+          "Specify a port such as " + DEFAULT_PORT + ".");
+    }
+    return port;
   }
 
   private void print(String suggestion) {

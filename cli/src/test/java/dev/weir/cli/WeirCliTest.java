@@ -57,6 +57,15 @@ class WeirCliTest {
     assertThat(run.err()).contains("'--fromat'").contains("./weir sql --help");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"http", "0", "70000", "99999999999"})
+  void shouldNameTheVariableOfAnInvalidPort(String port) {
+    Run run = run("up", "--port", port, "--data", folder.toString());
+
+    assertThat(run.code()).isEqualTo(1);
+    assertThat(run.err()).contains("WEIR_PORT", port, "from 1 to 65525");
+  }
+
   @Test
   void shouldNotKillAProcessThatReusesTheServerPid() throws Exception {
     DataDirectory data = DataDirectory.at(folder.resolve("data"));

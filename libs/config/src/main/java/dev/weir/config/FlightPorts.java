@@ -38,6 +38,9 @@ public final class FlightPorts {
 
   static List<String> findProblems(ServerConfig.Flight flight) {
     List<String> problems = new ArrayList<>();
+    if (flight.port() < 0 || flight.port() > PORT_MAX) {
+      problems.add("WEIR_FLIGHT_PORT must be between 0 and " + PORT_MAX);
+    }
     if (!flight.plaintext().orElse("true").matches("true|false")) {
       problems.add(PodEnvironment.FLIGHT_PLAINTEXT + " must be true or false");
     }

@@ -13,11 +13,15 @@ import dev.weir.contracts.config.SearchConfig;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import io.quarkus.runtime.configuration.DurationConverter;
 import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.EnvConfigSource;
+import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SysPropConfigSource;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -76,16 +80,19 @@ public final class ServerSettings {
     SmallRyeConfigBuilder builder =
         new SmallRyeConfigBuilder().withMapping(ServerConfig.class).withValidateUnknown(false);
     sources.forEach(builder::withSources);
+    SmallRyeConfigBuilder unmapped = new SmallRyeConfigBuilder();
+    sources.forEach(unmapped::withSources);
+    SmallRyeConfig raw = unmapped.build();
+    List<String> problems = new ArrayList<>(findDrainProblems(raw));
     ServerSettings settings;
     try {
       settings = new ServerSettings(builder.build().getConfigMapping(ServerConfig.class));
     } catch (ConfigValidationException e) {
-      throw invalid(
-          IntStream.range(0, e.getProblemCount())
-              .mapToObj(i -> describe(e.getProblem(i).getMessage()))
-              .toList());
+      IntStream.range(0, e.getProblemCount())
+          .forEach(i -> problems.add(describe(e.getProblem(i).getMessage(), raw)));
+      throw invalid(problems);
     }
-    List<String> problems = SettingsValidator.findProblems(settings);
+    problems.addAll(SettingsValidator.findProblems(settings));
     if (!problems.isEmpty()) {
       throw invalid(problems);
     }
@@ -96,13 +103,24 @@ public final class ServerSettings {
    * Rewrites a SmallRye Config error to name the environment variable that the user set instead of
    * the property.
    */
-  private static String describe(String problem) {
+  private static String describe(String problem, SmallRyeConfig raw) {
     Matcher property = PROPERTY.matcher(problem);
     return property.find()
-        ? property.group().replaceAll("[.-]", "_").toUpperCase(Locale.ROOT)
-            + " has an invalid value: "
-            + problem.replaceFirst("(?s).*(SRCFG\\d+: |converted )", "")
+        ? ValueFormats.describe(
+            property.group().replaceAll("[.-]", "_").toUpperCase(Locale.ROOT),
+            raw.getConfigValue(property.group()).getValue())
         : problem;
+  }
+
+  /** Checks the setting that the web server reads directly. */
+  private static List<String> findDrainProblems(SmallRyeConfig raw) {
+    String value = raw.getConfigValue("weir.web.drain").getValue();
+    try {
+      Duration unused = value == null ? null : DurationConverter.parseDuration(value);
+      return List.of();
+    } catch (IllegalArgumentException e) {
+      return List.of(ValueFormats.describe(PodEnvironment.WEB_DRAIN, Duration.class, value));
+    }
   }
 
   private static WeirException invalid(List<String> problems) {

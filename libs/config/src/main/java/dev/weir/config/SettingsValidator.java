@@ -1,5 +1,6 @@
 package dev.weir.config;
 
+import dev.weir.contracts.config.IpNetwork;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.contracts.error.WeirException;
 import java.util.ArrayList;
@@ -24,6 +25,8 @@ final class SettingsValidator {
     SettingsValidator validator = new SettingsValidator(settings);
     validator.checkPresence();
     validator.checkValues();
+    validator.checkLimits();
+    validator.checkAddresses();
     return validator.problems;
   }
 
@@ -83,11 +86,9 @@ final class SettingsValidator {
     if (config.queries().runningMax().orElse(1) < 1) {
       problems.add(PodEnvironment.QUERIES_RUNNING_MAX + " is not a positive number");
     }
-    if (config.queries().queuedMax().orElse(0) < 0) {
-      problems.add(PodEnvironment.QUERIES_QUEUED_MAX + " is negative");
-    }
+    requireNotNegative(PodEnvironment.QUERIES_QUEUED_MAX, config.queries().queuedMax().orElse(0));
     if (config.cache().bytes().orElse(0) < 0) {
-      problems.add(PodEnvironment.CACHE_BYTES + " is negative");
+      problems.add(PodEnvironment.CACHE_BYTES + " is negative; expected a size such as 10GiB");
     }
     parse(settings::bucket);
     parse(() -> TracingSettings.of(settings));
@@ -98,6 +99,43 @@ final class SettingsValidator {
     parse(settings::search);
     if (config.data().isPresent()) {
       parse(settings::engine);
+    }
+  }
+
+  private void checkLimits() {
+    ServerConfig.Live live = settings.config().live();
+    requireNotNegative(PodEnvironment.JOBS_MAX, settings.config().jobsMax());
+    requireNotNegative("WEIR_LIVE_SOCKETS_MAX", live.socketsMax());
+    requireNotNegative("WEIR_LIVE_SOCKETS_OF_USER_MAX", live.socketsOfUserMax());
+    requireNotNegative("WEIR_LIVE_MESSAGES_WAITING_MAX", live.messagesWaitingMax());
+    if (live.pingEvery().toMillis() < 1) {
+      problems.add("WEIR_LIVE_PING_EVERY is not a positive duration such as 30s");
+    }
+  }
+
+  /**
+   * Checks the addresses of standalone mode, without quoting a URL. A pod gets them from its
+   * Warehouse, and must not stop serving because one of them is wrong.
+   */
+  private void checkAddresses() {
+    if (settings.role() != Role.ALL) {
+      return;
+    }
+    ServerConfig config = settings.config();
+    if (config.publicUrl().filter(url -> !url.matches("(?i)https?://[^/\\s]+\\S*")).isPresent()) {
+      problems.add(PodEnvironment.PUBLIC_URL + " is not a URL such as https://weir.example.com");
+    }
+    if (config.mail().server().filter(server -> server.getHost() == null).isPresent()) {
+      problems.add(PodEnvironment.MAIL_SERVER + " is not a URL such as smtp://HOST:587");
+    }
+    config.webhook().allow().orElse(List.of()).stream()
+        .filter(IpNetwork.LITERAL.asMatchPredicate())
+        .forEach(entry -> parse(() -> IpNetwork.parse(entry)));
+  }
+
+  private void requireNotNegative(String variable, int value) {
+    if (value < 0) {
+      problems.add(variable + " is negative; expected 0 or more");
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.weir.worker.report;
 
-import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.config.IpNetwork;
 import dev.weir.contracts.error.WeirException;
 import io.smallrye.common.net.CidrAddress;
 import java.net.Inet6Address;
@@ -8,7 +8,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /**
  * Restricts webhooks to public addresses and a configured allow list, to prevent server-side
@@ -18,9 +17,6 @@ import java.util.regex.Pattern;
  * <p>The blocked networks come from the IANA special-purpose address registries.
  */
 final class WebhookAddressPolicy {
-  private static final Pattern IP_LITERAL =
-      Pattern.compile("[0-9.]+(/[0-9]+)?|[0-9a-fA-F.]*:[0-9a-fA-F:.]*(/[0-9]+)?");
-
   private static final List<CidrAddress> SPECIAL =
       List.of(
           parseNetwork("0.0.0.0/8"),
@@ -56,12 +52,12 @@ final class WebhookAddressPolicy {
   WebhookAddressPolicy(List<String> allowed) {
     this.names =
         allowed.stream()
-            .filter(text -> !IP_LITERAL.matcher(text).matches())
+            .filter(text -> !IpNetwork.LITERAL.matcher(text).matches())
             .map(text -> text.toLowerCase(Locale.ROOT))
             .toList();
     this.networks =
         allowed.stream()
-            .filter(text -> IP_LITERAL.matcher(text).matches())
+            .filter(text -> IpNetwork.LITERAL.matcher(text).matches())
             .map(WebhookAddressPolicy::parseNetwork)
             .toList();
   }
@@ -85,27 +81,13 @@ final class WebhookAddressPolicy {
    * exactly as it is when connecting.
    */
   private static CidrAddress parseNetwork(String text) {
-    int slash = text.indexOf('/');
-    try {
-      InetAddress address = InetAddress.ofLiteral(slash < 0 ? text : text.substring(0, slash));
-      int bits =
-          slash < 0
-              ? address.getAddress().length * Byte.SIZE
-              : Integer.parseInt(text.substring(slash + 1));
-      return CidrAddress.create(address, bits);
-    } catch (IllegalArgumentException e) {
-      throw new WeirException(
-          ErrorCode.INVALID_CONFIGURATION,
-          "'" + text + "' in the webhook allow list is not a valid IP address or CIDR range.",
-          "Write each webhook allow list entry in a form such as "
-              + "chat.example.com, 10.1.2.3 or 10.1.0.0/16.",
-          e);
-    }
+    IpNetwork network = IpNetwork.parse(text);
+    return CidrAddress.create(network.address(), network.bits());
   }
 
   /** Returns whether {@code host} is an IP literal, which needs no DNS lookup. */
   static boolean isIpLiteral(String host) {
-    return IP_LITERAL.matcher(host).matches();
+    return IpNetwork.LITERAL.matcher(host).matches();
   }
 
   /**
