@@ -25,8 +25,7 @@ final class SettingsValidator {
     SettingsValidator validator = new SettingsValidator(settings);
     validator.checkPresence();
     validator.checkValues();
-    validator.checkLimits();
-    validator.checkAddresses();
+    validator.checkWebhookAllowList();
     return validator.problems;
   }
 
@@ -102,35 +101,13 @@ final class SettingsValidator {
     }
   }
 
-  private void checkLimits() {
-    ServerConfig.Live live = settings.config().live();
-    requireNotNegative(PodEnvironment.JOBS_MAX, settings.config().jobsMax());
-    requireNotNegative("WEIR_LIVE_SOCKETS_MAX", live.socketsMax());
-    requireNotNegative("WEIR_LIVE_SOCKETS_OF_USER_MAX", live.socketsOfUserMax());
-    requireNotNegative("WEIR_LIVE_MESSAGES_WAITING_MAX", live.messagesWaitingMax());
-    if (live.pingEvery().toMillis() < 1) {
-      problems.add("WEIR_LIVE_PING_EVERY is not a positive duration such as 30s");
+  /** A pod gets the list from its Warehouse, and must not stop serving because it is wrong. */
+  private void checkWebhookAllowList() {
+    if (settings.role() == Role.ALL) {
+      settings.config().webhook().allow().orElse(List.of()).stream()
+          .filter(IpNetwork.LITERAL.asMatchPredicate())
+          .forEach(entry -> parse(() -> IpNetwork.parse(entry)));
     }
-  }
-
-  /**
-   * Checks the addresses of standalone mode, without quoting a URL. A pod gets them from its
-   * Warehouse, and must not stop serving because one of them is wrong.
-   */
-  private void checkAddresses() {
-    if (settings.role() != Role.ALL) {
-      return;
-    }
-    ServerConfig config = settings.config();
-    if (config.publicUrl().filter(url -> !url.matches("(?i)https?://[^/\\s]+\\S*")).isPresent()) {
-      problems.add(PodEnvironment.PUBLIC_URL + " is not a URL such as https://weir.example.com");
-    }
-    if (config.mail().server().filter(server -> server.getHost() == null).isPresent()) {
-      problems.add(PodEnvironment.MAIL_SERVER + " is not a URL such as smtp://HOST:587");
-    }
-    config.webhook().allow().orElse(List.of()).stream()
-        .filter(IpNetwork.LITERAL.asMatchPredicate())
-        .forEach(entry -> parse(() -> IpNetwork.parse(entry)));
   }
 
   private void requireNotNegative(String variable, int value) {

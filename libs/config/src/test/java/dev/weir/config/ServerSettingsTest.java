@@ -206,17 +206,13 @@ class ServerSettingsTest {
   @CsvSource({
     "WEIR_JOBS_MAX, many, 'a whole number up to 2147483647, got \"many\"'",
     "WEIR_JOBS_MAX, '', a whole number",
-    "WEIR_JOBS_MAX, -1, 0 or more",
+    "WEIR_QUERIES_QUEUED_MAX, -1, 0 or more",
     "WEIR_QUERIES_RUNNING_MAX, 1.5, a whole number",
     "WEIR_CACHE_STRATEGY, EAGER, LOAD_ON_DEMAND",
     "WEIR_TRACING_SAMPLING_RATIO, half, 0.25",
     "WEIR_FLIGHT_PORT, 70000, 65535",
-    "WEIR_LIVE_SOCKETS_MAX, -1, 0 or more",
     "WEIR_LIVE_PING_EVERY, often, 30s",
-    "WEIR_LIVE_PING_EVERY, 0, 30s",
     "WEIR_WEB_DRAIN, soon, 30s",
-    "WEIR_PUBLIC_URL, weir.example.com, https://",
-    "WEIR_MAIL_SERVER, mail.example.com:587, smtp://",
     "WEIR_MAIL_SERVER, smtp://ada:hidden word@mail.example.com, SCHEME://",
     "WEIR_WEBHOOK_ALLOW, 'chat.example.com,10.1.0.0/33', 10.1.0.0/16"
   })
