@@ -15,12 +15,14 @@ final class ServerCommandLine {
   /**
    * JVM memory limits. They are small because standalone mode shares a workstation with other
    * applications. The heap holds query plans and result pages; direct memory holds in-flight Arrow
-   * batches. DuckDB allocates its own memory, which the engine configuration limits.
+   * batches. DuckDB allocates its own memory, which the engine configuration limits. It recurses on
+   * the calling thread's stack, where an overflow in native code would end the JVM.
    */
   private static final List<String> MEMORY =
       List.of(
           "-Xms96m",
           "-Xmx512m",
+          "-Xss8m",
           "-XX:+UseSerialGC",
           "-XX:MaxDirectMemorySize=512m",
           "-XX:MetaspaceSize=160m",
