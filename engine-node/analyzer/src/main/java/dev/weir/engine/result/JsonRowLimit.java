@@ -41,7 +41,7 @@ final class JsonRowLimit {
           String.format(
               Locale.ROOT, "Row %,d exceeds the limit of %d MiB as JSON.", number, BYTES_MAX >> 20),
           "Select shorter values: add GROUP BY to list() or string_agg(), or use unnest(). "
-              + "Or read the result as Arrow.");
+              + "Or read the result through Flight SQL.");
     }
   }
 }

@@ -172,7 +172,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
                 task.getExplainThreads(),
                 task.hasCluster() ? task.getCluster() : null),
             this,
-            new EventSink(events));
+            new EventSink(events, task.getAcceptsBatchPieces()));
         return RunEvent.newBuilder().setDone(done()).build();
       } finally {
         if (progressReporter != null) {

@@ -1,5 +1,6 @@
 package dev.weir.engine.compute;
 
+import com.google.protobuf.ByteString;
 import dev.weir.contracts.engine.v1.RunEvent;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.BatchSlices;
@@ -17,9 +18,11 @@ final class EventSink implements BatchSink {
   private static final long MESSAGE_BYTES = 4L << 20;
 
   private final EventStream<RunEvent> events;
+  private final boolean inPieces;
 
-  EventSink(EventStream<RunEvent> events) {
+  EventSink(EventStream<RunEvent> events, boolean inPieces) {
     this.events = events;
+    this.inPieces = inPieces;
   }
 
   @Override
@@ -33,6 +36,14 @@ final class EventSink implements BatchSink {
   }
 
   private void send(VectorSchemaRoot batch) throws IOException {
-    BatchMessages.send(batch, piece -> events.send(RunEvent.newBuilder().setBatch(piece).build()));
+    if (inPieces) {
+      BatchMessages.send(batch, this::sendEvent);
+    } else {
+      sendEvent(BatchMessages.whole(batch));
+    }
+  }
+
+  private void sendEvent(ByteString bytes) {
+    events.send(RunEvent.newBuilder().setBatch(bytes).build());
   }
 }

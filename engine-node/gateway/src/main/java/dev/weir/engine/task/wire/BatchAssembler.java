@@ -29,7 +29,7 @@ public final class BatchAssembler implements AutoCloseable {
    * Adds the next piece.
    *
    * @return the batch, which the caller must close; null if more pieces follow
-   * @throws WeirException OUT_OF_MEMORY if the batch does not fit the free direct memory
+   * @throws WeirException RESULT_TOO_LARGE if the batch does not fit the free direct memory
    */
   public @Nullable ArrowRecordBatch add(ByteString piece) throws IOException {
     ByteString content = piece;
@@ -74,7 +74,7 @@ public final class BatchAssembler implements AutoCloseable {
     } catch (OutOfMemoryException | OutOfMemoryError e) {
       // Arrow converts only some of the errors that report exhausted direct memory.
       throw new WeirException(
-          ErrorCode.OUT_OF_MEMORY,
+          ErrorCode.RESULT_TOO_LARGE,
           "The gateway has no free memory for " + bytes + " bytes of rows.",
           "Select shorter values, or give the gateway more memory.",
           e);

@@ -52,6 +52,7 @@ public final class TaskMessages {
             .setQueryId(context.queryId())
             .setCaller(message(context.caller()))
             .setSql(request.sql())
+            .setAcceptsBatchPieces(true)
             .addAllParameters(TaskValues.messages(request.parameters()))
             .setDefaultNamespace(context.defaultNamespace())
             .setTimeoutMillis(

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.weir.contracts.error.WeirException;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -15,12 +14,14 @@ import org.apache.arrow.vector.BigIntVector;
 import org.apache.arrow.vector.VarBinaryVector;
 import org.apache.arrow.vector.VectorLoader;
 import org.apache.arrow.vector.VectorSchemaRoot;
+import org.apache.arrow.vector.ipc.message.ArrowMessage;
 import org.apache.arrow.vector.ipc.message.ArrowRecordBatch;
+import org.apache.arrow.vector.ipc.message.MessageSerializer;
 import org.junit.jupiter.api.Test;
 
 class BatchMessagesTest {
   @Test
-  void shouldSendALargeRowInPieces() throws IOException {
+  void shouldSendALargeRowInPieces() throws Exception {
     byte[] value = new byte[17 << 20];
     new Random(1).nextBytes(value);
     try (BufferAllocator allocator = new RootAllocator();
@@ -33,8 +34,15 @@ class BatchMessagesTest {
       List<ByteString> pieces = new ArrayList<>();
 
       BatchMessages.send(row, pieces::add);
+      ByteString whole = BatchMessages.whole(row);
       row.clear();
 
+      // A gateway of an earlier release reads one message in this way.
+      try (ArrowMessage batch =
+          MessageSerializer.deserializeMessageBatch(
+              BatchMessages.channel(whole.newInput()), allocator)) {
+        assertThat(batch.computeBodyLength()).isGreaterThan(value.length);
+      }
       assertThat(pieces).hasSize(2);
       assertThat(assembler.add(pieces.getFirst())).isNull();
       try (ArrowRecordBatch batch = assembler.add(pieces.getLast())) {
