@@ -76,7 +76,7 @@ class TrinoParserTest {
 
   @Test
   void shouldRefuseDeepNesting() {
-    assertThatThrownBy(() -> PARSER.parse("SELECT " + "NOT ".repeat(50_000) + "true"))
+    assertThatThrownBy(() -> PARSER.parse("SELECT " + "NOT ".repeat(200_000) + "true"))
         .hasMessageContaining("nested too deeply");
   }
 }
