@@ -43,6 +43,7 @@ final class DoctorCommand implements Callable<Integer> {
 
   @Option(
       names = "--port",
+      paramLabel = "<port>",
       defaultValue = "${WEIR_PORT:-7400}",
       description = "HTTP port to check.")
   String portText;

@@ -46,6 +46,7 @@ final class UpCommand implements Callable<Integer> {
 
   @Option(
       names = "--port",
+      paramLabel = "<port>",
       defaultValue = "${WEIR_PORT:-" + DEFAULT_PORT + "}",
       description =
           "HTTP port; Flight SQL listens on this port + 10, and the PostgreSQL protocol on"
