@@ -133,6 +133,8 @@ class RestartIT {
     assertThat(weir.run("status").exitCode()).isEqualTo(1);
     assertThat(Files.readAllLines(log).stream().skip(linesBefore))
         .isNotEmpty()
+        // Ratis reports long garbage collections, which happen at any time on a busy host.
+        .filteredOn(line -> !line.contains("JvmPauseMonitor"))
         .noneMatch(line -> line.contains(" WARN ") || line.contains(" ERROR "));
 
     // When
