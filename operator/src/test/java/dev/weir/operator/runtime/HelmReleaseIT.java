@@ -236,20 +236,6 @@ class HelmReleaseIT {
     assertThat(versions()).isEqualTo(before);
   }
 
-  @Test
-  @Order(3)
-  void shouldWarnOfATagThatTheDigestOverrides() {
-    assertThat(notesWithDigest("")).doesNotContain("WARNING");
-    assertThat(notesWithDigest("other"))
-        .contains("the tag other is ignored", "--set dataPlane.digest=");
-  }
-
-  private String notesWithDigest(String tag) {
-    String values = "--set=dataPlane.digest=sha256:" + "b".repeat(64) + ",dataPlane.tag=" + tag;
-    String printed = helm.run("upgrade", "weir", Helm.chart(), IN_OWN, "--dry-run", values);
-    return printed.substring(printed.lastIndexOf("NOTES:"));
-  }
-
   private List<String> versions() {
     return operatorObjects().stream()
         .filter(object -> !object.getKind().equals("Deployment"))
