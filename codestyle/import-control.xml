@@ -211,6 +211,9 @@
       <subpackage name="duckdb">
         <allow pkg="org.(apache.arrow|apache.parquet|duckdb)" regex="true"/>
       </subpackage>
+      <subpackage name="memory">
+        <allow pkg="com.sun.management"/>
+      </subpackage>
     </subpackage>
     <subpackage name="trino">
       <allow pkg="dev.weir.engine.(analyzer|result|session|trino)" regex="true"/>

@@ -1,6 +1,7 @@
 package dev.weir.cli;
 
 import dev.weir.client.RestClient;
+import dev.weir.contracts.config.AllocatorEnvironment;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.datadir.DataDirectory;
@@ -42,6 +43,7 @@ final class ServerProcess {
       Files.createDirectories(folder.logs());
       List<String> command = ServerCommandLine.line(folder.root(), httpPort, flightPort, apply);
       ProcessBuilder builder = new ProcessBuilder(command);
+      AllocatorEnvironment.addTo(builder.environment());
       builder.redirectErrorStream(true);
       builder.redirectOutput(
           ProcessBuilder.Redirect.appendTo(folder.logs().resolve("weir.log").toFile()));

@@ -630,6 +630,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(218)
+  void shouldFailEachOversizedQueryAlone() throws Exception {
+    OversizedQueries.verify(this);
+  }
+
+  @Test
   @Order(215)
   void shouldShowComputeUsageAndTheCostOfContent() throws Exception {
     ComputeAndCost.verify(this);

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class ArchiveAcceptanceIT extends AcceptanceSuite {
   @Override
   AcceptanceTarget start(Path temporary) throws IOException {
-    return new ArchiveTarget(temporary, Map.of("WEIR_WEB_DRAIN", "25S"));
+    return new ArchiveTarget(
+        temporary, Map.of("WEIR_WEB_DRAIN", "25S", "WEIR_SQL_MEMORY", "512MiB"));
   }
 
   @Test

@@ -217,6 +217,11 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     }
 
     @Override
+    public void suspected(boolean suspected) {
+      events.post(RunEvent.newBuilder().setSuspected(suspected).build());
+    }
+
+    @Override
     public void completed(RunTotals counted) {
       totals = counted;
     }

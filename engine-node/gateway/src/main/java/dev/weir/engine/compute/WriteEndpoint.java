@@ -10,6 +10,8 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.command.WriteOutcome;
+import dev.weir.engine.execution.memory.MemoryGuard;
+import dev.weir.engine.execution.memory.MemoryWatch;
 import dev.weir.engine.task.QueryCanceller;
 import dev.weir.engine.task.wire.ApplyMessages;
 import dev.weir.engine.task.wire.WriteMessages;
@@ -64,7 +66,7 @@ final class WriteEndpoint extends WriteServiceGrpc.WriteServiceImplBase {
     }
 
     private WriteEvent execute(WriteStart start) throws InterruptedException {
-      try {
+      try (MemoryWatch memory = MemoryGuard.watch(this::suspected)) {
         canceller.enterWait();
         WriteOutcome outcome =
             start.hasChanges()
@@ -74,6 +76,10 @@ final class WriteEndpoint extends WriteServiceGrpc.WriteServiceImplBase {
       } finally {
         canceller.leaveWait();
       }
+    }
+
+    private void suspected(boolean suspected) {
+      events.post(WriteEvent.newBuilder().setSuspected(suspected).build());
     }
 
     private void prepared(AppliedChanges result) {

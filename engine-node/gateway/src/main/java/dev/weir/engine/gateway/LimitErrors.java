@@ -3,6 +3,7 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.engine.execution.duckdb.DuckErrors;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.task.ClusterLimits;
 import java.time.Duration;
@@ -96,7 +97,8 @@ final class LimitErrors {
   static WeirException withMemory(
       WeirException failure, ClusterLimits limits, List<String> trinoClusters) {
     ClusterDefinition cluster = limits.definition();
-    if (failure.code() != ErrorCode.OUT_OF_MEMORY) {
+    if (failure.code() != ErrorCode.OUT_OF_MEMORY
+        || DuckErrors.NODE_MEMORY_HINT.equals(failure.hint())) {
       return failure;
     }
     List<String> fields = new ArrayList<>();

@@ -8,6 +8,7 @@ import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.execution.duckdb.RunProfile;
 import dev.weir.engine.execution.explain.BytesReadEstimator;
+import dev.weir.engine.execution.memory.MemoryWatch;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.CommandRows;
 import dev.weir.engine.task.PlanTotals;
@@ -36,6 +37,7 @@ public final class LocalRunner implements StatementRunner {
   private final BytesReadEstimator bytesRead;
   private final BufferAllocator allocator;
   private final Explainer explainer;
+  private final MemoryRetry memory = new MemoryRetry();
 
   /**
    * Creates the runner.
@@ -54,10 +56,15 @@ public final class LocalRunner implements StatementRunner {
   @Override
   public void run(StatementTask task, Watcher watcher, BatchSink sink) throws IOException {
     RestartableSink restartable = new RestartableSink(sink);
-    Source next = run(task, watcher, restartable, Source.HOT_TIER);
+    memory.run(watcher, restartable, watch -> run(task, watcher, restartable, watch));
+  }
+
+  private void run(StatementTask task, Watcher watcher, RestartableSink sink, MemoryWatch watch)
+      throws IOException {
+    Source next = run(task, watcher, sink, watch, Source.HOT_TIER);
     while (next != null) {
       watcher.canceller().check();
-      next = run(task, watcher, restartable, next);
+      next = run(task, watcher, sink, watch, next);
     }
   }
 
@@ -68,7 +75,8 @@ public final class LocalRunner implements StatementRunner {
    *     may have failed because cached data is incomplete or corrupt
    */
   private @Nullable Source run(
-      StatementTask task, Watcher watcher, RestartableSink sink, Source source) throws IOException {
+      StatementTask task, Watcher watcher, RestartableSink sink, MemoryWatch watch, Source source)
+      throws IOException {
     boolean retry = source == Source.COMPLETE_FILES;
     DuckSession session;
     try {
@@ -85,6 +93,7 @@ public final class LocalRunner implements StatementRunner {
       try {
         session.claim(task.cluster());
         watcher.canceller().enterSession(session::cancel);
+        watch.permitInterrupt(session::cancel, sink::hasOutput);
         watcher.planned(PlanTotals.of(session.plan()), session::percent);
         if (task.statement().mode() != Dialect.Mode.RUN) {
           CommandRows.write(explainer.explain(session, task, watcher::completed), allocator, sink);
@@ -96,6 +105,9 @@ public final class LocalRunner implements StatementRunner {
             RunTotals.of(profile, bytesRead.of(profile, session.plan()), session.bytesFetched()));
         return null;
       } catch (WeirException e) {
+        if (MemoryRetry.lackedProcessMemory(e, watch)) {
+          throw e;
+        }
         if (!sink.hasOutput()
             && watcher.canceller().reason() == null
             && session.failsToBindHotTables()) {

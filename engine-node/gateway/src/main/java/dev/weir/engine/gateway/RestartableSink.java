@@ -9,7 +9,7 @@ import org.apache.arrow.vector.types.pojo.Schema;
 final class RestartableSink implements BatchSink {
   private final BatchSink sink;
   private boolean started;
-  private boolean hasOutput;
+  private volatile boolean hasOutput;
 
   RestartableSink(BatchSink sink) {
     this.sink = sink;

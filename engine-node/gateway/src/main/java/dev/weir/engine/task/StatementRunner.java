@@ -31,6 +31,12 @@ public interface StatementRunner extends AutoCloseable {
      */
     void planned(PlanTotals totals, DoubleSupplier percent);
 
+    /**
+     * Called from any thread when the execution becomes, or ceases to be, suspected of exhausting
+     * the memory of this process. Must not block.
+     */
+    default void suspected(boolean suspected) {}
+
     /** Called when the execution completes. Not called if the sink stopped it early. */
     void completed(RunTotals totals);
 

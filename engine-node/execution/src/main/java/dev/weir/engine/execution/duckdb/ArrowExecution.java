@@ -1,6 +1,7 @@
 package dev.weir.engine.execution.duckdb;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.execution.memory.MemoryGuard;
 import dev.weir.engine.result.ArrowDrain;
 import dev.weir.engine.result.BatchSink;
 import java.io.IOException;
@@ -45,6 +46,7 @@ public final class ArrowExecution {
       BatchSink sink)
       throws IOException {
     FailureTrackingSink tracked = new FailureTrackingSink(sink);
+    long refusals = MemoryGuard.refusals();
     try {
       try (ResultSet result = session.execute(parameters);
           ArrowReader reader =
@@ -57,7 +59,7 @@ public final class ArrowExecution {
       }
       return session.complete(profile(session));
     } catch (SQLException e) {
-      throw session.failure(recoverError(session, parameters, e));
+      throw session.failure(recoverError(session, parameters, e, refusals));
     } catch (IOException e) {
       // DuckDB errors in the middle of a result surface as IOExceptions of the Arrow reader.
       if (tracked.failed) {
@@ -71,11 +73,17 @@ public final class ArrowExecution {
    * Recovers the real error of a statement. With streamed results, the JDBC driver loses an error
    * that occurs before the first row. Running the statement again through {@code query()} exposes
    * the error, and fails just as early.
+   *
+   * @param refusals the {@linkplain MemoryGuard#refusals refused allocations} before the statement
    */
   private static SQLException recoverError(
-      DuckSession session, List<@Nullable Object> parameters, SQLException masked) {
+      DuckSession session, List<@Nullable Object> parameters, SQLException masked, long refusals) {
     if (!String.valueOf(masked.getMessage()).contains(MASKED_ERROR_MESSAGE)) {
       return masked;
+    }
+    if (MemoryGuard.refusals() != refusals) {
+      // Running it again would exhaust the memory again, or succeed and leave the error unknown.
+      return DuckErrors.failedAllocation(masked);
     }
     try (DuckDBPreparedStatement again = session.connection().prepare(session.sql())) {
       ParameterBinding.bind(again, parameters);

@@ -4,6 +4,7 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.syntax.SyntaxConverter;
+import dev.weir.engine.execution.memory.MemoryGuard;
 import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +81,9 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
         }
       }
       SessionUser.defineMacros(root);
-      return new DuckEngine(url, properties, root, config.sqlEngine());
+      DuckEngine engine = new DuckEngine(url, properties, root, config.sqlEngine());
+      MemoryGuard.start(config.sqlEngine().memoryBytesMax(), engine.budget::releaseFreedMemory);
+      return engine;
     } catch (SQLException e) {
       throw new WeirException(
           ErrorCode.INTERNAL, "the SQL engine failed to start: " + e.getMessage(), null, e);

@@ -12,12 +12,24 @@ import org.jspecify.annotations.Nullable;
 
 /** Translates DuckDB errors to Weir errors based on DuckDB's exception type. Stateless. */
 public final class DuckErrors {
+  /** The hint for a lack of the node's memory, on which the limits of a cluster have no effect. */
+  public static final String NODE_MEMORY_HINT =
+      "Compute shorter lists and strings, read fewer rows or columns, or give the node more memory.";
+
   /** Matches file paths, whose directories must not be exposed to users. */
   private static final Pattern PATHS = Pattern.compile("(?:[A-Za-z]:)?/[^\\s'\"]*/([^\\s'\"/]+)");
 
   /** Matches the Parquet reader's messages for corrupt pages. */
   private static final Pattern UNREADABLE =
       Pattern.compile("TProtocolException|[Dd]ecompression fail");
+
+  /** Matches the messages for memory that the operating system or the memory guard refused. */
+  private static final Pattern FAILED_ALLOCATION =
+      Pattern.compile("^Allocation failure|\\(bad allocation\\)");
+
+  /** The same for the export to Arrow, whose errors have no type. */
+  private static final Pattern FAILED_EXPORT_ALLOCATION =
+      Pattern.compile("message=(Out of Memory Error: ArrowBuffer|std::bad_alloc)");
 
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]+)\"");
   private static final int SUGGESTED_LENGTH_MIN = 3;
@@ -48,6 +60,9 @@ public final class DuckErrors {
     EngineError error = EngineError.of(e);
     String type = error.type();
     String raw = error.message();
+    if (isFailedAllocation(error)) {
+      return nodeMemoryExceeded(e);
+    }
     if (type.isEmpty()) {
       return new WeirException(ErrorCode.INTERNAL, "the SQL engine failed: " + raw, null, e);
     }
@@ -81,6 +96,36 @@ public final class DuckErrors {
             + ComputeVolume.SPILL_PERCENT
             + "% of its spec.cache.size",
         "Process fewer rows or columns, or raise that setting or the node's memory.",
+        cause);
+  }
+
+  /** Returns whether a statement failed for lack of the node's memory, not of DuckDB's share. */
+  public static boolean isFailedAllocation(WeirException failure) {
+    return failure.getCause() instanceof SQLException cause
+        && isFailedAllocation(EngineError.of(cause));
+  }
+
+  private static boolean isFailedAllocation(EngineError error) {
+    return switch (error.type()) {
+      case "out of memory" -> FAILED_ALLOCATION.matcher(error.message()).find();
+      case "" -> FAILED_EXPORT_ALLOCATION.matcher(error.message()).find();
+      default -> false;
+    };
+  }
+
+  /** Returns DuckDB's error for a failed allocation, in place of one that the driver has lost. */
+  static SQLException failedAllocation(SQLException lost) {
+    return new SQLException(
+        "{\"exception_type\":\"Out of Memory\",\"exception_message\":\"Allocation failure\"}",
+        lost);
+  }
+
+  /** Returns the error for a statement whose values do not fit the node's memory. */
+  public static WeirException nodeMemoryExceeded(Exception cause) {
+    return new WeirException(
+        ErrorCode.OUT_OF_MEMORY,
+        "the statement needs more memory than the node has free",
+        NODE_MEMORY_HINT,
         cause);
   }
 

@@ -12,6 +12,8 @@ import dev.weir.engine.analyzer.parse.SourceText;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.execution.memory.MemoryGuard;
+import dev.weir.engine.execution.memory.MemoryWatch;
 import dev.weir.engine.planner.OrderedColumns;
 import dev.weir.engine.planner.StatementColumns;
 import dev.weir.engine.planner.StatementPlan;
@@ -43,6 +45,10 @@ public final class DuckSession implements SqlSession {
   private EditedText text;
   private final DataFileLocator.Lease files;
   private final List<HotTables.Lease> hot;
+
+  /** Also covers describing the statement, during which DuckDB evaluates constant expressions. */
+  private final MemoryWatch memory = MemoryGuard.watch();
+
   private @Nullable PreparedStatement prepared;
   private @Nullable Statement direct;
   private boolean running;
@@ -51,6 +57,7 @@ public final class DuckSession implements SqlSession {
   private boolean closed;
   private boolean timeZoneChanged;
   private boolean userSet;
+  private boolean lackedMemory;
 
   DuckSession(
       DuckEngine engine,
@@ -330,6 +337,7 @@ public final class DuckSession implements SqlSession {
         DuckErrors.of(
             e, (at, length) -> position(executed, at - prefixLength, length), hidesValues());
     usable &= failure.code() != ErrorCode.INTERNAL;
+    lackedMemory |= DuckErrors.isFailedAllocation(failure);
     return failure;
   }
 
@@ -417,12 +425,16 @@ public final class DuckSession implements SqlSession {
         }
       } finally {
         releaseClaim();
+        if (lackedMemory) {
+          engine.budget().makeRoom();
+        }
         resetSettings();
         releaseConnection();
       }
     } catch (SQLException e) {
       throw DuckErrors.plain(e);
     } finally {
+      memory.close();
       // Release the data files last, because DuckDB may have kept them open until this point.
       hot.forEach(HotTables.Lease::close);
       files.close();

@@ -2,6 +2,8 @@ package dev.weir.engine.execution.duckdb;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.engine.execution.memory.MemoryGuard;
+import dev.weir.engine.execution.memory.MemoryWatch;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashMap;
@@ -39,6 +41,7 @@ final class ResourceBudget {
   /** A reservation of node memory and spill space for one operation, held until closed. */
   final class Claim implements AutoCloseable {
     private final ClusterDefinition cluster;
+    private final MemoryWatch memory = MemoryGuard.watch();
 
     private final @Nullable String queryId;
 
@@ -63,6 +66,7 @@ final class ResourceBudget {
 
     @Override
     public void close() {
+      memory.close();
       release(this);
     }
   }
@@ -112,9 +116,42 @@ final class ResourceBudget {
         .orElseGet(() -> claim(null));
   }
 
+  /**
+   * Lowers the memory limit for a moment, which makes DuckDB evict its buffers and flush its
+   * allocator. An operation that starts meanwhile waits for its claim, and so gets its full limit.
+   *
+   * @return false if an operation is running
+   */
+  synchronized boolean evictBuffers() {
+    if (!claims.isEmpty()) {
+      return false;
+    }
+    // A rejected limit has also evicted every buffer that can be evicted.
+    if (set("memory_limit", MEMORY_BYTES_MIN)) {
+      memoryBytes = MEMORY_BYTES_MIN;
+    }
+    apply();
+    return true;
+  }
+
   private synchronized void release(Claim claim) {
     if (claims.remove(claim)) {
       apply();
+    }
+  }
+
+  /**
+   * Returns freed memory to the operating system, which DuckDB does whenever its limit is set. The
+   * allocator would otherwise cache that memory for a time, and it would count against the ceiling.
+   */
+  synchronized void releaseFreedMemory() {
+    boolean unused = set("memory_limit", memoryBytes);
+  }
+
+  /** Frees as much memory as the running operations permit, after an allocation has failed. */
+  void makeRoom() {
+    if (!evictBuffers()) {
+      releaseFreedMemory();
     }
   }
 

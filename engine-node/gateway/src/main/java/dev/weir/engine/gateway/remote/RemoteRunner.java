@@ -11,6 +11,7 @@ import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.command.WriteOutcome;
 import dev.weir.engine.command.WriteScheduler;
 import dev.weir.engine.command.WriteTask;
+import dev.weir.engine.execution.duckdb.DuckErrors;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.session.QueryContext;
@@ -104,17 +105,17 @@ final class RemoteRunner implements StatementRunner {
     if (assignment == null) {
       throw NodeLostException.none();
     }
+    RemoteWrite write = new RemoteWrite(task, new GatewayRequests(task, sessions), progress);
     try (assignment) {
       return Optional.of(
-          new RemoteWrite(task, new GatewayRequests(task, sessions), progress)
-              .run(
-                  assignment
-                      .writeStub()
-                      .withDeadlineAfter(callMillis(task.context()), TimeUnit.MILLISECONDS),
-                  WriteMessages.start(task, limits.definition(), assignment.peer())));
+          write.run(
+              assignment
+                  .writeStub()
+                  .withDeadlineAfter(callMillis(task.context()), TimeUnit.MILLISECONDS),
+              WriteMessages.start(task, limits.definition(), assignment.peer())));
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-        throw failure(e, assignment, false);
+        throw failure(e, assignment, false, write.isSuspected());
       }
       if (task.changes() != null) {
         // A backlog can be larger than a gateway's memory, so it never runs there instead.
@@ -187,6 +188,7 @@ final class RemoteRunner implements StatementRunner {
       throws IOException, NodeLostException {
     Context.CancellableContext call = Context.ROOT.withCancellation();
     Context before = call.attach();
+    Progress progress = new Progress();
     try {
       watcher.canceller().enterSession(() -> call.cancel(null));
       Iterator<RunEvent> events =
@@ -194,15 +196,16 @@ final class RemoteRunner implements StatementRunner {
               .stub()
               .withDeadlineAfter(callMillis(task.context()), TimeUnit.MILLISECONDS)
               .run(TaskMessages.message(task, assignment.peer()));
-      if (!read(events, watcher, result)) {
+      if (!read(events, watcher, result, progress)) {
         throw nodeLost(
             assignment,
             result.started(),
+            progress.suspected,
             new IOException("the result stream ended without a final event"));
       }
     } catch (StatusRuntimeException e) {
       WeirException reason = watcher.canceller().reason();
-      throw reason == null ? failure(e, assignment, result.started()) : reason;
+      throw reason == null ? failure(e, assignment, result.started(), progress.suspected) : reason;
     } finally {
       watcher.canceller().leaveSession();
       call.detach(before);
@@ -212,9 +215,9 @@ final class RemoteRunner implements StatementRunner {
   }
 
   /** Consumes the events. Returns false if the stream ended before the query finished. */
-  private static boolean read(Iterator<RunEvent> events, Watcher watcher, ResultReader result)
+  private static boolean read(
+      Iterator<RunEvent> events, Watcher watcher, ResultReader result, Progress progress)
       throws IOException {
-    Progress progress = new Progress();
     while (events.hasNext()) {
       RunEvent event = events.next();
       switch (event.getEventCase()) {
@@ -222,6 +225,7 @@ final class RemoteRunner implements StatementRunner {
         case SCHEMA -> result.schema(event.getSchema());
         case BATCH -> result.batch(event.getBatch());
         case PERCENT -> progress.percent = event.getPercent();
+        case SUSPECTED -> progress.suspected = event.getSuspected();
         case DONE -> {
           watcher.completed(totals(event.getDone()));
           result.end();
@@ -252,7 +256,10 @@ final class RemoteRunner implements StatementRunner {
   }
 
   private WeirException failure(
-      StatusRuntimeException e, ComputeNodePool.Assignment assignment, boolean started)
+      StatusRuntimeException e,
+      ComputeNodePool.Assignment assignment,
+      boolean started,
+      boolean suspected)
       throws NodeLostException {
     Status.Code code = e.getStatus().getCode();
     return switch (code) {
@@ -277,17 +284,32 @@ final class RemoteRunner implements StatementRunner {
                   + e.getStatus(),
               "See the compute node's log for details.",
               e);
-      default -> throw nodeLost(assignment, started, e);
+      default -> throw nodeLost(assignment, started, suspected, e);
     };
   }
 
+  /**
+   * Records the loss of a node, and returns the exception that makes the statement run again.
+   *
+   * @throws WeirException OUT_OF_MEMORY if the node suspected this statement, which would then end
+   *     the next node too
+   */
   private NodeLostException nodeLost(
-      ComputeNodePool.Assignment assignment, boolean started, Exception cause) {
+      ComputeNodePool.Assignment assignment, boolean started, boolean suspected, Exception cause) {
     // Refresh the node list before marking the node as lost. Otherwise a lease renewal sent just
     // before the failure would later make the node appear alive again.
     nodes.refresh();
     assignment.markLost();
     onNodeLost.run();
+    if (suspected) {
+      throw new WeirException(
+          ErrorCode.OUT_OF_MEMORY,
+          "compute node "
+              + assignment.node()
+              + " ran out of memory and was lost while running this statement, which is therefore not retried",
+          DuckErrors.NODE_MEMORY_HINT,
+          cause);
+    }
     return NodeLostException.of(assignment.node(), started, cause);
   }
 
@@ -296,9 +318,10 @@ final class RemoteRunner implements StatementRunner {
     nodes.close();
   }
 
-  /** The progress last reported by the node. */
+  /** The state of a query that its node last reported. */
   private static final class Progress {
     private volatile double percent = -1;
+    private boolean suspected;
 
     double percent() {
       return percent;

@@ -37,6 +37,8 @@ final class RemoteWrite {
   /** The result of a change set's latest attempt to commit. */
   private @Nullable AppliedChanges prepared;
 
+  private boolean suspected;
+
   /** An event, or else the status with which the call ended. */
   private record Received(@Nullable WriteEvent event, Status status) {}
 
@@ -74,6 +76,11 @@ final class RemoteWrite {
     } finally {
       call.cancel("the gateway has ended the write", null);
     }
+  }
+
+  /** Returns whether the node last reported that the write may be exhausting its memory. */
+  boolean isSuspected() {
+    return suspected;
   }
 
   private ClientCallStreamObserver<WriteInput> open(WriteServiceStub stub) {
@@ -124,6 +131,7 @@ final class RemoteWrite {
         case WARNING -> progress.warn(event.getWarning());
         case LINEAGE -> WriteMessages.reportLineage(event.getLineage(), progress);
         case PREPARED -> prepared = ApplyMessages.applied(event.getPrepared());
+        case SUSPECTED -> suspected = event.getSuspected();
         case DONE -> {
           return WriteMessages.outcome(event.getDone());
         }

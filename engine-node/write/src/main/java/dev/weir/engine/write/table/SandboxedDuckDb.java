@@ -5,6 +5,8 @@ import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.syntax.SyntaxConverter;
 import dev.weir.engine.execution.duckdb.DuckErrors;
+import dev.weir.engine.execution.memory.MemoryGuard;
+import dev.weir.engine.execution.memory.MemoryWatch;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -19,6 +21,7 @@ public final class SandboxedDuckDb implements AutoCloseable {
   private static final String MEMORY_MAX = "64MB";
 
   private final Connection connection;
+  private final MemoryWatch memory = MemoryGuard.watch();
 
   private SandboxedDuckDb(Connection connection) {
     this.connection = connection;
@@ -61,6 +64,7 @@ public final class SandboxedDuckDb implements AutoCloseable {
 
   @Override
   public void close() throws SQLException {
+    memory.close();
     connection.close();
   }
 }

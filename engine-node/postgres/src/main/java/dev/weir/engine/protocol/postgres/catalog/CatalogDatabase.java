@@ -2,6 +2,8 @@ package dev.weir.engine.protocol.postgres.catalog;
 
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.syntax.SyntaxConverter;
+import dev.weir.engine.execution.memory.MemoryGuard;
+import dev.weir.engine.execution.memory.MemoryWatch;
 import dev.weir.sql.SqlText;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -67,6 +69,7 @@ final class CatalogDatabase implements AutoCloseable {
   /** The use of a connection by one statement. */
   final class Lease implements AutoCloseable {
     private final Slot slot;
+    private final MemoryWatch memory = MemoryGuard.watch();
     private final @Nullable SessionView view;
     private volatile @Nullable RuntimeException failure;
 
@@ -87,6 +90,7 @@ final class CatalogDatabase implements AutoCloseable {
 
     @Override
     public void close() throws SQLException {
+      memory.close();
       leases.remove(slot.id());
       for (Slot evicted : release(slot)) {
         evicted.connection().close();
