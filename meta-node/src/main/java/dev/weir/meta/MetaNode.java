@@ -109,7 +109,7 @@ public final class MetaNode implements AutoCloseable {
         MetaGrpcServers.open(
             config,
             service,
-            new MetaStreamEndpoint(raft, raft.store().watches(), clock),
+            new MetaStreamEndpoint(raft, raft.store().watches(), raft.store().journal(), clock),
             new MetaBackupEndpoint(raft, config.bootstrap().tenant()));
     this.bootstrap = TenantBootstrap.start(tenants, config);
   }
@@ -292,6 +292,7 @@ public final class MetaNode implements AutoCloseable {
     cleaner.close();
     purges.close();
     boolean unused = raft.transferLeadership();
+    raft.store().journal().endWaits();
     servers.close();
     raft.close();
   }

@@ -1,10 +1,13 @@
 package dev.weir.meta.state;
 
+import dev.weir.contracts.meta.v1.ChangedObject;
+import dev.weir.contracts.meta.v1.ChangedObject.Kind;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes the keys of the replicated state.
@@ -298,6 +301,36 @@ public final class StateKeys {
    */
   public static boolean isBackedUp(byte[] key) {
     return key[0] != 0 || key[1] == APPLIED[1] || key[1] == 'h';
+  }
+
+  /** Returns the object that a key stores, or null if {@link ChangeJournal} does not report it. */
+  static ChangeJournal.@Nullable Subject subjectOf(byte[] key) {
+    if (key.length < 2 || key[0] == 0) {
+      if (key.length < 2 || key[1] != droppedTables()[1]) {
+        return null;
+      }
+      List<String> parts = parts(Arrays.copyOfRange(key, 2, key.length));
+      return subject(parts.getFirst(), Kind.DROPPED_TABLE, "", parts.getLast());
+    }
+    List<String> parts = parts(key);
+    if (parts.size() < 3 || parts.get(1).length() != 1) {
+      return null;
+    }
+    String tenant = parts.getFirst();
+    return switch (parts.get(1).charAt(0)) {
+      case PRINCIPAL, ROLE, NAMESPACE -> subject(tenant, Kind.RESOLUTION, "", "");
+      case RELATION -> subject(tenant, Kind.RELATION, "", parts.getLast());
+      case StreamKeys.TAIL -> subject(tenant, Kind.LOG, "", parts.getLast());
+      case StreamKeys.RECORD -> subject(tenant, Kind.RECORD, parts.get(2), parts.getLast());
+      default -> null;
+    };
+  }
+
+  private static ChangeJournal.Subject subject(
+      String tenant, Kind kind, String recordKind, String name) {
+    return new ChangeJournal.Subject(
+        tenant,
+        ChangedObject.newBuilder().setKind(kind).setRecordKind(recordKind).setName(name).build());
   }
 
   static byte[] prefix(String tenant, char kind, String... parts) {

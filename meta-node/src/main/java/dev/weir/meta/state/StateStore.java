@@ -43,6 +43,7 @@ public final class StateStore implements AutoCloseable {
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private final CopyOnWriteArrayList<Runnable> accessListeners = new CopyOnWriteArrayList<>();
   private final KeyWatches watches = new KeyWatches();
+  private final ChangeJournal journal;
   private final WriteOptions writeOptions = new WriteOptions().setSync(false);
   private @Nullable StateDatabase database;
   private volatile Applied applied;
@@ -51,6 +52,7 @@ public final class StateStore implements AutoCloseable {
     this.folder = folder;
     this.database = database;
     this.applied = positionOf(database);
+    this.journal = new ChangeJournal(applied.getIndex());
   }
 
   /**
@@ -78,6 +80,10 @@ public final class StateStore implements AutoCloseable {
   /** Returns the means to wait for changes to keys. */
   public KeyWatches watches() {
     return watches;
+  }
+
+  public ChangeJournal journal() {
+    return journal;
   }
 
   /** Returns the index of the last applied log entry, or 0 if there is none. */
@@ -125,6 +131,7 @@ public final class StateStore implements AutoCloseable {
       throw new IOException("cannot write Raft log entry " + index + " to " + folder, e);
     }
     watches.applied(transaction);
+    journal.applied(index, plan.changes());
     return plan.outcome();
   }
 
@@ -174,6 +181,7 @@ public final class StateStore implements AutoCloseable {
       StateDatabase restored = openDatabase(folder);
       database = restored;
       applied = positionOf(restored);
+      journal.reset(applied.getIndex());
       accessListeners.forEach(Runnable::run);
     } finally {
       lock.writeLock().unlock();

@@ -9,13 +9,13 @@ import java.util.HexFormat;
  * are global and are not.
  */
 public final class StreamKeys {
-  private static final char TAIL = 'L';
+  static final char TAIL = 'L';
   private static final char HEAD = 'H';
   private static final char LOG_RECORD = 'S';
   private static final char CHANNEL = 'C';
   private static final char ERROR = 'E';
   private static final char REJECTIONS = 'J';
-  private static final char RECORD = 'M';
+  static final char RECORD = 'M';
 
   private StreamKeys() {}
 

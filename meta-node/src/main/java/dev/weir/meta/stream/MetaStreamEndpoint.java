@@ -11,6 +11,8 @@ import dev.weir.contracts.meta.v1.GetInstallationIdRequest;
 import dev.weir.contracts.meta.v1.InstallationId;
 import dev.weir.contracts.meta.v1.ListActiveLogsRequest;
 import dev.weir.contracts.meta.v1.ListActiveLogsResponse;
+import dev.weir.contracts.meta.v1.ListChangesRequest;
+import dev.weir.contracts.meta.v1.ListChangesResponse;
 import dev.weir.contracts.meta.v1.ListChannelsRequest;
 import dev.weir.contracts.meta.v1.ListChannelsResponse;
 import dev.weir.contracts.meta.v1.ListRecordsRequest;
@@ -23,7 +25,9 @@ import dev.weir.contracts.meta.v1.RenewLeasesResponse;
 import dev.weir.contracts.meta.v1.TrimLogRequest;
 import dev.weir.contracts.meta.v1.TrimLogResponse;
 import dev.weir.meta.raft.MetaLog;
+import dev.weir.meta.state.ChangeJournal;
 import dev.weir.meta.state.KeyWatches;
+import dev.weir.meta.state.StateView;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
@@ -35,13 +39,17 @@ import org.slf4j.LoggerFactory;
 public final class MetaStreamEndpoint extends MetaStreamServiceGrpc.MetaStreamServiceImplBase {
   private static final Logger LOG = LoggerFactory.getLogger(MetaStreamEndpoint.class);
 
+  private final MetaLog log;
+  private final ChangeJournal journal;
   private final LogAppender appender;
   private final LogReader reader;
   private final LogTrimmer trimmer;
   private final LeaseStore leases;
   private final RecordStore records;
 
-  public MetaStreamEndpoint(MetaLog log, KeyWatches watches, Clock clock) {
+  public MetaStreamEndpoint(MetaLog log, KeyWatches watches, ChangeJournal journal, Clock clock) {
+    this.log = log;
+    this.journal = journal;
     this.appender = new LogAppender(log, clock);
     this.reader = new LogReader(log, watches, clock);
     this.trimmer = new LogTrimmer(log, clock);
@@ -88,6 +96,17 @@ public final class MetaStreamEndpoint extends MetaStreamServiceGrpc.MetaStreamSe
   @Override
   public void changeRecord(ChangeRecordRequest request, StreamObserver<ChangeRecordResponse> out) {
     respond(out, () -> records.change(request));
+  }
+
+  @Override
+  public void listChanges(ListChangesRequest request, StreamObserver<ListChangesResponse> out) {
+    respond(
+        out,
+        () -> {
+          // A member that has lost contact with the group must fail instead of reporting no change.
+          var unused = log.read(StateView::appliedIndex);
+          return journal.await(request);
+        });
   }
 
   @Override

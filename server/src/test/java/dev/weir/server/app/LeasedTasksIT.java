@@ -4,9 +4,11 @@ import static dev.weir.server.app.TestingLog.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.meta.MetaChanges;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.engine.stream.lease.LeasedTasks;
 import dev.weir.engine.stream.lease.LeasedWork;
+import dev.weir.engine.stream.meta.MetaRecords;
 import dev.weir.server.component.Lifecycle;
 import dev.weir.server.component.MetaComponent;
 import dev.weir.storage.folder.FolderObjectStore;
@@ -43,6 +45,7 @@ class LeasedTasksIT {
   private final AtomicInteger failuresLeft = new AtomicInteger();
   private final AtomicBoolean disconnected = new AtomicBoolean();
   private volatile Set<String> names = Set.of();
+  private volatile boolean polled = true;
   private Duration outageMax = LONG;
   private MetaComponent meta;
 
@@ -79,6 +82,33 @@ class LeasedTasksIT {
 
     first.close();
     await(() -> running.equals(Set.of("b:x")));
+  }
+
+  @Test
+  void shouldListTasksOnlyAfterAChangeThatAffectsThem() throws Exception {
+    polled = false;
+    MetaRecords records = new MetaRecords(meta.service(), "default");
+    LeasedTasks tasks = gateway("a", meta.service(), LONG);
+    AtomicInteger notifications = new AtomicInteger();
+    lifecycle.add(
+        records
+            .changes()
+            .subscribe(
+                changes -> {
+                  if (!changes.unknown()) {
+                    tasks.changed(changes);
+                  }
+                  notifications.incrementAndGet();
+                }));
+    await(() -> notifications.get() == 1 && polls.get() == 1);
+
+    names = Set.of("x");
+    records.put("other", "x", "{}", MetaRecords.ANY);
+    await(() -> notifications.get() == 2);
+    records.put("test", "x", "{}", MetaRecords.ANY);
+
+    await(() -> running.contains("a:x"));
+    assertThat(polls).hasValue(2);
   }
 
   @Test
@@ -128,6 +158,16 @@ class LeasedTasksIT {
           public Set<String> names() {
             polls.incrementAndGet();
             return names;
+          }
+
+          @Override
+          public boolean isAffectedBy(MetaChanges changes) {
+            return changes.affectsRecords("test");
+          }
+
+          @Override
+          public boolean needsPolling() {
+            return polled;
           }
 
           @Override

@@ -20,6 +20,7 @@ import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -151,6 +152,46 @@ class DynamicTableIT {
         "CREATE OR REPLACE DYNAMIC TABLE b_copy TARGET_LAG = '1s' AS FROM b_all",
         ErrorCode.CYCLIC_VIEW,
         "default.b_copy -> default.b_all -> default.b_copy");
+  }
+
+  @Test
+  void shouldCheckOnlyTheTablesWhoseInputsChange() throws Exception {
+    other.run(
+        "CREATE TABLE j AS SELECT 1 AS n",
+        "CREATE VIEW j_view AS FROM j",
+        "CREATE TABLE j_clock (n INT)",
+        "CREATE DYNAMIC TABLE j_ticks TARGET_LAG = '1s' AS FROM j_clock");
+    List<String> idle = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      other.run("CREATE DYNAMIC TABLE j_" + i + " TARGET_LAG = '1s' AS FROM j_view");
+      idle.add(warehouse.table("j_" + i).properties().get(DynamicTableDefinition.ID_PROPERTY));
+    }
+    other.run("DROP TABLE j_0");
+
+    try (AutoCloseable scheduler = other.startScheduler()) {
+      tick(1);
+      TestingWait.until(
+          "no table has a thread",
+          () ->
+              Thread.getAllStackTraces().keySet().stream()
+                  .noneMatch(thread -> thread.getName().equals("weir-dynamic-table")));
+      other.readRecords().clear();
+      tick(2);
+      // The fallback may check a table.
+      assertThat(idle).filteredOn(other.readRecords()::contains).hasSizeLessThanOrEqualTo(2);
+
+      gateway.run("CREATE OR REPLACE VIEW j_view AS SELECT n + 1 AS n FROM j");
+      TestingWait.until("the new view is used", () -> other.rows("FROM j_1").equals("[[2]]"));
+      gateway.run("UNDROP TABLE j_0");
+      TestingWait.until("the table catches up", () -> other.rows("FROM j_0").equals("[[2]]"));
+    }
+  }
+
+  private void tick(int n) {
+    other.run("INSERT INTO j_clock VALUES (" + n + ")");
+    TestingWait.until(
+        "the clock is refreshed",
+        () -> other.rows("SELECT max(n) FROM j_ticks").equals("[[" + n + "]]"));
   }
 
   @Test

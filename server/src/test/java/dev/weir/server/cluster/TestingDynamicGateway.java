@@ -3,6 +3,7 @@ package dev.weir.server.cluster;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.meta.MetaServiceCalls;
+import dev.weir.contracts.meta.v1.ListRecordsRequest;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
@@ -25,6 +26,12 @@ import dev.weir.engine.write.table.TableAccess;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.MethodDescriptor;
 import io.prometheus.client.CollectorRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,6 +39,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -41,6 +50,7 @@ import org.apache.iceberg.io.FileIO;
 final class TestingDynamicGateway implements AutoCloseable {
   private final TestingRestWarehouse warehouse;
   private final CollectorRegistry metrics = new CollectorRegistry();
+  private final Set<String> readRecords = ConcurrentHashMap.newKeySet();
   private final EngineNode engine;
   private WriteServices data;
   private DynamicTables tables;
@@ -93,7 +103,8 @@ final class TestingDynamicGateway implements AutoCloseable {
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
-    MetaRecords records = new MetaRecords(warehouse.meta(), "default");
+    MetaRecords records =
+        new MetaRecords(warehouse.meta().withInterceptors(new RecordReads()), "default");
     tables =
         new DynamicTables(
             calls,
@@ -129,6 +140,27 @@ final class TestingDynamicGateway implements AutoCloseable {
       thread.shutdownNow();
       thread.close();
     };
+  }
+
+  /** Returns the modifiable set of the names of the records that this gateway has read. */
+  Set<String> readRecords() {
+    return readRecords;
+  }
+
+  private final class RecordReads implements ClientInterceptor {
+    @Override
+    public <Q, A> ClientCall<Q, A> interceptCall(
+        MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+      return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+        @Override
+        public void sendMessage(Q message) {
+          if (message instanceof ListRecordsRequest request) {
+            readRecords.add(request.getName());
+          }
+          super.sendMessage(message);
+        }
+      };
+    }
   }
 
   CollectorRegistry metrics() {

@@ -8,6 +8,7 @@ import dev.weir.engine.stream.log.LogAppliers;
 import dev.weir.engine.stream.log.LogLimits;
 import dev.weir.engine.stream.log.LogMetrics;
 import dev.weir.engine.stream.log.StreamLog;
+import dev.weir.engine.stream.meta.ChangeFeed;
 import dev.weir.engine.stream.meta.MetaRecords;
 import dev.weir.engine.write.apply.ChangeApplier;
 import dev.weir.engine.write.segment.SegmentStore;
@@ -41,6 +42,7 @@ public final class StreamServices implements AutoCloseable {
   private final ChangeApplier applier;
   private final StreamLog log;
   private final Backlogs backlogs;
+  private volatile ChangeFeed.Subscription changes = () -> {};
 
   /** Creates the services. No task runs before {@link #start}. */
   public StreamServices(Dependencies dependencies, LogLimits limits) {
@@ -51,7 +53,9 @@ public final class StreamServices implements AutoCloseable {
         new LeasedTasks(
             meta,
             dependencies.onlyGateway() ? "standalone" : UUID.randomUUID().toString(),
-            LeasedTasks.Timing.DEFAULT);
+            dependencies.onlyGateway()
+                ? LeasedTasks.Timing.ONLY_GATEWAY
+                : LeasedTasks.Timing.DEFAULT);
     this.segments = new SegmentStore(dependencies.store());
     this.applier = dependencies.applier();
     LogMetrics metrics = new LogMetrics(dependencies.metrics());
@@ -83,6 +87,7 @@ public final class StreamServices implements AutoCloseable {
 
   /** Starts the background work. Call it once the engine accepts statements. */
   public void start() {
+    changes = records.changes().subscribe(tasks::changed);
     tasks.start();
   }
 
@@ -109,6 +114,7 @@ public final class StreamServices implements AutoCloseable {
   /** Stops the background work. Call it before the engine is closed. */
   @Override
   public void close() {
+    changes.close();
     tasks.close();
   }
 }

@@ -50,6 +50,8 @@ final class DynamicTableMetrics {
     if (definition.schedule().suspended()
         || !tables.getOrDefault(definition.id(), table).equals(table)) {
       forget(definition.id());
+    }
+    if (definition.schedule().suspended()) {
       return;
     }
     tables.put(definition.id(), table);
@@ -63,6 +65,10 @@ final class DynamicTableMetrics {
           }
         },
         table);
+  }
+
+  synchronized void forgetAll() {
+    List.copyOf(tables.keySet()).forEach(this::forget);
   }
 
   synchronized void forget(String id) {

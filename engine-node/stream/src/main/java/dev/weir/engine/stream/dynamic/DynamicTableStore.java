@@ -12,6 +12,7 @@ import dev.weir.engine.stream.meta.MetaRecords;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.iceberg.TableMetadata;
@@ -34,6 +35,16 @@ final class DynamicTableStore {
     return records.list(DynamicTableDefinition.KIND).stream()
         .map(entry -> read(entry, DynamicTableDefinition.class).value())
         .toList();
+  }
+
+  Set<String> listIds() {
+    return records.list(DynamicTableDefinition.KIND).stream()
+        .map(MetaRecords.Entry::name)
+        .collect(Collectors.toSet());
+  }
+
+  boolean isEmpty() {
+    return !records.exists(DynamicTableDefinition.KIND);
   }
 
   Optional<Versioned<DynamicTableDefinition>> find(String id) {

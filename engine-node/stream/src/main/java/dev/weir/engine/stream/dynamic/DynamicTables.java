@@ -59,7 +59,9 @@ public final class DynamicTables {
     this.scheduler =
         new RefreshScheduler(
             store,
-            new RefreshLoop(store, catalog, graph, freshness, passes, runner, metrics, service));
+            records.changes(),
+            new RefreshCheck(store, catalog, graph, freshness, passes, runner, metrics, service),
+            metrics);
   }
 
   /** Returns the handler of the statements on dynamic tables. */

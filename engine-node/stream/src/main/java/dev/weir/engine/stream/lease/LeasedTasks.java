@@ -1,11 +1,13 @@
 package dev.weir.engine.stream.lease;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaChanges;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.RenewLeasesRequest;
 import dev.weir.contracts.task.PeriodicTask;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,12 +26,14 @@ import org.slf4j.LoggerFactory;
 public final class LeasedTasks implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LeasedTasks.class);
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * The durations of leasing.
    *
-   * @param poll the interval at which tasks are listed and leases renewed
+   * @param poll the interval at which a failed call is repeated, and a lease of another gateway is
+   *     requested
    * @param ttl how long the leases of a killed gateway last
    * @param outageMax how long tasks continue while no renewal succeeds. It exceeds {@code ttl}
    *     because a gateway that cannot reach meta cannot commit either, whereas stopping a task
@@ -38,6 +42,15 @@ public final class LeasedTasks implements AutoCloseable {
   public record Timing(Duration poll, Duration ttl, Duration outageMax) {
     public static final Timing DEFAULT =
         new Timing(Duration.ofSeconds(1), Duration.ofSeconds(8), Duration.ofSeconds(30));
+
+    /** For a gateway that has no other gateway to take over. Each renewal is a disk write. */
+    public static final Timing ONLY_GATEWAY =
+        new Timing(DEFAULT.poll(), Duration.ofMinutes(1), Duration.ofMinutes(2));
+
+    /** Meta extends a lease only after a quarter of its TTL, so earlier calls have no effect. */
+    private Duration renewal() {
+      return Collections.min(List.of(ttl.dividedBy(4), outageMax.dividedBy(2)));
+    }
   }
 
   private final MetaStreamCalls meta;
@@ -61,7 +74,7 @@ public final class LeasedTasks implements AutoCloseable {
     this.holder = holder;
     this.timing = timing;
     this.coordinator =
-        PeriodicTask.every("leases", timing.poll(), this::reconcile).onVirtualThread();
+        PeriodicTask.paced("leases", timing.poll(), this::reconcile).onVirtualThread();
   }
 
   /**
@@ -88,6 +101,13 @@ public final class LeasedTasks implements AutoCloseable {
     pollers.forEach(WorkPoller::wake);
   }
 
+  /** Lists the tasks of the kinds that the changes affect. Does not block. */
+  public void changed(MetaChanges changes) {
+    pollers.stream()
+        .filter(poller -> poller.work().isAffectedBy(changes))
+        .forEach(WorkPoller::wake);
+  }
+
   private void releaseAll() {
     try {
       running.values().forEach(LeasedTask::stop);
@@ -103,7 +123,7 @@ public final class LeasedTasks implements AutoCloseable {
     }
   }
 
-  private void reconcile() {
+  private Duration reconcile() {
     running.values().removeIf(LeasedTask::hasEnded);
     Map<String, Supplier<LeasedTask>> listed = new HashMap<>();
     for (WorkPoller poller : pollers) {
@@ -119,6 +139,10 @@ public final class LeasedTasks implements AutoCloseable {
     } finally {
       runHeld(listed);
     }
+    if (!held.equals(wanted) || running.values().stream().anyMatch(LeasedTask::isStopping)) {
+      return timing.poll();
+    }
+    return held.isEmpty() ? IDLE_INTERVAL : timing.renewal();
   }
 
   private void runHeld(Map<String, Supplier<LeasedTask>> listed) {

@@ -1,5 +1,6 @@
 package dev.weir.engine.stream.lease;
 
+import dev.weir.contracts.meta.MetaChanges;
 import java.util.Set;
 
 /**
@@ -8,10 +9,18 @@ import java.util.Set;
  */
 public interface LeasedWork {
   /**
-   * Returns the tasks that should be running. Every gateway calls it about once a second. After a
-   * failure, the previous result remains in effect.
+   * Returns the tasks that should be running. Every gateway calls it after a relevant change, and
+   * about once a minute otherwise. After a failure, the previous result remains in effect.
    */
   Set<String> names();
+
+  /** Returns whether the result of {@link #names} may have changed. Must not block. */
+  boolean isAffectedBy(MetaChanges changes);
+
+  /** Returns whether {@link #names} must be called again in a second, even without a change. */
+  default boolean needsPolling() {
+    return false;
+  }
 
   /**
    * Runs a task on a thread of its own. The thread is interrupted when {@link #names} no longer

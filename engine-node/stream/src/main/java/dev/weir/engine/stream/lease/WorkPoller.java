@@ -5,10 +5,13 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * Polls the names of one {@link LeasedWork}. It has a thread of its own, so that a slow poll delays
+ * Lists the names of one {@link LeasedWork}. It has a thread of its own, so that a slow call delays
  * no lease renewal. Thread-safe.
  */
 final class WorkPoller {
+  /** Limits the effect of a change that {@link LeasedWork#isAffectedBy} overlooks. */
+  private static final Duration FALLBACK_INTERVAL = Duration.ofMinutes(1);
+
   private final String kind;
   private final LeasedWork work;
   private final PeriodicTask task;
@@ -21,7 +24,14 @@ final class WorkPoller {
     this.kind = kind;
     this.work = work;
     this.task =
-        PeriodicTask.every(kind + "-poll", interval, () -> poll(onChange)).onVirtualThread();
+        PeriodicTask.paced(
+                kind + "-poll",
+                interval,
+                () -> {
+                  poll(onChange);
+                  return work.needsPolling() ? interval : FALLBACK_INTERVAL;
+                })
+            .onVirtualThread();
   }
 
   void start() {

@@ -1,6 +1,8 @@
 package dev.weir.engine.stream.log;
 
+import dev.weir.contracts.meta.MetaChanges;
 import dev.weir.contracts.meta.MetaStreamCalls;
+import dev.weir.contracts.meta.v1.ChangedObject.Kind;
 import dev.weir.contracts.meta.v1.ListActiveLogsRequest;
 import dev.weir.contracts.meta.v1.LogStatus;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
@@ -33,6 +35,7 @@ public final class LogAppliers implements LeasedWork {
   private final String tenant;
   private final Dependencies dependencies;
   private volatile Map<String, LogStatus> active = Map.of();
+  private volatile boolean wasActive;
 
   public LogAppliers(MetaServiceBlockingStub meta, String tenant, Dependencies dependencies) {
     this.meta = new MetaStreamCalls(meta);
@@ -43,11 +46,31 @@ public final class LogAppliers implements LeasedWork {
   @Override
   public Set<String> names() {
     ListActiveLogsRequest request = ListActiveLogsRequest.newBuilder().setTenant(tenant).build();
+    wasActive = !active.isEmpty();
     active =
         meta.call(stub -> stub.listActiveLogs(request)).getLogsList().stream()
             .collect(Collectors.toMap(log -> log.getTable().getUuid(), log -> log));
     dependencies.metrics().setActiveLogs(active.values());
     return active.keySet();
+  }
+
+  /** UNDROP makes a log with a backlog active again. */
+  @Override
+  public boolean isAffectedBy(MetaChanges changes) {
+    return changes.unknown()
+        || changes.objects().stream()
+            .filter(
+                object -> object.getKind() == Kind.LOG || object.getKind() == Kind.DROPPED_TABLE)
+            .anyMatch(object -> !isActive(object.getName()));
+  }
+
+  /**
+   * A log becomes inactive with time. One more call follows, because an append during the last call
+   * was taken for an append to an active log.
+   */
+  @Override
+  public boolean needsPolling() {
+    return wasActive || !active.isEmpty();
   }
 
   /** Returns whether the last call of {@link #names} listed a table. */

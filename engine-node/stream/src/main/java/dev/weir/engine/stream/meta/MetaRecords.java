@@ -28,6 +28,7 @@ public final class MetaRecords {
 
   private final MetaStreamCalls meta;
   private final String tenant;
+  private final ChangeFeed changes;
 
   /**
    * A stored record.
@@ -39,6 +40,17 @@ public final class MetaRecords {
   public MetaRecords(MetaServiceBlockingStub meta, String tenant) {
     this.meta = new MetaStreamCalls(meta);
     this.tenant = tenant;
+    this.changes = new ChangeFeed(meta, tenant);
+  }
+
+  /** Returns the feed of changes to the tenant's records, catalog and table logs. */
+  public ChangeFeed changes() {
+    return changes;
+  }
+
+  /** Returns whether a kind has any record. */
+  public boolean exists(String kind) {
+    return load(listing(kind)).getRecordsCount() > 0;
   }
 
   public Optional<Entry> find(String kind, String name) {

@@ -7,14 +7,15 @@ import io.prometheus.client.GaugeMetricFamily;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** Exports the states of the Streams that this gateway runs. Thread-safe. */
 final class StreamMetrics extends Collector {
   private static final List<String> STREAM = List.of("stream");
 
-  private final Map<String, StreamState> states = new ConcurrentHashMap<>();
+  private final Map<String, Supplier<StreamState>> states = new ConcurrentHashMap<>();
 
-  void put(String name, StreamState state) {
+  void put(String name, Supplier<StreamState> state) {
     states.put(name, state);
   }
 
@@ -40,7 +41,8 @@ final class StreamMetrics extends Collector {
             "Number of rows that the Stream has applied or rejected.",
             List.of("stream", "outcome"));
     states.forEach(
-        (name, state) -> {
+        (name, current) -> {
+          StreamState state = current.get();
           failing.addMetric(List.of(name), state.failure() == null ? 0 : 1);
           SourceProgress progress = state.progress();
           if (state.reading() && progress != null) {

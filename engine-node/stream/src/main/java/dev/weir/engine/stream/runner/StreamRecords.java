@@ -7,6 +7,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.task.Retries;
+import dev.weir.engine.stream.meta.ChangeFeed;
 import dev.weir.engine.stream.meta.MetaRecords;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +17,8 @@ import java.util.stream.Collectors;
 
 /** Stores the definitions and states of Streams in meta. Thread-safe. */
 final class StreamRecords {
-  private static final String DEFINITION = "stream";
-  private static final String STATE = "stream-status";
+  static final String DEFINITION = "stream";
+  static final String STATE = "stream-status";
   private static final RetryPolicy<Object> CONFLICTS = Retries.on(ErrorCode.COMMIT_CONFLICT, 10);
 
   private final MetaRecords records;
@@ -28,6 +29,10 @@ final class StreamRecords {
 
   String installationId() {
     return records.installationId();
+  }
+
+  ChangeFeed changes() {
+    return records.changes();
   }
 
   Set<String> names() {

@@ -1,5 +1,6 @@
 package dev.weir.engine.stream.runner;
 
+import dev.weir.contracts.meta.MetaChanges;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.engine.federation.ExternalDatabases;
@@ -43,6 +44,11 @@ public final class StreamRunner implements LeasedWork {
   @Override
   public Set<String> names() {
     return records.names();
+  }
+
+  @Override
+  public boolean isAffectedBy(MetaChanges changes) {
+    return changes.affectsRecords(StreamRecords.DEFINITION);
   }
 
   @Override

@@ -1,12 +1,15 @@
 package dev.weir.engine.stream.runner;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaChanges;
 import dev.weir.contracts.task.PeriodicTask;
+import dev.weir.engine.stream.meta.ChangeFeed;
 import dev.weir.engine.stream.runner.StreamDefinition.Epoch;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +20,10 @@ import org.slf4j.LoggerFactory;
  */
 final class StreamSupervisor {
   private static final Logger LOG = LoggerFactory.getLogger(StreamSupervisor.class);
-  private static final Duration DEFINITION_POLL = Duration.ofMillis(500);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+
+  /** The records are also read at this interval, in case a notification is missed. */
+  private static final Duration FALLBACK_INTERVAL = Duration.ofMinutes(5);
 
   /** The minimum time between two writes of a state whose phase is unchanged. */
   private static final Duration STATE_INTERVAL = Duration.ofSeconds(5);
@@ -29,6 +35,10 @@ final class StreamSupervisor {
   private final StreamRunner.Dependencies dependencies;
   private final StreamMetrics metrics;
   private final PeriodicTask task;
+  private final AtomicBoolean recordsChanged = new AtomicBoolean();
+  private @Nullable StreamDefinition loaded;
+  private long loadedNanos;
+  private boolean storedOutdated;
   private @Nullable StreamTracker tracker;
   private @Nullable EpochRun source;
   private @Nullable StreamState stored;
@@ -44,12 +54,12 @@ final class StreamSupervisor {
     this.records = records;
     this.dependencies = dependencies;
     this.metrics = metrics;
-    this.task = PeriodicTask.paced("stream-supervisor", DEFINITION_POLL, this::step).about(name);
+    this.task = PeriodicTask.paced("stream-supervisor", RETRY_DELAY, this::step).about(name);
   }
 
   /** Runs until the Stream no longer exists. */
   void run() throws InterruptedException {
-    try {
+    try (ChangeFeed.Subscription _ = records.changes().subscribe(this::changed)) {
       task.runOnCurrentThread();
     } finally {
       metrics.remove(name);
@@ -58,16 +68,45 @@ final class StreamSupervisor {
     }
   }
 
+  private void changed(MetaChanges changes) {
+    if (changes.affects(
+        Set.of(
+            MetaChanges.record(StreamRecords.DEFINITION, name),
+            MetaChanges.record(StreamRecords.STATE, name)))) {
+      recordsChanged.set(true);
+      task.wake();
+    }
+  }
+
   /** A failure, such as during an election in meta, leaves the source running. */
   private Duration step() throws InterruptedException {
-    Optional<StreamDefinition> definition = records.find(name);
-    if (definition.isEmpty()) {
+    if (recordsChanged.getAndSet(false)
+        || loaded == null
+        || System.nanoTime() - loadedNanos >= FALLBACK_INTERVAL.toNanos()) {
+      // Cleared first, so that a failed read is repeated.
+      loaded = null;
+      loaded = records.find(name).orElse(null);
+      loadedNanos = System.nanoTime();
+      storedOutdated = true;
+    }
+    StreamDefinition definition = loaded;
+    if (definition == null) {
       // A state that was written while the definition was being deleted would remain forever.
       records.deleteState(name);
       return PeriodicTask.DONE;
     }
-    follow(definition.get());
-    return DEFINITION_POLL;
+    follow(definition);
+    if (!definition.retired().isEmpty()) {
+      // A release changes the definition.
+      loaded = null;
+      return RETRY_DELAY;
+    }
+    // A source reports its progress without waking this task.
+    if (source == null && !storedOutdated && tracker != null && tracker.state().equals(stored)) {
+      return FALLBACK_INTERVAL;
+    }
+    long untilStore = nextStoreNanos - System.nanoTime();
+    return untilStore > 0 ? Duration.ofNanos(untilStore) : RETRY_DELAY;
   }
 
   private void follow(StreamDefinition definition) throws InterruptedException {
@@ -97,6 +136,7 @@ final class StreamSupervisor {
       source = new EpochRun(definition, epoch, records, dependencies, tracker);
       source.start();
     }
+    metrics.put(name, tracker::state);
     store(definition, tracker.state());
   }
 
@@ -128,11 +168,13 @@ final class StreamSupervisor {
   }
 
   private void store(StreamDefinition definition, StreamState state) {
-    metrics.put(name, state);
     boolean due = System.nanoTime() - nextStoreNanos >= 0;
     if (due) {
-      // The previous holder of the lease may have written after this gateway did.
-      stored = records.loadState(definition);
+      if (storedOutdated) {
+        // The previous holder of the lease may have written after this gateway did.
+        stored = records.loadState(definition);
+        storedOutdated = false;
+      }
       nextStoreNanos = System.nanoTime() + STATE_INTERVAL.toNanos();
     }
     boolean urgent =

@@ -5,10 +5,11 @@ import dev.weir.contracts.dynamic.DynamicTableStatus;
 import dev.weir.contracts.dynamic.DynamicTableStatus.Cause;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaChanges;
+import dev.weir.contracts.meta.v1.ChangedObject;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.analyzer.refresh.RefreshTask;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.stream.dynamic.DynamicTableStore.Versioned;
@@ -16,24 +17,30 @@ import dev.weir.engine.stream.dynamic.RefreshGraph.Node;
 import dev.weir.engine.write.table.CommitFailures;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches one dynamic table: records its lag, starts a refresh when one is due, and deletes the
+ * Checks a dynamic table: records its lag, runs a refresh when one is due, and deletes the
  * definition when the table is gone. A table that is up to date costs only reads of meta.
  */
-final class RefreshLoop {
-  /** Sources are checked four times per target lag, but at least this often. */
-  private static final Duration CHECK_INTERVAL_MAX = Duration.ofSeconds(10);
+final class RefreshCheck {
+  /** Changing sources are checked four times per target lag, but at least this often. */
+  static final Duration CHECK_INTERVAL_MAX = Duration.ofSeconds(10);
+
+  /** Failures to resolve a query that last until the catalog changes. */
+  private static final Set<ErrorCode> CATALOG_FAILURES =
+      Set.of(ErrorCode.TABLE_NOT_FOUND, ErrorCode.PERMISSION_DENIED);
 
   /** The deadline of a scheduled refresh, including its upstream tables and its time in queues. */
   private static final Duration REFRESH_TIMEOUT = Duration.ofHours(6);
@@ -47,7 +54,17 @@ final class RefreshLoop {
   private final DynamicTableMetrics metrics;
   private final Caller service;
 
-  RefreshLoop(
+  /** The outcome of a check. */
+  sealed interface Result permits NextCheck, RefreshDue {}
+
+  /**
+   * A refresh is due, but the check was not allowed to run it.
+   *
+   * @param cluster null for the default cluster
+   */
+  record RefreshDue(@Nullable String cluster) implements Result {}
+
+  RefreshCheck(
       DynamicTableStore store,
       CatalogReader catalog,
       RefreshGraph graph,
@@ -66,34 +83,24 @@ final class RefreshLoop {
     this.service = service;
   }
 
-  /** Runs until the definition is deleted or the thread is interrupted. */
-  void run(String id) {
-    AtomicReference<Duration> retryDelay = new AtomicReference<>();
-    try {
-      PeriodicTask.paced("dynamic-table", retryDelay::get, () -> step(id, retryDelay))
-          .about(id)
-          .runOnCurrentThread();
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-    } finally {
-      metrics.forget(id);
-    }
-  }
-
   private static Duration checkInterval(DynamicTableDefinition definition) {
     return Duration.ofMillis(
         Math.min(CHECK_INTERVAL_MAX.toMillis(), definition.schedule().targetLagMillis() / 4));
   }
 
-  /** Checks the table once, and returns the time until the next check. */
-  private Duration step(String id, AtomicReference<Duration> retryDelay)
+  /**
+   * Checks a table once.
+   *
+   * @param retryDelay receives the pause that should follow if this call fails
+   */
+  Result run(String id, boolean mayRefresh, Consumer<Duration> retryDelay)
       throws InterruptedException {
-    retryDelay.set(CHECK_INTERVAL_MAX);
     Versioned<DynamicTableDefinition> stored = store.find(id).orElse(null);
     if (stored == null) {
-      return PeriodicTask.DONE;
+      return new NextCheck(CHECK_INTERVAL_MAX, Set.of(), null);
     }
-    retryDelay.set(checkInterval(stored.value()));
+    Duration interval = checkInterval(stored.value());
+    retryDelay.accept(interval);
     TableIdentifier name = RefreshTask.tableOf(stored.value());
     TableMetadata table = catalog.find(name).orElse(null);
     if (table == null || !isTableOf(stored.value(), name, table)) {
@@ -101,32 +108,46 @@ final class RefreshLoop {
     }
     if (stored.value().target().uuid() == null) {
       store.bind(id, name, table.uuid());
-      return Duration.ZERO;
+      return NextCheck.after(Duration.ZERO);
     }
     DynamicTableDefinition definition = stored.value();
     // Loaded before the sources, so that the write of an outdated observation fails.
     Versioned<DynamicTableStatus> status = store.loadStatus(id);
     metrics.observe(definition, status.value());
     DynamicTableStatus.Failure failure = status.value().failure();
-    if (failure == null || failure.retryAtMillis() <= System.currentTimeMillis()) {
-      try {
-        refreshIfDue(definition, status);
-      } catch (UpstreamException upstream) {
-        requireNotInterrupted();
-        runner.recordFailure(definition, Cause.UPSTREAM, upstream.toWeirException());
-      } catch (RuntimeException error) {
-        requireNotInterrupted();
-        runner.recordFailure(
-            definition, Cause.REFRESH, CommitFailures.of(error, "refresh " + name));
-      }
+    long backoffMillis = failure == null ? 0 : failure.retryAtMillis() - System.currentTimeMillis();
+    if (backoffMillis > 0) {
+      return new NextCheck(interval, inputsOf(definition), Duration.ofMillis(backoffMillis));
     }
-    return checkInterval(definition);
+    try {
+      return refreshIfDue(definition, status, mayRefresh);
+    } catch (UpstreamException upstream) {
+      requireNotInterrupted();
+      WeirException error = upstream.toWeirException();
+      runner.recordFailure(definition, Cause.UPSTREAM, error);
+      if (!mayRefresh && CATALOG_FAILURES.contains(error.code())) {
+        return new NextCheck(interval, null, null);
+      }
+    } catch (RuntimeException error) {
+      requireNotInterrupted();
+      runner.recordFailure(definition, Cause.REFRESH, CommitFailures.of(error, "refresh " + name));
+    }
+    return NextCheck.after(interval);
   }
 
-  private void refreshIfDue(DynamicTableDefinition definition, Versioned<DynamicTableStatus> loaded)
+  private Result refreshIfDue(
+      DynamicTableDefinition definition, Versioned<DynamicTableStatus> loaded, boolean mayRefresh)
       throws InterruptedException {
+    Duration interval = checkInterval(definition);
     QueryContext context = newContext();
-    OptionalLong since = findStaleSince(definition, context);
+    List<Node> nodes = graph.plan(definition, context);
+    OptionalLong since;
+    try {
+      since = findStaleSince(definition, nodes);
+    } catch (UpstreamException blocked) {
+      runner.recordFailure(definition, Cause.UPSTREAM, blocked.toWeirException());
+      return new NextCheck(interval, inputsOf(nodes), null);
+    }
     DynamicTableStatus before = loaded.value();
     DynamicTableStatus status =
         since.isEmpty()
@@ -134,21 +155,28 @@ final class RefreshLoop {
             : before.stale(
                 since.getAsLong(), before.failed(Cause.REFRESH) ? before.failure() : null);
     if (!store.replaceStatus(definition.id(), loaded, status)) {
-      return;
+      return NextCheck.after(interval);
     }
     metrics.observe(definition, status);
-    if (since.isPresent() && !definition.schedule().suspended() && isDue(definition, status)) {
-      var unused =
-          passes.run(
-              new RefreshPass.Request(
-                  definition, null, true, context, (rows, bytes, percent) -> {}));
-      metrics.observe(definition, store.loadStatus(definition.id()).value());
+    if (since.isEmpty() || definition.schedule().suspended()) {
+      return new NextCheck(interval, inputsOf(nodes), null);
     }
+    Duration untilDue = untilDue(definition, status);
+    if (untilDue.isPositive()) {
+      return new NextCheck(interval, inputsOf(nodes), untilDue);
+    }
+    if (!mayRefresh) {
+      return new RefreshDue(definition.schedule().cluster());
+    }
+    var unused =
+        passes.run(
+            new RefreshPass.Request(definition, null, true, context, (rows, bytes, percent) -> {}));
+    metrics.observe(definition, store.loadStatus(definition.id()).value());
+    return NextCheck.after(interval);
   }
 
   /** Returns the time of the oldest change that the table, or a table that it reads, lacks. */
-  private OptionalLong findStaleSince(DynamicTableDefinition definition, QueryContext context) {
-    List<Node> nodes = graph.plan(definition, context);
+  private OptionalLong findStaleSince(DynamicTableDefinition definition, List<Node> nodes) {
     Map<String, TableMetadata> tables = catalog.load(FreshnessCheck.tablesOf(nodes));
     LongStream.Builder times = LongStream.builder();
     for (Node node : nodes) {
@@ -163,12 +191,36 @@ final class RefreshLoop {
     return times.build().min();
   }
 
+  /** Returns all objects in meta that the check of a resolved graph reads. */
+  private static Set<ChangedObject> inputsOf(List<Node> nodes) {
+    Set<ChangedObject> inputs = new HashSet<>(Set.of(MetaChanges.RESOLUTION));
+    for (Node node : nodes) {
+      inputs.addAll(inputsOf(node.definition()));
+      node.query()
+          .resolution()
+          .relations()
+          .keySet()
+          .forEach(key -> inputs.add(MetaChanges.relation(key.name().name())));
+    }
+    return inputs;
+  }
+
+  private static Set<ChangedObject> inputsOf(DynamicTableDefinition definition) {
+    return Set.of(
+        MetaChanges.record(DynamicTableDefinition.KIND, definition.id()),
+        MetaChanges.record(DynamicTableStatus.KIND, definition.id()),
+        MetaChanges.relation(RefreshTask.tableOf(definition).name()));
+  }
+
   /** Aims to finish at half the target lag, which leaves time for the checks and for variation. */
-  private static boolean isDue(DynamicTableDefinition definition, DynamicTableStatus status) {
+  private static Duration untilDue(DynamicTableDefinition definition, DynamicTableStatus status) {
+    if (status.failure() != null) {
+      return Duration.ZERO;
+    }
     long expectedMillis = status.lastRefresh() == null ? 0 : status.lastRefresh().durationMillis();
-    double lagMillis = status.lagSeconds(System.currentTimeMillis()) * 1000;
-    return status.failure() != null
-        || lagMillis + expectedMillis >= definition.schedule().targetLagMillis() / 2.0;
+    long lagMillis = Math.round(status.lagSeconds(System.currentTimeMillis()) * 1000);
+    return Duration.ofMillis(
+        definition.schedule().targetLagMillis() / 2 - lagMillis - expectedMillis);
   }
 
   private static boolean isTableOf(
@@ -182,29 +234,35 @@ final class RefreshLoop {
    *
    * @param other the table that has the definition's name, if any
    */
-  private Duration withoutTable(
+  private NextCheck withoutTable(
       Versioned<DynamicTableDefinition> stored, @Nullable TableMetadata other) {
     DynamicTableDefinition definition = stored.value();
     TableIdentifier name = RefreshTask.tableOf(definition);
     String uuid = definition.target().uuid();
     metrics.forget(definition.id());
-    boolean obsolete;
     if (uuid == null) {
-      obsolete = System.currentTimeMillis() > definition.target().createdByMillis();
-    } else if (other != null && other.uuid().equals(uuid)) {
-      obsolete = true;
-    } else {
+      if (System.currentTimeMillis() <= definition.target().createdByMillis()) {
+        return NextCheck.after(checkInterval(definition));
+      }
+    } else if (other == null || !other.uuid().equals(uuid)) {
+      NextCheck dropped =
+          new NextCheck(
+              checkInterval(definition),
+              Set.of(MetaChanges.droppedTable(uuid), MetaChanges.relation(name.name())),
+              null);
+      if (catalog.isRetained(name, uuid)) {
+        return dropped;
+      }
+      if (reportRenamed(definition, uuid)) {
+        return new NextCheck(CHECK_INTERVAL_MAX, null, null);
+      }
       // The dropped tables are read twice, because DROP and UNDROP can happen between the calls.
-      obsolete =
-          !catalog.isRetained(name, uuid)
-              && !reportRenamed(definition, uuid)
-              && !catalog.isRetained(name, uuid);
+      if (catalog.isRetained(name, uuid)) {
+        return dropped;
+      }
     }
-    if (obsolete) {
-      store.delete(definition.id(), stored.version());
-      return Duration.ZERO;
-    }
-    return uuid == null ? checkInterval(definition) : CHECK_INTERVAL_MAX;
+    store.delete(definition.id(), stored.version());
+    return NextCheck.after(Duration.ZERO);
   }
 
   /**
