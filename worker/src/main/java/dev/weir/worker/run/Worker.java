@@ -20,6 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -60,6 +62,10 @@ public final class Worker implements AutoCloseable {
   private final Runnable dependency;
   private final Set<JobAttempt> running = ConcurrentHashMap.newKeySet();
   private final Set<Thread> waiting = ConcurrentHashMap.newKeySet();
+
+  /** Only one idle thread polls the queue; the others would repeat its calls. */
+  private final Lock claiming = new ReentrantLock(true);
+
   private final ScheduledExecutorService renewer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("job-claims").factory());
@@ -118,8 +124,7 @@ public final class Worker implements AutoCloseable {
     waiting.add(Thread.currentThread());
     try {
       if (!closing) {
-        dependency.run();
-        Optional<Claim> claim = queue.claim(handlers.keySet(), name, CLAIM_TIMEOUT);
+        Optional<Claim> claim = claim();
         waiting.remove(Thread.currentThread());
         claim.ifPresent(this::run);
       }
@@ -130,6 +135,16 @@ public final class Worker implements AutoCloseable {
       }
     }
     return closing ? PeriodicTask.DONE : Duration.ZERO;
+  }
+
+  private Optional<Claim> claim() throws InterruptedException {
+    claiming.lockInterruptibly();
+    try {
+      dependency.run();
+      return closing ? Optional.empty() : queue.claim(handlers.keySet(), name, CLAIM_TIMEOUT);
+    } finally {
+      claiming.unlock();
+    }
   }
 
   private void run(Claim claim) {

@@ -14,10 +14,18 @@ import java.util.Map;
  * changed. Not thread-safe.
  */
 final class SchedulePlanCache {
+  /**
+   * The versions are compared one by one after this many loads, even if their summary is the same.
+   */
+  private static final int UNCHANGED_LOADS_MAX = 60;
+
   private final ScheduleRepository schedules;
   private final ContentRepository contents;
   private final Map<ContentKey, SchedulePlan> cached = new HashMap<>();
   private Map<ContentKey, String> cachedVersions = Map.of();
+  private List<SchedulePlan> scheduled = List.of();
+  private String cachedSummary = "";
+  private int unchangedLoads;
 
   SchedulePlanCache(MetadataDatabase database) {
     this.schedules = new ScheduleRepository(database);
@@ -26,6 +34,16 @@ final class SchedulePlanCache {
 
   /** Returns the current plans that have a schedule or a table trigger. */
   List<SchedulePlan> load() {
+    String summary = schedules.summarizeVersions();
+    if (!summary.equals(cachedSummary) || ++unchangedLoads > UNCHANGED_LOADS_MAX) {
+      scheduled = reload();
+      cachedSummary = summary;
+      unchangedLoads = 0;
+    }
+    return scheduled;
+  }
+
+  private List<SchedulePlan> reload() {
     Map<ContentKey, String> versions = new HashMap<>(schedules.listVersions(ContentKind.NOTEBOOK));
     versions.putAll(schedules.listVersions(ContentKind.REPORT));
     cached.keySet().retainAll(versions.keySet());

@@ -38,6 +38,12 @@ final class ScheduleTicker {
   /** The states of the scheduled objects, by ID. */
   private final Map<String, ScheduleState> cachedStates = new HashMap<>();
 
+  /** The first scheduled time after the last tick, by ID. Evaluating a cron expression is slow. */
+  private final Map<String, Long> nextTimes = new HashMap<>();
+
+  private Instant lastTick = Instant.MIN;
+  private List<SchedulePlan> lastPlans = List.of();
+
   ScheduleTicker(MetadataDatabase database, SnapshotWatch snapshots, JobQueue queue) {
     this.plans = new SchedulePlanCache(database);
     this.states = new ScheduleRepository(database);
@@ -57,9 +63,17 @@ final class ScheduleTicker {
    */
   void tick(Instant now, boolean checkTables) {
     List<SchedulePlan> current = plans.load();
-    cachedStates
-        .keySet()
-        .retainAll(current.stream().map(SchedulePlan::id).collect(Collectors.toSet()));
+    if (!current.equals(lastPlans) || now.isBefore(lastTick)) {
+      nextTimes.clear();
+      cachedStates
+          .keySet()
+          .retainAll(current.stream().map(SchedulePlan::id).collect(Collectors.toSet()));
+    }
+    lastPlans = current;
+    lastTick = now;
+    if (checkTables) {
+      snapshots.beginRound();
+    }
     for (SchedulePlan plan : current) {
       try {
         tick(plan, now, checkTables);
@@ -77,7 +91,11 @@ final class ScheduleTicker {
         cachedStates.computeIfAbsent(
             plan.id(),
             id -> states.find(plan.key()).orElse(new ScheduleState("", null, null, null)));
-    Long next = plan.nextAfter(now);
+    Long next =
+        nextTimes.compute(
+            plan.id(),
+            (id, known) ->
+                known != null && known > now.toEpochMilli() ? known : plan.nextAfter(now));
     if (!state.definition().equals(plan.definition())) {
       // The schedule or its triggers changed. Forget the recorded table snapshots, so that table
       // triggers fire immediately and the new definition runs on the current data.
@@ -93,9 +111,9 @@ final class ScheduleTicker {
       // back. Use the earlier time.
       saveState(
           plan, new ScheduleState(plan.definition(), next, state.snapshots(), state.lastJob()));
-    } else if (checkTables && !plan.after().isEmpty() && !isBusy(state)) {
+    } else if (checkTables && !plan.after().isEmpty()) {
       String fingerprint = snapshots.fingerprint(plan);
-      if (!fingerprint.isEmpty() && !fingerprint.equals(state.snapshots())) {
+      if (!fingerprint.isEmpty() && !fingerprint.equals(state.snapshots()) && !isBusy(state)) {
         String job =
             submit(
                 plan,

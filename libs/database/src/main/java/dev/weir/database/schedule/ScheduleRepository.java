@@ -38,6 +38,31 @@ public final class ScheduleRepository {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
+  /**
+   * Returns one value that almost certainly changes whenever the result of {@link #listVersions}
+   * does for notebooks or reports.
+   */
+  public String summarizeVersions() {
+    return database
+        .transact(
+            connection ->
+                JdbcStatements.find(
+                    connection,
+                    "SELECT COUNT(*), SUM(version), SUM(created_at), SUM(updated_at) FROM content"
+                        + " WHERE kind IN (?, ?)",
+                    row ->
+                        row.getString(1)
+                            + " "
+                            + row.getString(2)
+                            + " "
+                            + row.getString(3)
+                            + " "
+                            + row.getString(4),
+                    ContentKind.NOTEBOOK.label(),
+                    ContentKind.REPORT.label()))
+        .orElseThrow();
+  }
+
   /** Returns the scheduler's state for an object. */
   public Optional<ScheduleState> find(ContentKey key) {
     return database.transact(
