@@ -61,7 +61,9 @@ public final class GatewayNode implements AutoCloseable {
             components.allocator());
     EngineNode node = EngineNode.start(config, dependencies, components, remote);
     EngineMetrics.watchClusters(dependencies.metrics(), node.sqlGateway().inspector()::demand);
-    return new GatewayNode(node, new ClusterWatch(remote::all));
+    ClusterWatch watch = new ClusterWatch(remote::all);
+    remote.onLookup(watch::expectQueries);
+    return new GatewayNode(node, watch);
   }
 
   /** Returns the wrapped engine. Closing either the engine or this node closes both. */

@@ -30,7 +30,7 @@ final class FollowerRecovery implements AutoCloseable {
   /** Upper bound of the wait, which doubles after each unsuccessful request. */
   private static final Duration BACKOFF_MAX = Duration.ofMinutes(2);
 
-  private static final Duration POLL = Duration.ofMillis(200);
+  private static final Duration POLL = Duration.ofSeconds(1);
   private static final long STEP_DOWN_MILLIS = 3_000;
 
   private final String self;

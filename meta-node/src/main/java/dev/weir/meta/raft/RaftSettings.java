@@ -138,12 +138,15 @@ final class RaftSettings {
 
   /**
    * Configures a single node, which elects itself almost immediately because it has no peers to
-   * wait for.
+   * wait for. Later elections follow only a long pause of the process. Their maximum timeout is
+   * long, because an idle leader wakes at that interval.
    */
   private static void single(RaftProperties properties) {
     RaftConfigKeys.Rpc.setType(properties, new SingleNodeRpc());
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(10));
-    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(20));
+    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(1000));
+    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(10));
+    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(20));
   }
 
   /**

@@ -44,6 +44,7 @@ final class QueryRegistry {
 
   private final int retainedMax;
   private final long retentionNanos;
+  private volatile Runnable added = () -> {};
 
   QueryRegistry(int retainedMax, long retentionMillis) {
 
@@ -51,8 +52,14 @@ final class QueryRegistry {
     this.retentionNanos = retentionMillis * NANOS_PER_MILLI;
   }
 
+  /** Sets the listener that runs for each new query. */
+  void onAdd(Runnable listener) {
+    added = listener;
+  }
+
   void add(TrackedQuery query) {
     running.put(query.id(), query);
+    added.run();
   }
 
   /** Moves a query to the finished queries and evicts the oldest. */

@@ -11,6 +11,7 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TableUseLog;
+import dev.weir.contracts.task.OnDemandTask;
 import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.contracts.tracing.Tracing;
 import dev.weir.engine.analyzer.command.CommandRunner;
@@ -44,6 +45,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
   private static final long IDLE_THREAD_SECONDS = 30;
   private static final long CLOSE_SECONDS = 5;
+  private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(5);
 
   private final QueryExecution execution;
   private final QueryRegistry registry;
@@ -51,7 +53,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   private final Clusters clusters;
   private final QueryLifecycle lifecycle;
   private final GatewayInspector inspector;
-  private final PeriodicTask progress;
+  private final OnDemandTask progress;
   private final ScheduledThreadPoolExecutor timer;
   private final ThreadPoolExecutor workers;
 
@@ -108,14 +110,16 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
             new SynchronousQueue<>(),
             Thread.ofPlatform().daemon().name("query-", 0).factory());
     this.progress =
-        PeriodicTask.every("query-progress", PROGRESS_INTERVAL, this::publishProgress)
+        new OnDemandTask("query-progress", PROGRESS_INTERVAL, SWEEP_INTERVAL, this::publishProgress)
             .on(timer)
             .start();
+    registry.onAdd(progress::demand);
   }
 
-  private void publishProgress() {
+  private boolean publishProgress() {
     registry.sweep();
     PeriodicTask.forEach(registry.running(), TrackedQuery::publishProgress);
+    return registry.running().iterator().hasNext();
   }
 
   @Override

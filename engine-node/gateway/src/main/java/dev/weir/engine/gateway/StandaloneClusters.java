@@ -2,7 +2,7 @@ package dev.weir.engine.gateway;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.query.CacheUsage;
-import dev.weir.contracts.task.PeriodicTask;
+import dev.weir.contracts.task.OnDemandTask;
 import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.StatementRunner;
 import java.time.Duration;
@@ -24,6 +24,8 @@ public final class StandaloneClusters implements Clusters {
    */
   private static final Duration REFRESH_INTERVAL = Duration.ofMillis(200);
 
+  private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
+
   private final ClusterDefinitions definitions;
   private final StatementRunner runner;
   private final Supplier<CacheUsage> caches;
@@ -34,7 +36,7 @@ public final class StandaloneClusters implements Clusters {
   private final Cluster shared;
 
   private final Map<String, Cluster> defined = new ConcurrentHashMap<>();
-  private final PeriodicTask refresher;
+  private final OnDemandTask refresher;
 
   /**
    * Creates the clusters.
@@ -59,7 +61,8 @@ public final class StandaloneClusters implements Clusters {
             new AdmissionController(defaults.runningMax(), defaults.queuedMax()),
             runner,
             () -> 1);
-    this.refresher = PeriodicTask.every("cluster-limits", REFRESH_INTERVAL, this::refresh).start();
+    this.refresher =
+        new OnDemandTask("cluster-limits", REFRESH_INTERVAL, IDLE_INTERVAL, this::refresh).start();
   }
 
   @Override
@@ -75,6 +78,7 @@ public final class StandaloneClusters implements Clusters {
     }
     Cluster cluster = defined.computeIfAbsent(resolved, this::open);
     cluster.admission().capacityChanged();
+    refresher.demand();
     return cluster;
   }
 
@@ -83,7 +87,7 @@ public final class StandaloneClusters implements Clusters {
         name, new AdmissionController(() -> definitions.limits(name), () -> 1), runner, () -> 1);
   }
 
-  private void refresh() {
+  private boolean refresh() {
     for (Cluster cluster : defined.values()) {
       AdmissionController admission = cluster.admission();
       if (admission.queued() > 0) {
@@ -93,6 +97,7 @@ public final class StandaloneClusters implements Clusters {
         defined.remove(cluster.name());
       }
     }
+    return defined.values().stream().anyMatch(cluster -> cluster.admission().idle().isZero());
   }
 
   @Override

@@ -3,7 +3,7 @@ package dev.weir.database.activity;
 import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.task.PeriodicTask;
+import dev.weir.contracts.task.OnDemandTask;
 import dev.weir.contracts.task.Retries;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -25,6 +25,7 @@ final class BatchWriter<T> implements AutoCloseable {
   /** The flush interval, which bounds how much a killed process can lose. */
   private static final Duration INTERVAL = Duration.ofMillis(250);
 
+  private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
   private static final int BATCH_ENTRIES_MAX = 500;
 
   /** If another process inserted the same row concurrently, the next attempt updates that row. */
@@ -33,7 +34,7 @@ final class BatchWriter<T> implements AutoCloseable {
   private final String name;
   private final Sink<T> sink;
   private final long bytesMax;
-  private final PeriodicTask flusher;
+  private final OnDemandTask flusher;
   private final Object writing = new Object();
 
   // Guarded by this.
@@ -66,11 +67,21 @@ final class BatchWriter<T> implements AutoCloseable {
     this.name = name;
     this.bytesMax = bytesMax;
     this.sink = sink;
-    this.flusher = PeriodicTask.every(name + "-writer", INTERVAL, this::flush).start();
+    this.flusher =
+        new OnDemandTask(
+                name + "-writer",
+                INTERVAL,
+                IDLE_INTERVAL,
+                () -> {
+                  flush();
+                  return pending() > 0;
+                })
+            .start();
   }
 
   /** Adds an entry without waiting for the database. */
   synchronized void add(T entry) {
+    flusher.demand();
     long bytes = sink.bytes(entry);
     if (pendingBytes + bytes > bytesMax) {
       dropped++;

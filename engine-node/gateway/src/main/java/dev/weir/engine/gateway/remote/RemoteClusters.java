@@ -2,6 +2,7 @@ package dev.weir.engine.gateway.remote;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.task.OnDemandTask;
 import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.gateway.Cluster;
@@ -33,6 +34,9 @@ public final class RemoteClusters implements Clusters {
   /** The interval while queries wait for a first node. It adds to the time of a wake-up. */
   private static final Duration RESUMING_INTERVAL = Duration.ofMillis(40);
 
+  /** Covers a query that reaches the queue long after its cluster was looked up. */
+  private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
+
   /** How long channels to the nodes of a deleted cluster stay open after its last query. */
   private static final Duration DELETED_IDLE_MAX = Duration.ofMinutes(1);
 
@@ -49,11 +53,16 @@ public final class RemoteClusters implements Clusters {
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("compute-nodes").factory());
-  private final List<PeriodicTask> polls =
+  private final List<OnDemandTask> polls =
       List.of(
-          PeriodicTask.every("compute-nodes", REFRESH_INTERVAL, () -> refreshAll(remote -> true)),
-          PeriodicTask.every(
-              "resuming-clusters", RESUMING_INTERVAL, () -> refreshAll(this::awaitsFirstNode)));
+          new OnDemandTask(
+              "compute-nodes", REFRESH_INTERVAL, IDLE_INTERVAL, () -> refreshAll(remote -> true)),
+          new OnDemandTask(
+              "resuming-clusters",
+              RESUMING_INTERVAL,
+              IDLE_INTERVAL,
+              () -> refreshAll(this::awaitsFirstNode)));
+  private volatile Runnable lookedUp = () -> {};
 
   /**
    * Creates the clusters.
@@ -108,6 +117,8 @@ public final class RemoteClusters implements Clusters {
   @Override
   public Cluster find(@Nullable String name) {
     Remote remote = clusters.computeIfAbsent(definitions.resolve(name), this::open);
+    polls.forEach(OnDemandTask::demand);
+    lookedUp.run();
     ClusterLimits limits = definitions.limits(remote.cluster().name());
     if (limits.isTrino()) {
       trino.workers().awaitRefresh(limits.definition());
@@ -129,8 +140,16 @@ public final class RemoteClusters implements Clusters {
         && !definitions.limits(remote.cluster().name()).isTrino();
   }
 
-  private void refreshAll(Predicate<Remote> filter) {
+  /** Sets the listener that runs before a query enters the queue of a cluster. */
+  public void onLookup(Runnable listener) {
+    lookedUp = listener;
+  }
+
+  /** Returns whether any cluster has queries. */
+  private boolean refreshAll(Predicate<Remote> filter) {
     PeriodicTask.forEach(clusters.values().stream().filter(filter).toList(), this::refresh);
+    return clusters.values().stream()
+        .anyMatch(remote -> remote.cluster().admission().idle().isZero());
   }
 
   private void refresh(Remote remote) {
@@ -180,7 +199,7 @@ public final class RemoteClusters implements Clusters {
 
   @Override
   public void close() {
-    polls.forEach(PeriodicTask::close);
+    polls.forEach(OnDemandTask::close);
     timer.shutdownNow();
     trino.close();
     clusters.values().forEach(remote -> remote.cluster().runner().close());

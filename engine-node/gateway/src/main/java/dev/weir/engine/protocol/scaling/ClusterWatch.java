@@ -16,16 +16,20 @@ import org.jspecify.annotations.Nullable;
  * has a cost that is independent of the query rate. Thread-safe.
  */
 public final class ClusterWatch {
-  /**
-   * The interval at which cluster load is polled. It is short compared with a pod's startup time,
-   * and 20 polls per second cost almost nothing.
-   */
+  /** The interval while there are queries. It is short compared with a pod's startup time. */
   private static final long POLL_MILLIS = 50;
+
+  /** The interval without queries, when only the number of nodes can change. */
+  private static final long IDLE_POLL_MILLIS = 500;
+
+  /** How long after {@link #expectQueries} the short interval applies even without a query. */
+  private static final long EXPECTED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final Supplier<Collection<Cluster>> clusters;
   private final long startedNanos = System.nanoTime();
+  private volatile long expectedUntilNanos = startedNanos;
 
   /**
    * Creates the watch.
@@ -34,6 +38,18 @@ public final class ClusterWatch {
    */
   public ClusterWatch(Supplier<Collection<Cluster>> clusters) {
     this.clusters = clusters;
+  }
+
+  /** Reports that a query is about to enter a queue, which ends the idle interval. */
+  public void expectQueries() {
+    long now = System.nanoTime();
+    // Subscribers wait only after the expectation has ended, so most calls need no lock.
+    if (expectedUntilNanos - now < EXPECTED_NANOS / 2) {
+      synchronized (this) {
+        expectedUntilNanos = now + EXPECTED_NANOS;
+        notifyAll();
+      }
+    }
   }
 
   /** Returns the current load of each cluster that the gateway has looked up since it started. */
@@ -67,7 +83,21 @@ public final class ClusterWatch {
         reported = demands;
         reportedNanos = System.nanoTime();
       }
-      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      if (System.nanoTime() - expectedUntilNanos < 0
+          || loads.stream().anyMatch(load -> load.activeQueries() > 0)) {
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      } else {
+        awaitExpectation();
+      }
+    }
+  }
+
+  private synchronized void awaitExpectation() throws InterruptedException {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(IDLE_POLL_MILLIS);
+    for (long now = System.nanoTime();
+        now - expectedUntilNanos >= 0 && end - now > 0;
+        now = System.nanoTime()) {
+      TimeUnit.NANOSECONDS.timedWait(this, end - now);
     }
   }
 
