@@ -9,6 +9,7 @@ import dev.weir.bench.measurement.BucketBenchmark;
 import dev.weir.bench.measurement.ChartsBenchmark;
 import dev.weir.bench.measurement.CloneBenchmark;
 import dev.weir.bench.measurement.ExternalJoinBenchmark;
+import dev.weir.bench.measurement.IdleBenchmark;
 import dev.weir.bench.measurement.IngestBenchmark;
 import dev.weir.bench.measurement.LoadBenchmark;
 import dev.weir.bench.measurement.LookupBenchmark;
@@ -77,6 +78,7 @@ public final class WeirBench implements Callable<Integer> {
           new BucketBenchmark(),
           new SmallCacheBenchmark(),
           new TrinoBenchmark(),
+          new IdleBenchmark(),
           new CloneBenchmark(false),
           new CloneBenchmark(true));
 
@@ -89,7 +91,7 @@ public final class WeirBench implements Callable<Integer> {
       description = {
         "Benchmarks to run. Default: charts, page, load, stream, restart, tpch, lookup, postgres.",
         "On request: writes, ingest, ingest-sustained, tpcds, planning, peers, outside, bucket, "
-            + "small-cache, trino, clone, clone-empty."
+            + "small-cache, trino, idle, clone, clone-empty."
       })
   List<String> only = List.of();
 

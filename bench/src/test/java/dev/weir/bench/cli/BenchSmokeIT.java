@@ -72,6 +72,16 @@ class BenchSmokeIT {
   }
 
   @Test
+  void shouldRunIdleBenchmark() throws Exception {
+    assertThat(measure("idle").lines())
+        .extracting(BenchResult::description)
+        .containsExactly(
+            "idle CPU with 0 dynamic tables",
+            "idle CPU with 3 dynamic tables",
+            "idle CPU with 3 dynamic tables against 1");
+  }
+
+  @Test
   void shouldRunSmallCacheBenchmark() throws Exception {
     assertResultsAreEqual(measure("small-cache"), 2);
   }
