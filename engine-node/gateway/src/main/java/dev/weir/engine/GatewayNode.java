@@ -54,6 +54,7 @@ public final class GatewayNode implements AutoCloseable {
             access,
             definitions,
             components.sessions(),
+            components.newRunner(),
             TrinoRunner.managed(
                 () -> TrinoAccess.of(access.token(), components.parser(), components.metadata()),
                 access.tls(),

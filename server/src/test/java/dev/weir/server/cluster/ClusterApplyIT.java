@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests change sets on their way through a gateway, a compute node and the REST catalog. */
 @Timeout(300)
@@ -48,6 +51,10 @@ class ClusterApplyIT {
   @TempDir Path root;
   private final CollectorRegistry node = new CollectorRegistry();
   private TestingRestWarehouse warehouse;
+
+  /** How often a set repeats its upsert. The default makes it too large for the gateway. */
+  private int repeats = 1_000;
+
   private TestingRestWarehouse.Gateway gateway;
 
   @BeforeEach
@@ -82,13 +89,17 @@ class ClusterApplyIT {
   private ChangeSet rows(int from) {
     Table table = warehouse.table("t");
     try (SegmentBuilder builder = new SegmentBuilder(SegmentSchema.of(table), "test")) {
-      boolean unused =
-          builder.add(
-              builder.newRow(Operation.UPSERT).set("id", 1).set("n", from + 1), () -> "", () -> "");
+      upsert(builder, 1, from + 1);
       builder.reject(ErrorCode.VALUE_ERROR, "malformed", "line 2", "{");
+      IntStream.range(0, repeats).forEach(number -> upsert(builder, 1, from + 1));
       return offset(
           from, new SegmentStore(warehouse.store()).put(table.location(), builder.build()));
     }
+  }
+
+  private static void upsert(SegmentBuilder builder, int id, int n) {
+    boolean unused =
+        builder.add(builder.newRow(Operation.UPSERT).set("id", id).set("n", n), () -> "", () -> "");
   }
 
   private void assertApplied(AppliedChanges applied) {
@@ -124,10 +135,13 @@ class ClusterApplyIT {
         });
   }
 
-  @Test
-  void shouldCommitEachOffsetOnceDespiteOtherAppliersAndLostResponses() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldCommitEachOffsetOnceDespiteOtherAppliersAndLostResponses(boolean trickle)
+      throws Exception {
+    repeats = trickle ? 0 : repeats;
     assertApplied(gateway.applier().apply(rows(0)));
-    assertThat(node.getSampleValue("weir_writes_total")).isEqualTo(1);
+    assertThat(node.getSampleValue("weir_writes_total")).isEqualTo(trickle ? 0 : 1);
 
     // A commit that adds no snapshot must conflict with others, in both directions.
     TestingRestWarehouse.Gateway other = warehouse.startGateway();

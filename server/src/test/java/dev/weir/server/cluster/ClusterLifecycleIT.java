@@ -157,7 +157,8 @@ class ClusterLifecycleIT {
 
   @Test
   void shouldExplainWhyAQueuedQueryTimedOut() {
-    WeirException late = failure(() -> cluster.gateway().gateway().run(within("SELECT 1", 100)));
+    WeirException late =
+        failure(() -> cluster.gateway().gateway().run(within("FROM range(1)", 100)));
 
     assertThat(late.code()).isEqualTo(ErrorCode.DEADLINE_EXCEEDED);
     assertThat(demand().queued()).isZero();
@@ -165,7 +166,7 @@ class ClusterLifecycleIT {
 
   @Test
   void shouldRejectUnknownClustersAndQueueForKnownOnes() throws Exception {
-    QueryRequest plain = request("SELECT 1");
+    QueryRequest plain = request("FROM range(1)");
     for (String name : List.of("nowhere", "other")) {
       QueryRequest named =
           new QueryRequest(
@@ -270,7 +271,7 @@ class ClusterLifecycleIT {
 
     // Then new queries go to another node, and the running query finishes on this one
     node("staying");
-    assertThat(json(cluster.run("SELECT 1 AS while_it_leaves"))).isEqualTo("[[1]]");
+    assertThat(json(cluster.run("SELECT 1 AS while_it_leaves FROM range(1)"))).isEqualTo("[[1]]");
     assertThat(query.await().error()).isNull();
     assertThat(json(query)).isEqualTo(json(cluster.single().gateway().run(request(SHORT))));
     assertThat(closed.get()).isTrue();
@@ -288,7 +289,7 @@ class ClusterLifecycleIT {
 
     assertThat(query.await().state()).isEqualTo(QueryState.CANCELLED);
     await(() -> node.running() == 0);
-    assertThat(json(cluster.run("SELECT 7"))).isEqualTo("[[7]]");
+    assertThat(json(cluster.run("SELECT 7 FROM range(1)"))).isEqualTo("[[7]]");
   }
 
   @Test
@@ -355,7 +356,7 @@ class ClusterLifecycleIT {
     ComputeNode node = cluster.compute("stranger", "token-of-another-warehouse-in-a-test");
     nodes.add(node);
 
-    WeirException refused = failure(() -> cluster.run("SELECT 1"));
+    WeirException refused = failure(() -> cluster.run("FROM range(1)"));
 
     assertThat(refused.code()).isEqualTo(ErrorCode.UNAVAILABLE);
     assertThat(refused).hasMessageContaining("token");
@@ -405,7 +406,7 @@ class ClusterLifecycleIT {
   void shouldReconnectWhenANodeRestartsAtTheSameAddress() throws Exception {
     for (String execution : List.of("a-1", "a-2", "a-3")) {
       ComputeNode node = cluster.compute(execution);
-      assertThat(json(cluster.run("SELECT '" + execution + "'")))
+      assertThat(json(cluster.run("SELECT '" + execution + "' FROM range(1)")))
           .isEqualTo("[[\"" + execution + "\"]]");
       node.close();
     }
@@ -439,7 +440,7 @@ class ClusterLifecycleIT {
 
     // Queries go to random nodes, so ten queries may hit only one of the two dead nodes.
     for (int i = 0; i < 10 || demand().nodes() > 1; i++) {
-      assertThat(json(cluster.run("SELECT " + i))).isEqualTo("[[" + i + "]]");
+      assertThat(json(cluster.run("SELECT " + i + " FROM range(1)"))).isEqualTo("[[" + i + "]]");
     }
     assertThat(demand().nodes()).isEqualTo(1);
   }
@@ -450,7 +451,7 @@ class ClusterLifecycleIT {
       registerDeadNode("dead-" + i);
     }
 
-    WeirException lost = failure(() -> cluster.run("SELECT 1"));
+    WeirException lost = failure(() -> cluster.run("FROM range(1)"));
 
     assertThat(lost.code()).isEqualTo(ErrorCode.UNAVAILABLE);
     assertThat(lost).hasMessageContaining("3 compute nodes were lost");

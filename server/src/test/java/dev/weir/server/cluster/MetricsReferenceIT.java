@@ -33,7 +33,7 @@ class MetricsReferenceIT {
     CollectorRegistry ofCompute = new CollectorRegistry();
     try (TestingCluster cluster = new TestingCluster(root);
         ComputeNode unused = cluster.compute("one", TestingCluster.TOKEN, ofCompute)) {
-      cluster.run("SELECT 1").await();
+      cluster.run("FROM range(1)").await();
       cluster.metrics().register(cluster.maintenance(MaintenanceConfig.DEFAULT).metrics());
 
       Set<String> exported = rows(ofCompute);

@@ -30,7 +30,9 @@ import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.stream.maintenance.MaintenanceConfig;
 import dev.weir.engine.stream.maintenance.StreamMaintenance;
+import dev.weir.engine.task.DemandSnapshot;
 import dev.weir.engine.transaction.ScopedCatalogs;
+import dev.weir.engine.write.apply.ChangeApplier;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.meta.MetaNode;
@@ -57,6 +59,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.io.FileIO;
 import org.duckdb.DuckDBDriver;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +95,7 @@ final class TestingCluster implements TestingQueryRunner, AutoCloseable {
 
   private final Map<String, Function<MaintenanceConfig, StreamMaintenance>> maintenance =
       new HashMap<>();
+  private final Map<String, ChangeApplier> appliers = new HashMap<>();
   private volatile StoreHook hook = key -> {};
   private final Map<String, UploadDirectory> uploads = new HashMap<>();
 
@@ -211,6 +216,7 @@ final class TestingCluster implements TestingQueryRunner, AutoCloseable {
                   sessions,
                   uploads.get(name),
                   writes));
+      appliers.put(name, data.scheduled().applier(ADMIN));
       maintenance.put(
           name, config -> new StreamMaintenance(config, () -> data, catalogs, calls, store, ADMIN));
       return new CommandDispatcher(
@@ -231,6 +237,15 @@ final class TestingCluster implements TestingQueryRunner, AutoCloseable {
 
   private EngineNode engineOf(String name) {
     return name.equals("gateway") ? gateway.engine() : single();
+  }
+
+  /** Returns the gateway's applier of streamed rows. */
+  ChangeApplier applier() {
+    return appliers.get("gateway");
+  }
+
+  Table table(String name) {
+    return meta.catalog(ADMIN.tenant()).loadTable(TableIdentifier.of("default", name));
   }
 
   /** Starts the maintenance of streamed tables on the gateway. */
@@ -303,6 +318,14 @@ final class TestingCluster implements TestingQueryRunner, AutoCloseable {
         computeConfig(id),
         new ComputeNode.Dependencies(
             store, io, meta(), ComponentToken.of(TOKEN), new CollectorRegistry()));
+  }
+
+  /** Returns the number of statements that wait for the first node of a cluster. */
+  int held(String name) {
+    return gateway.demand().stream()
+        .filter(demand -> demand.cluster().equals(name))
+        .mapToInt(DemandSnapshot::held)
+        .sum();
   }
 
   /** Returns a cluster definition with generous limits. */

@@ -396,6 +396,16 @@ class TrinoClusterIT {
   }
 
   @Test
+  void shouldAnswerAHealthCheckAsTrinoDoes() {
+    QueryRequest inGateway = request("SELECT 1");
+    QueryRequest inTrino = request("SELECT (1)");
+
+    assertThat(big.rows(inGateway)).isEqualTo(big.rows(inTrino));
+    assertThat(big.gateway().run(inGateway).status().columns())
+        .isEqualTo(big.gateway().run(inTrino).status().columns());
+  }
+
+  @Test
   void shouldQueueAndCancelQueries() throws Exception {
     big.limit(cluster -> cluster.setConcurrentQueriesMax(1).setQueueMax(1));
     QueryHandle running = startEndless();

@@ -59,6 +59,7 @@ final class ClusterWrites {
               .isEqualTo(cluster.at("/metadata/generation").asLong());
           assertThat(suite.admin.sql("SHOW CLUSTERS").toString()).contains("Suspended");
         });
+    assertThat(suite.admin.rows(submit(suite, "SELECT 1"))).hasToString("[[1]]");
     assertThat(pods.pods("compute")).noneMatch(ClusterWrites::isOfCluster);
     List<String> inGateway = writes(pods.pods("gateway").getFirst());
 

@@ -113,7 +113,7 @@ class SecurityE2E {
         "jdbc:arrow-flight-sql://localhost:%d?token=%s&"
             .formatted(forward("weir-flight", PodEnvironment.FLIGHT_TLS_PORT), token);
 
-    assertThat(Jdbc.longs(url + "useEncryption=true&tlsRootCerts=" + ca, "SELECT 7"))
+    assertThat(Jdbc.longs(url + "useEncryption=true&tlsRootCerts=" + ca, "SELECT 7 FROM range(1)"))
         .containsExactly(7L);
     assertThatThrownBy(() -> Jdbc.longs(url + "useEncryption=false", "SELECT 7"))
         .isInstanceOf(SQLException.class);

@@ -89,7 +89,7 @@ class WakeUpE2E {
     List<WakeUp> wakeUps = new ArrayList<>();
     try (AcceptanceRestClient web =
         AcceptanceRestClient.at(stack.webService(), stack.adminToken())) {
-      Eventually.holds(() -> web.sql("SELECT 1"));
+      Eventually.holds(() -> web.sql("FROM range(1)"));
       web.sql("CREATE TABLE orders (id BIGINT PRIMARY KEY, amount BIGINT)");
       web.sql("INSERT INTO orders SELECT range, 1 FROM range(" + ROWS + ")");
       // The first round is not counted: it warms up the gateway, the operator and the page cache.

@@ -9,11 +9,14 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.apply.AppliedChanges;
 import dev.weir.engine.write.apply.ChangeApplier;
 import dev.weir.engine.write.apply.ChangeSet;
+import dev.weir.engine.write.apply.ReadBudget;
 import dev.weir.engine.write.apply.StaleOffsetsException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 
 /**
  * Applies change sets as writes of the {@link WriteScheduler}. They bypass the gateway's statement
@@ -44,12 +47,7 @@ record ScheduledChangeApplier(
     QueryContext context = context(changes);
     WriteOutcome outcome;
     try {
-      outcome =
-          scheduler.run(
-              context,
-              () -> planner.plan(changes, context),
-              (rows, bytes, percent) -> {},
-              cluster -> executor.apply(changes, cluster, context, prepared -> {}));
+      outcome = schedule(changes, context);
     } catch (WeirException failure) {
       if (Thread.interrupted()) {
         throw (InterruptedException) new InterruptedException().initCause(failure);
@@ -60,6 +58,39 @@ record ScheduledChangeApplier(
       throw new StaleOffsetsException(changes.table());
     }
     return outcome.applied();
+  }
+
+  /**
+   * Tries a small set in the gateway first. Only its keys show how much of the table it must read,
+   * so the attempt itself decides; beyond the budget, it ends before it opens a file of the table.
+   */
+  private WriteOutcome schedule(ChangeSet changes, QueryContext context)
+      throws InterruptedException {
+    if (WritePlanner.isTrickle(changes) && scheduler.needsNode(changes.cluster())) {
+      try {
+        WriteOutcome outcome = run(changes, context, Optional::empty, WritePlanner.GATEWAY_READS);
+        planner.appliedInGateway(changes);
+        return outcome;
+      } catch (WeirException failure) {
+        if (failure.code() != ErrorCode.OUT_OF_MEMORY) {
+          throw failure;
+        }
+      }
+    }
+    return run(changes, context, () -> planner.plan(changes, context), ReadBudget.UNLIMITED);
+  }
+
+  private WriteOutcome run(
+      ChangeSet changes,
+      QueryContext context,
+      Supplier<Optional<WriteTask>> task,
+      ReadBudget budget)
+      throws InterruptedException {
+    return scheduler.run(
+        context,
+        task,
+        (rows, bytes, percent) -> {},
+        cluster -> executor.apply(changes, budget, cluster, context, prepared -> {}));
   }
 
   private QueryContext context(ChangeSet changes) {

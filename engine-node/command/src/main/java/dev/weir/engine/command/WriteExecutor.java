@@ -21,6 +21,7 @@ import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.apply.AppliedChanges;
 import dev.weir.engine.write.apply.ChangeExecutor;
 import dev.weir.engine.write.apply.ChangeSet;
+import dev.weir.engine.write.apply.ReadBudget;
 import dev.weir.engine.write.ddl.TableCreator;
 import dev.weir.engine.write.dml.ParameterRows;
 import dev.weir.engine.write.dml.RowChangeExecutor;
@@ -117,13 +118,14 @@ public final class WriteExecutor {
    */
   public WriteOutcome apply(
       ChangeSet set,
+      ReadBudget budget,
       @Nullable ClusterDefinition cluster,
       QueryContext context,
       Consumer<AppliedChanges> beforeCommit)
       throws InterruptedException {
     try (SessionOpener.Reservation memory = sessions.reserve(context.queryId(), cluster)) {
       return new WriteOutcome(
-          WriteResult.EMPTY, 0, changeSets.apply(set, context, beforeCommit).orElse(null));
+          WriteResult.EMPTY, 0, changeSets.apply(set, budget, context, beforeCommit).orElse(null));
     }
   }
 

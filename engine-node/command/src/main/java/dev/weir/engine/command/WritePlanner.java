@@ -1,10 +1,12 @@
 package dev.weir.engine.command;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.contracts.query.Origin;
 import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.DynamicTableCommand;
@@ -15,11 +17,14 @@ import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.apply.ChangeSet;
+import dev.weir.engine.write.apply.ReadBudget;
 import dev.weir.engine.write.commit.VerifiedCommits;
 import dev.weir.engine.write.maintenance.MaintenanceSize;
+import dev.weir.engine.write.segment.SegmentRef;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.TableAccess;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +43,18 @@ final class WritePlanner {
 
   /** Maximum total size of the files that automatic maintenance processes in the gateway. */
   static final long GATEWAY_MAINTENANCE_BYTES_MAX = 16L << 20;
+
+  /** Maximum size of the stored files with which the gateway compares streamed rows. */
+  static final ReadBudget GATEWAY_READS = new ReadBudget(GATEWAY_MAINTENANCE_BYTES_MAX, 2_000_000);
+
+  private static final long TRICKLE_BYTES_MAX = 1L << 20;
+  private static final int TRICKLE_ROWS_MAX = 1_000;
+  private static final int TRICKLE_TABLES_MAX = 10_000;
+
+  /** The UUIDs of the tables whose latest streamed rows were applied in this gateway. */
+  private final Set<String> trickleTables =
+      Collections.newSetFromMap(
+          Caffeine.newBuilder().maximumSize(TRICKLE_TABLES_MAX).<String, Boolean>build().asMap());
 
   private final CatalogProvider catalogs;
   private final TableAccess access;
@@ -84,12 +101,27 @@ final class WritePlanner {
 
   /** Plans a change set as a task. Returns empty if it changes only properties. */
   Optional<WriteTask> plan(ChangeSet changes, QueryContext context) {
+    if (changes.segments().isEmpty()) {
+      return Optional.empty();
+    }
     String key = changes.tableUuid().toString();
-    return changes.segments().isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new WriteTask(
-                changes, false, false, context, changes.table(), key, List.of(), catalogs, access));
+    trickleTables.remove(key);
+    return Optional.of(
+        new WriteTask(
+            changes, false, false, context, changes.table(), key, List.of(), catalogs, access));
+  }
+
+  /** Returns whether a change set has rows, and few enough for the gateway to apply them. */
+  static boolean isTrickle(ChangeSet changes) {
+    List<SegmentRef> segments = changes.segments();
+    return !segments.isEmpty()
+        && segments.stream().mapToLong(SegmentRef::rows).sum() <= TRICKLE_ROWS_MAX
+        && segments.stream().mapToLong(SegmentRef::bytes).sum() <= TRICKLE_BYTES_MAX;
+  }
+
+  /** Moves the small merges of the set's table to the gateway, until a set needs a node again. */
+  void appliedInGateway(ChangeSet changes) {
+    trickleTables.add(changes.tableUuid().toString());
   }
 
   private List<Upload> uploadsOf(WriteCommand command, QueryContext context) {
@@ -154,8 +186,12 @@ final class WritePlanner {
 
   private boolean isSmallMaintenance(WriteCommand command, WriteTask task) {
     if (command instanceof MaintenanceCommand.Optimize optimize && optimize.tier() != null) {
-      // Runs on the node that applies the table's streams, where the two take turns to commit.
-      return false;
+      // Runs in the process that applies the table's streams, where the two take turns to commit.
+      return task.context().origin().kind() == Origin.Kind.SYSTEM
+          && trickleTables.contains(task.placementKey())
+          && MaintenanceSize.ofTier(
+                  VerifiedCommits.load(catalogs, task.target(), task.context()), optimize.tier())
+              <= GATEWAY_MAINTENANCE_BYTES_MAX;
     }
     boolean expiresRows = task.isMaintenance() && command instanceof DataCommand.Delete;
     if (!task.isCompaction() && !expiresRows) {

@@ -25,6 +25,17 @@ public interface WriteScheduler {
   }
 
   /**
+   * Returns whether a planned write would run on a node of a native cluster, and so start or retain
+   * that node.
+   *
+   * @param cluster null for the default cluster
+   * @throws dev.weir.contracts.error.WeirException BAD_REQUEST if the cluster does not exist
+   */
+  default boolean needsNode(@Nullable String cluster) {
+    return false;
+  }
+
+  /**
    * Runs a write to completion.
    *
    * @param task plans the write as a task for a cluster; supplies empty if it needs no cluster

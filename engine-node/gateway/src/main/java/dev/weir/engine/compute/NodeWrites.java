@@ -21,6 +21,7 @@ import dev.weir.engine.task.wire.ApplyMessages;
 import dev.weir.engine.task.wire.WriteMessages;
 import dev.weir.engine.write.apply.AppliedChanges;
 import dev.weir.engine.write.apply.ChangeSet;
+import dev.weir.engine.write.apply.ReadBudget;
 import dev.weir.engine.write.file.StagingArea;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.storage.ObjectStore;
@@ -131,7 +132,15 @@ public final class NodeWrites implements AutoCloseable {
     WriteOutcome outcome =
         ScopedValue.where(GatewayLink.CURRENT, link)
             .call(
-                () -> services.executor().apply(changes, clusterOf(start), context, beforeCommit));
+                () ->
+                    services
+                        .executor()
+                        .apply(
+                            changes,
+                            ReadBudget.UNLIMITED,
+                            clusterOf(start),
+                            context,
+                            beforeCommit));
     writes.inc();
     return outcome;
   }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs writes on the ComputeCluster of their request, through its admission queue and within its
@@ -56,6 +57,12 @@ public final class ClusterWriteScheduler implements WriteScheduler {
         admit(clusters.commands(), context, context.deadline(), progress)) {
       return counted.run(null);
     }
+  }
+
+  @Override
+  public boolean needsNode(@Nullable String cluster) {
+    ClusterDefinitions definitions = clusters.definitions();
+    return clusters.hasRemoteNodes() && !definitions.limits(definitions.resolve(cluster)).isTrino();
   }
 
   /** Writes in the gateway, in a slot of the Trino cluster that runs the write's query. */

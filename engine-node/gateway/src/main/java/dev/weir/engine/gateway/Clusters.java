@@ -21,6 +21,16 @@ public interface Clusters extends AutoCloseable {
    */
   Cluster find(@Nullable String name);
 
+  /** Returns whether the clusters have nodes of their own, which demand starts and retains. */
+  default boolean hasRemoteNodes() {
+    return false;
+  }
+
+  /** Like {@link #find}, with a queue and a runner that need no node and add no demand. */
+  default Cluster findForHealthCheck(@Nullable String name) {
+    return find(name);
+  }
+
   /** Returns the runner for the clusters whose engine is Trino. */
   TrinoRunner trino();
 

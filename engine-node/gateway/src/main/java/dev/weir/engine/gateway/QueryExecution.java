@@ -144,7 +144,7 @@ final class QueryExecution implements AutoCloseable {
               : commandExecution.describe(context, command);
       case StatementCache.QueryStatement(ParsedStatement query) -> {
         commandExecution.beforeDescribe(context, Descriptor.QUERY);
-        yield limits.isTrino()
+        yield limits.isTrino() && !selects.runsInGateway(query)
             ? new TrinoDescriber(sessions, clusters).describe(context, limits, query)
             : selects.describe(context, query);
       }
@@ -167,6 +167,9 @@ final class QueryExecution implements AutoCloseable {
   }
 
   private StatementCache.Statement parse(String sql, boolean trino) {
+    if (trino && clusters.hasRemoteNodes() && HealthCheck.matchesOnTrino(sql)) {
+      return statements.load(HealthCheck.TRINO_EQUIVALENT);
+    }
     return trino
         ? statements.load(sql, query -> clusters.trino().client().parse(query))
         : statements.load(sql);

@@ -64,7 +64,7 @@ final class SelectExecution {
     if (statement.mode() == Dialect.Mode.RUN) {
       query.use().recordReads(resolution);
     }
-    if (query.limits().isTrino()) {
+    if (query.limits().isTrino() && !runsInGateway(statement)) {
       int unused = clusters.trino().client().check(context, statement, resolution);
     }
     long rowsMax = rowsMax(context, sink != null);
@@ -124,7 +124,9 @@ final class SelectExecution {
       long rowsMax,
       @Nullable ResultKey key)
       throws NodeLostException {
-    Cluster cluster = clusters.find(task.context().request().cluster());
+    String name = task.context().request().cluster();
+    Cluster cluster =
+        runsInGateway(task.statement()) ? clusters.findForHealthCheck(name) : clusters.find(name);
     try (AdmissionController.Permit permit =
         QueryWaits.admit(query, cluster.admission(), sink == null ? key : null)) {
       ResultCache.Entry cachedMeanwhile = key == null ? null : cache.find(key);
@@ -164,6 +166,11 @@ final class SelectExecution {
           "Check the cluster's status and the logs of its nodes.",
           e);
     }
+  }
+
+  /** Returns whether a query is a health check, which must neither start nor retain a node. */
+  boolean runsInGateway(ParsedStatement statement) {
+    return clusters.hasRemoteNodes() && HealthCheck.matches(statement);
   }
 
   private boolean isCacheable(
@@ -213,11 +220,12 @@ final class SelectExecution {
     // limits of its latest task, so stale limits would undo a change.
     ClusterLimits limits = clusters.definitions().limits(cluster.name());
     LimitErrors.checkEngine(limits, query.limits().isTrino());
+    boolean inGateway = runsInGateway(task.statement());
     QueryAttempt run =
         new QueryAttempt(
             query,
-            limits.isTrino() ? clusters.trino() : cluster.runner(),
-            task.withCluster(limits.definition()),
+            limits.isTrino() && !inGateway ? clusters.trino() : cluster.runner(),
+            task.withCluster(inGateway ? null : limits.definition()),
             rowsMax,
             config.statement().columnsMax());
     try {

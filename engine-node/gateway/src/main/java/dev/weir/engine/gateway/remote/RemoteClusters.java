@@ -10,6 +10,7 @@ import dev.weir.engine.gateway.Clusters;
 import dev.weir.engine.gateway.TrinoRunner;
 import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.ClusterLimits;
+import dev.weir.engine.task.StatementRunner;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -45,6 +46,8 @@ public final class RemoteClusters implements Clusters {
   private final TrinoRunner trino;
   private final BufferAllocator allocator;
   private final AdmissionController commands;
+  private final AdmissionController healthChecks;
+  private final StatementRunner local;
   private final Map<String, Remote> clusters = new ConcurrentHashMap<>();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
@@ -63,6 +66,7 @@ public final class RemoteClusters implements Clusters {
    * @param access how to connect to the nodes
    * @param definitions the names and limits of the clusters
    * @param sessions resolves names for the nodes that run writes
+   * @param local runs health checks in this process; closed with this object
    * @param trino closed with this object
    * @param allocator allocates result batches
    */
@@ -72,10 +76,12 @@ public final class RemoteClusters implements Clusters {
       NodeAccess access,
       ClusterDefinitions definitions,
       DuckSessions sessions,
+      StatementRunner local,
       TrinoRunner trino,
       BufferAllocator allocator) {
     this.trino = trino;
     this.sessions = sessions;
+    this.local = local;
 
     this.meta = meta;
     this.access = access;
@@ -83,6 +89,9 @@ public final class RemoteClusters implements Clusters {
     this.allocator = allocator;
     EngineConfig.Admission limits = config.admission();
     this.commands = new AdmissionController(limits.runningMax(), limits.queuedMax());
+    // A separate queue, because a pool discards a connection whose check waits behind long
+    // commands.
+    this.healthChecks = new AdmissionController(limits.runningMax(), limits.queuedMax());
     // Register the default cluster before its first query, so that the autoscaler sees zero demand
     // for it.
     clusters.put(config.cluster(), open(config.cluster()));
@@ -116,6 +125,16 @@ public final class RemoteClusters implements Clusters {
     }
     remote.cluster().admission().capacityChanged();
     return remote.cluster();
+  }
+
+  @Override
+  public boolean hasRemoteNodes() {
+    return true;
+  }
+
+  @Override
+  public Cluster findForHealthCheck(@Nullable String name) {
+    return new Cluster(definitions.resolve(name), healthChecks, local, () -> 1);
   }
 
   @Override
@@ -183,6 +202,7 @@ public final class RemoteClusters implements Clusters {
     polls.forEach(PeriodicTask::close);
     timer.shutdownNow();
     trino.close();
+    local.close();
     clusters.values().forEach(remote -> remote.cluster().runner().close());
   }
 }

@@ -47,11 +47,15 @@ public final class ChangeExecutor {
   /**
    * Applies a set; see {@link ChangeApplier#apply}.
    *
+   * @param budget if the set exceeds it, it fails with OUT_OF_MEMORY and writes nothing
    * @param beforeCommit receives the result before each attempt to commit it
    * @return empty, having written nothing, if the set is stale
    */
   public Optional<AppliedChanges> apply(
-      ChangeSet changes, QueryContext context, Consumer<AppliedChanges> beforeCommit)
+      ChangeSet changes,
+      ReadBudget budget,
+      QueryContext context,
+      Consumer<AppliedChanges> beforeCommit)
       throws InterruptedException {
     return writer
         .commits()
@@ -63,7 +67,7 @@ public final class ChangeExecutor {
                     .untilNoConflict(
                         () -> load(changes, context),
                         context,
-                        table -> applyOnce(table, changes, context, beforeCommit)));
+                        table -> applyOnce(table, changes, budget, context, beforeCommit)));
   }
 
   private Table load(ChangeSet changes, QueryContext context) {
@@ -90,7 +94,11 @@ public final class ChangeExecutor {
   }
 
   private Optional<AppliedChanges> applyOnce(
-      Table table, ChangeSet changes, QueryContext context, Consumer<AppliedChanges> beforeCommit)
+      Table table,
+      ChangeSet changes,
+      ReadBudget budget,
+      QueryContext context,
+      Consumer<AppliedChanges> beforeCommit)
       throws InterruptedException {
     if (!changes.appliesTo(table.properties())) {
       return Optional.empty();
@@ -98,7 +106,7 @@ public final class ChangeExecutor {
     try {
       return changes.segments().isEmpty()
           ? updateProperties(table, changes, context)
-          : applySegments(table, changes, context, beforeCommit);
+          : applySegments(table, changes, budget, context, beforeCommit);
     } catch (CommitFailedException conflict) {
       // Loading the table again also reports one that was replaced in the meantime.
       throw conflict instanceof RowConflictException
@@ -124,14 +132,18 @@ public final class ChangeExecutor {
   }
 
   private Optional<AppliedChanges> applySegments(
-      Table table, ChangeSet changes, QueryContext context, Consumer<AppliedChanges> beforeCommit)
+      Table table,
+      ChangeSet changes,
+      ReadBudget budget,
+      QueryContext context,
+      Consumer<AppliedChanges> beforeCommit)
       throws InterruptedException {
     long now = System.currentTimeMillis();
     try (StagedWork work = writer.begin(context)) {
       WriteScope scope = new WriteScope(writer, table, context, work);
       PreparedChanges prepared;
       try {
-        prepared = prepare(scope, changes, now);
+        prepared = prepare(scope, changes, budget, now);
       } catch (WeirException failure) {
         // Another applier may have committed the segments and deleted them.
         if (!Thread.currentThread().isInterrupted()
@@ -147,7 +159,7 @@ public final class ChangeExecutor {
     }
   }
 
-  private PreparedChanges prepare(WriteScope scope, ChangeSet changes, long now)
+  private PreparedChanges prepare(WriteScope scope, ChangeSet changes, ReadBudget budget, long now)
       throws InterruptedException {
     Table table = scope.table();
     TableLayout layout = TableLayout.of(table);
@@ -155,7 +167,8 @@ public final class ChangeExecutor {
         StreamOptions.versionColumn(table.schema(), table.properties()).orElse(null);
     // DuckDB releases the last Arrow buffers when the connection closes.
     try (BufferAllocator allocator = new RootAllocator()) {
-      ChangePreparer preparer = new ChangePreparer(new SegmentStore(store), sessions, allocator);
+      ChangePreparer preparer =
+          new ChangePreparer(new SegmentStore(store), sessions, allocator, budget);
       return scope.sql(
           connection ->
               preparer.prepare(

@@ -25,7 +25,8 @@ import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.Expressions;
 
 /** Computes the effect of segments on one state of a table, and stages its files. Thread-safe. */
-record ChangePreparer(SegmentStore store, SessionOpener sessions, BufferAllocator allocator) {
+record ChangePreparer(
+    SegmentStore store, SessionOpener sessions, BufferAllocator allocator, ReadBudget budget) {
   /**
    * Maximum number of partitions that one set may write to. It is higher than that of a statement,
    * because a sender cannot split a backlog.
@@ -67,14 +68,16 @@ record ChangePreparer(SegmentStore store, SessionOpener sessions, BufferAllocato
     WriteScope write = scope.write();
     StreamStateFiles state = StreamStateFiles.of(write.table().properties());
     ChangeSummary summary = ChangeSummary.of(scope, changes);
+    Expression range = changes.truncates() ? Expressions.alwaysFalse() : summary.keys();
+    TableVersion version = write.version(write.table().currentSnapshot(), range);
+    budget.require(
+        version.all(), summary.rejected() > 0 ? state.entries().toList() : state.tombstones());
     Tombstones tombstones = new Tombstones(scope, state);
     if (changes.truncates()) {
       tombstones.clear();
     }
     tombstones.removeShadowed(summary, sessions);
 
-    Expression range = changes.truncates() ? Expressions.alwaysFalse() : summary.keys();
-    TableVersion version = write.version(write.table().currentSnapshot(), range);
     NetChanges net = resolve(scope, changes, summary, version);
     List<WrittenFile> files =
         net.rows() == null

@@ -1,6 +1,9 @@
 package dev.weir.engine.write.maintenance;
 
+import dev.weir.engine.analyzer.command.CompactionTier;
 import dev.weir.engine.write.table.TableLayout;
+import dev.weir.storage.iceberg.FileKeyRange;
+import dev.weir.storage.iceberg.KeyRanges;
 import java.util.List;
 import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.Table;
@@ -19,6 +22,15 @@ public final class MaintenanceSize {
             files, CompactionPlanner.deltas(table, files), TableLayout.of(table))
         .stream()
         .mapToLong(MaintenanceSize::bytes)
+        .sum();
+  }
+
+  /** Returns the total size in bytes of the next merge of a tier in each partition. */
+  public static long ofTier(Table table, CompactionTier tier) {
+    long targetBytes = TableLayout.of(table).fileBytes();
+    return KeyRanges.byPartition(table, Compaction.files(table)).stream()
+        .map(files -> TieredPlanner.next(tier, List.of(files), targetBytes))
+        .mapToLong(FileKeyRange::bytesOf)
         .sum();
   }
 
