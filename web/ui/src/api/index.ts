@@ -54,6 +54,11 @@ export interface ChartRequest {
 export const loadChartData = (slug: string, chart: string, body: ChartRequest, signal?: AbortSignal) =>
   call('POST /dashboards/{slug}/charts/{chart}/data', { path: { slug, chart }, body, signal });
 
+type ChartRequests = Record<string, ChartRequest>;
+
+export const warmDashboard = (slug: string, shown: ChartRequests, hidden: ChartRequests) =>
+  call('POST /dashboards/{slug}/warm', { path: { slug }, body: { shown, hidden } });
+
 /** Downloads the rows of a chart as an Excel file. */
 export const loadWorkbook = (slug: string, chart: string, body: ChartRequest) =>
   callForFile('POST /dashboards/{slug}/charts/{chart}/excel', { path: { slug, chart }, body });
@@ -171,6 +176,7 @@ export const putSavedQuery = (id: string, body: SavedQueryRequest) =>
   call('PUT /saved-queries/{id}', { path: { id }, body });
 export const deleteSavedQuery = (id: string) => call('DELETE /saved-queries/{id}', { path: { id } });
 export const listClusters = () => call('GET /clusters', {});
+export const wakeCluster = (name: string) => call('POST /clusters/{name}/wake', { path: { name } });
 export const listConsoleTabs = () => call('GET /console/tabs', {});
 export const putConsoleTab = (id: string, body: ConsoleTabRequest) =>
   call('PUT /console/tabs/{id}', { path: { id }, body });

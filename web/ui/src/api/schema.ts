@@ -2038,6 +2038,11 @@ export interface ViewAsStatus {
 
 export type Visibility = "Private" | "Everyone";
 
+export interface WarmDashboardRequest {
+  shown?: Record<string, ChartDataRequest> | null;
+  hidden?: Record<string, ChartDataRequest> | null;
+}
+
 export interface WarmQueries {
   queries: string[];
   namespace?: string | null;
@@ -2673,6 +2678,12 @@ export interface Operations {
     body: UserChange;
     response: UserResponse;
   };
+  'POST /clusters/{name}/wake': {
+    path: { name: string };
+    query: undefined;
+    body: undefined;
+    response: undefined;
+  };
   'POST /connections/{name}/check': {
     path: { name: string };
     query: undefined;
@@ -2749,6 +2760,12 @@ export interface Operations {
     path: { slug: string };
     query: undefined;
     body: DashboardPdfRequest;
+    response: undefined;
+  };
+  'POST /dashboards/{slug}/warm': {
+    path: { slug: string };
+    query: undefined;
+    body: WarmDashboardRequest;
     response: undefined;
   };
   'POST /exports': {

@@ -16,6 +16,7 @@ import { ConfirmRollback, TransactionMark } from './TransactionBar.tsx';
 import { isTransactionOpen, sessionOf } from './tabSession.ts';
 import { addTab, editTab, linkTab, setParameters, type TabsState } from './tabs.ts';
 import { useTabs } from './useTabs.ts';
+import { useWakeCluster } from './useWakeCluster.ts';
 import { Workbench } from './Workbench.tsx';
 import './console.css';
 
@@ -55,6 +56,7 @@ function Console({ user, tab: id, saved }: ConsolePageProps & { user: string }) 
   useEffect(() => {
     if (ready && linkedQuery.data) go((old) => openSaved(old, linkedQuery.data));
   }, [ready, linkedQuery.data]);
+  useWakeCluster();
   const editor = useRef<EditorHandle>(null);
   const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog });
   useEffect(() => {

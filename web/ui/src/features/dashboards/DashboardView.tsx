@@ -21,6 +21,7 @@ import { UrlWarning } from './UrlWarning.tsx';
 import { choicesFor } from './urlState.ts';
 import { useDashboardView } from './useDashboardView.ts';
 import { useReloadOnNewData } from './useReloadOnNewData.ts';
+import { useWarmCluster } from './useWarmCluster.ts';
 import { requestOf } from './view.ts';
 
 const nothing = () => null;
@@ -42,6 +43,7 @@ export function DashboardView({ dashboard, embedded, admin }: DashboardViewProps
   const tab = useTab(spec);
   const { view, explicitAction, clearMarks, setChoice, setCrossFilter, setAsOf } =
     useDashboardView(dashboard);
+  useWarmCluster(slug, spec, tab, view, !embedded);
   const [refresh, setRefresh] = useState(0);
   const [details, setDetails] = useState<string | null>(null);
   const [subscribing, setSubscribing] = useState<{ chart?: string } | null>(null);

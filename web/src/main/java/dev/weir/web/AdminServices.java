@@ -37,7 +37,7 @@ public record AdminServices(
         new RoleService(meta, audit),
         new RoleChecker(meta, ports.gateway()),
         new ConnectionService(ports.gateway()),
-        new ClusterService(shared.settings()),
+        new ClusterService(shared.settings(), ports.gateway()),
         new JobService(ports.coordination().jobs(), shared.guard()),
         new AuditService(audit));
   }

@@ -10,6 +10,7 @@ import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.web.api.dashboard.FilterOption;
 import dev.weir.web.api.dashboard.FilterOptions;
+import dev.weir.web.api.dashboard.WarmDashboardRequest;
 import dev.weir.web.rows.EncodedRows;
 import dev.weir.web.testing.TestingDashboards;
 import dev.weir.web.testing.TestingWebWarehouse;
@@ -66,6 +67,22 @@ class ChartDataIT {
     assertThat(late.at("/rows/0/0").asLong()).isEqualTo(100);
     assertThat(quoted.at("/rows/0/0").asLong()).isEqualTo(333);
     assertThat(both.at("/rows/0/0").asLong()).isEqualTo(34);
+  }
+
+  @Test
+  void shouldWarmTheQueriesThatTheChartsWillRunOncePerVisit() throws IOException {
+    Map<String, FilterValue> filters = Map.of("origin", values("ORD"));
+    ChartDataRequest valid = new ChartDataRequest(filters, null, null, null, null);
+    ChartDataRequest invalid = new ChartDataRequest(filters, "yesterday", null, null, null);
+    WarmDashboardRequest opened =
+        new WarmDashboardRequest(Map.of("total", valid, "gone", valid), Map.of("days", invalid));
+
+    node.content().dashboards().warmer().warm(warehouse.ada(), "on-time", opened);
+    node.content().dashboards().warmer().warm(warehouse.ada(), "on-time", opened);
+
+    assertThat(rows("total", filters).path("rows")).isNotEmpty();
+    assertThat(warehouse.gateway().warmed())
+        .containsExactly(List.of(warehouse.gateway().requests().getLast()), List.of());
   }
 
   @Test

@@ -97,7 +97,13 @@ public final class WorkerNode implements AutoCloseable {
         new MaintenancePlanner(ports.meta(), ports.catalog(), ports.coordination().jobs());
     return new WorkerNode(
         worker,
-        new Scheduler(ports.database(), ports.coordination(), ports.meta(), maintenance, clock));
+        new Scheduler(
+            ports.database(),
+            ports.coordination(),
+            ports.meta(),
+            ports.gateway(),
+            maintenance,
+            clock));
   }
 
   @Override

@@ -214,15 +214,15 @@ class ClusterLimitsIT {
     QueryHandle running = gateway.submit(on("small", ENDLESS));
     try {
       await(() -> running.status().state() == QueryState.RUNNING);
-      QueryHandle queued = gateway.submit(on("small", "SELECT 1 FROM range(1)"));
+      QueryHandle queued = gateway.submit(on("small", "SELECT 1"));
       await(() -> mode.state("small").queued() == 1);
 
       // Then the next query is rejected, but not on another cluster
       assertFails(
-          () -> gateway.run(on("small", "SELECT 2 FROM range(1)")),
+          () -> gateway.run(on("small", "SELECT 2")),
           ErrorCode.QUEUE_FULL,
           "spec.limits.queueMax of ComputeCluster small");
-      assertThat(json(gateway.run(on("default", "SELECT 3 FROM range(1)")))).contains("3");
+      assertThat(json(gateway.run(on("default", "SELECT 3")))).contains("3");
 
       // When
       limit(small -> small.setConcurrentQueriesMax(2).setQueueMax(1));

@@ -4,9 +4,15 @@ import static dev.weir.server.cluster.TestingCluster.await;
 import static dev.weir.server.testing.TestingQueryRunner.json;
 import static dev.weir.server.testing.TestingQueryRunner.request;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.component.ComponentToken;
+import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.meta.v1.TrinoCluster;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
@@ -16,6 +22,7 @@ import dev.weir.contracts.scaling.v1.ClusterDemand;
 import dev.weir.contracts.scaling.v1.DemandServiceGrpc;
 import dev.weir.contracts.scaling.v1.WatchDemandRequest;
 import dev.weir.engine.ComputeNode;
+import dev.weir.engine.protocol.grpc.GatewayRpcServer;
 import dev.weir.engine.protocol.scaling.DemandService;
 import dev.weir.engine.stream.maintenance.MaintenanceConfig;
 import dev.weir.engine.write.apply.AppliedChanges;
@@ -26,6 +33,10 @@ import dev.weir.engine.write.segment.SegmentBuilder;
 import dev.weir.engine.write.segment.SegmentSchema;
 import dev.weir.engine.write.segment.SegmentStore;
 import dev.weir.server.testing.TestingQueryRunner;
+import dev.weir.web.remote.GatewayPods;
+import dev.weir.web.remote.RemoteGateway;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -52,6 +63,11 @@ class ClusterWakeIT {
   @TempDir static Path root;
   private static TestingCluster cluster;
   private static Server scaling;
+  private static GatewayRpcServer rpc;
+  private static GatewayPods pods;
+
+  /** The gateway as web servers and workers reach it. */
+  private static QueryGateway remote;
 
   @BeforeAll
   static void start() throws Exception {
@@ -59,9 +75,11 @@ class ClusterWakeIT {
     // No ComputeCluster exists yet, so the gateway writes.
     cluster.run(
         "CREATE TABLE large PRIMARY KEY (id) AS SELECT range::INT AS id FROM range(2000001)");
+    cluster.run("CREATE TABLE first_tab AS SELECT 1 AS n");
+    cluster.run("CREATE TABLE second_tab AS SELECT 2 AS n");
     WarehouseSettings.Builder settings =
         WarehouseSettings.newBuilder().setDefaultCluster("default");
-    Stream.of("default", "checked", "running", "trickle", "lookup")
+    Stream.of("default", "checked", "running", "trickle", "lookup", "expected", "warmed", "cached")
         .forEach(name -> settings.addClusters(TestingCluster.definition(name)));
     settings.addClusters(
         TestingCluster.definition("trino").setTrino(TrinoCluster.getDefaultInstance()));
@@ -71,10 +89,23 @@ class ClusterWakeIT {
             .addService(new DemandService(cluster.gateway().watch()))
             .build()
             .start();
+    ComponentToken token = ComponentToken.of(TestingCluster.TOKEN);
+    rpc =
+        GatewayRpcServer.open(
+            new MetaConfig.Listen("127.0.0.1", 0), token, cluster.sql(), null, null);
+    pods =
+        new GatewayPods(
+            () -> List.of("127.0.0.1:" + rpc.port()),
+            List::of,
+            address -> Grpc.newChannelBuilder(address, InsecureChannelCredentials.create()).build(),
+            token);
+    remote = new RemoteGateway(pods, Duration.ofMinutes(1));
   }
 
   @AfterAll
   static void stop() throws Exception {
+    pods.close();
+    rpc.close();
     scaling.shutdownNow();
     cluster.close();
   }
@@ -136,10 +167,12 @@ class ClusterWakeIT {
   @Test
   void shouldNotRetainARunningNodeForAHealthCheck() {
     try (ComputeNode node = cluster.computeOf("running", "a")) {
-      assertThat(json(cluster.sql().run(on("running", "SELECT 1").withoutCache())))
-          .isEqualTo("[[1]]");
+      assertThat(json(cluster.sql().run(on("running", "SELECT 1 AS uncached")))).isEqualTo("[[1]]");
 
       assertThat(demand("running").getAsked()).isFalse();
+
+      cluster.sql().run(on("running", "SELECT 1").withoutCache());
+      assertThat(demand("running").getAsked()).isTrue();
     }
   }
 
@@ -221,5 +254,64 @@ class ClusterWakeIT {
     try (ComputeNode node = cluster.computeOf("lookup", "b")) {
       assertThat(update.get()).isEqualTo(new AppliedChanges(1, 1, List.of(0L), List.of()));
     }
+  }
+
+  @Test
+  void shouldReportOneQueuedQueryOnceAnExpectedQueryIsNear() throws Exception {
+    cluster.sql().expectQuery("expected", Duration.ofMinutes(2));
+    assertThat(demand("expected").getAsked()).isFalse();
+
+    await(
+        () -> {
+          remote.expectQuery("expected", Duration.ofSeconds(5));
+          remote.expectQuery("expected", Duration.ZERO);
+          return demand("expected").getQueued() > 0;
+        });
+
+    assertThat(demand("expected").getQueued()).isLessThanOrEqualTo(1);
+    assertThat(demand("expected").getAsked()).isTrue();
+    assertThatThrownBy(() -> cluster.sql().expectQuery("nowhere", Duration.ZERO))
+        .hasMessageContaining("cluster nowhere does not exist");
+  }
+
+  @Test
+  void shouldWarmAClusterOnlyForAnAuthorizedQueryWithoutACachedResult() throws Exception {
+    QueryRequest shown = on("warmed", "SELECT sum(n) FROM first_tab");
+    QueryRequest hidden = on("warmed", "SELECT sum(n) FROM second_tab");
+    cluster.run("CREATE USER stranger");
+    Caller stranger = new Caller("default", "stranger", "stranger", List.of(), false);
+    QueryRequest refused =
+        QueryRequest.of(stranger, hidden.sql(), hidden.origin()).withCluster("warmed");
+    try (ComputeNode node = cluster.computeOf("cached", "c")) {
+      cluster.sql().run(shown.withCluster("cached"));
+    }
+
+    cluster
+        .sql()
+        .warm(
+            List.of(
+                shown, refused, on("warmed", "SELECT 1"), on("warmed", "DELETE FROM first_tab")),
+            List.of(hidden));
+    assertThat(demand("warmed").getAsked()).isFalse();
+
+    QueryRequest changed = shown.withSql("SELECT max(n) FROM first_tab");
+    remote.warm(List.of(shown, changed), List.of(hidden));
+
+    await(() -> cluster.held("warmed") > 0);
+    assertThat(demand("warmed").getQueued()).isOne();
+    try (ComputeNode node = cluster.computeOf("warmed", "d")) {
+      await(() -> prefetched().size() == 2);
+      assertThat(prefetched())
+          .containsExactly("EXPLAIN " + changed.sql(), "EXPLAIN " + hidden.sql());
+      assertThat(cluster.sql().run(hidden).status().stats().bytesFetched()).isZero();
+    }
+  }
+
+  private static List<String> prefetched() {
+    return cluster.sql().history(TestingQueryRunner.ADMIN, 1_000).stream()
+        .filter(query -> query.origin().kind() == Origin.Kind.SYSTEM)
+        .filter(query -> query.state() == QueryState.SUCCEEDED)
+        .map(QueryStatus::sql)
+        .toList();
   }
 }

@@ -89,6 +89,22 @@ class DynamicTableIT {
   }
 
   @Test
+  void shouldAnnounceTheRefreshOfAStaleTable() throws Exception {
+    gateway.run(
+        "CREATE TABLE announced (n INT)",
+        "CREATE DYNAMIC TABLE announced_copy TARGET_LAG = '4 minutes' AS FROM announced",
+        "INSERT INTO announced VALUES (1)");
+
+    try (AutoCloseable scheduler = gateway.startScheduler()) {
+      TestingWait.until(
+          "the refresh is expected at half the target lag",
+          () -> gateway.expectedWrites().stream().anyMatch(delay -> delay.toMinutes() == 1));
+    }
+
+    gateway.run("DROP DYNAMIC TABLE announced_copy");
+  }
+
+  @Test
   void shouldApplyOnlyAppendedRowsAcrossACompaction() {
     gateway.run("CREATE TABLE a (g VARCHAR, n INT)", "INSERT INTO a VALUES ('x', 1)");
     create("a_sums", "SELECT g, count(*) AS c, sum(n) AS s FROM a GROUP BY g");

@@ -29,9 +29,14 @@ import io.prometheus.client.CollectorRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -42,6 +47,7 @@ final class TestingDynamicGateway implements AutoCloseable {
   private final TestingRestWarehouse warehouse;
   private final CollectorRegistry metrics = new CollectorRegistry();
   private final EngineNode engine;
+  private final List<Duration> expectedWrites = new CopyOnWriteArrayList<>();
   private WriteServices data;
   private DynamicTables tables;
 
@@ -64,7 +70,7 @@ final class TestingDynamicGateway implements AutoCloseable {
             warehouse.store(),
             new ObjectStoreFileIO(warehouse.store()),
             warehouse.meta(),
-            (sessions, writes) -> commands(disk, uploads, sessions, writes),
+            (sessions, writes) -> commands(disk, uploads, sessions, recording(writes)),
             finished -> {},
             metrics);
     NodeAccess access = NodeAccess.plaintext(TestingRestWarehouse.TOKEN);
@@ -72,6 +78,28 @@ final class TestingDynamicGateway implements AutoCloseable {
         remote
             ? GatewayNode.start(config, dependencies, access, name -> false).engine()
             : EngineNode.start(config, dependencies);
+  }
+
+  private WriteScheduler recording(WriteScheduler writes) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("expectWrite")) {
+            expectedWrites.add((Duration) arguments[1]);
+          }
+          try {
+            return method.invoke(writes, arguments);
+          } catch (InvocationTargetException failed) {
+            throw failed.getCause();
+          }
+        };
+    return (WriteScheduler)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {WriteScheduler.class}, handler);
+  }
+
+  /** Returns the delay of each refresh that the scheduler has announced. */
+  List<Duration> expectedWrites() {
+    return expectedWrites;
   }
 
   private CommandRunner commands(

@@ -28,8 +28,7 @@ final class ChartRunner {
    * @throws WeirException RESULT_TOO_LARGE for such a result, or the query's failure
    */
   static EncodedRows run(QueryGateway gateway, PreparedChart chart, boolean pivot) {
-    QueryRequest query =
-        pivot ? chart.request().withRowsMax(ChartQuery.PIVOT_CELLS_MAX) : chart.request();
+    QueryRequest query = request(chart, pivot);
     QueryHandle result = explained(gateway, chart, () -> gateway.runForJson(query));
     QueryStats stats = result.status().stats();
     if (stats.truncated() && pivot) {
@@ -45,6 +44,11 @@ final class ChartRunner {
         Math.toIntExact(query.rowsMax()),
         totalRows,
         IgnoredFilters.of(chart, result.status()));
+  }
+
+  /** Returns the request that {@link #run} sends. */
+  static QueryRequest request(PreparedChart chart, boolean pivot) {
+    return pivot ? chart.request().withRowsMax(ChartQuery.PIVOT_CELLS_MAX) : chart.request();
   }
 
   /** Runs a step, and explains the failure of a structured query in terms of its source. */

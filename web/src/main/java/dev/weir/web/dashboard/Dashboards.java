@@ -23,6 +23,7 @@ import java.time.InstantSource;
  * @param service lists, reads, stores and deletes dashboards
  * @param loader provides parsed dashboards
  * @param charts serves chart data
+ * @param warmer prepares the cluster of an opened dashboard
  * @param options serves filter options
  * @param drills serves drill-downs
  * @param compiler turns charts into queries
@@ -32,6 +33,7 @@ public record Dashboards(
     DashboardService service,
     DashboardLoader loader,
     ChartDataService charts,
+    DashboardWarmer warmer,
     FilterOptionService options,
     DrillService drills,
     ChartCompiler compiler,
@@ -60,6 +62,7 @@ public record Dashboards(
         new DashboardService(store, compiler),
         loader,
         new ChartDataService(loader, compiler, gateway, dependencies.health()),
+        new DashboardWarmer(loader, compiler, gateway),
         new FilterOptionService(loader, compiler, gateway),
         new DrillService(loader, compiler, gateway, new FieldLister(gateway, catalog)),
         compiler,

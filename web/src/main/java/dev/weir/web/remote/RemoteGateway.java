@@ -11,12 +11,15 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TableUseLog;
+import dev.weir.contracts.query.v1.ExpectRequest;
+import dev.weir.contracts.query.v1.HintResponse;
 import dev.weir.contracts.query.v1.HistoryRequest;
 import dev.weir.contracts.query.v1.QueryDocument;
 import dev.weir.contracts.query.v1.QueryDoorGrpc.QueryDoorBlockingV2Stub;
 import dev.weir.contracts.query.v1.QueryName;
 import dev.weir.contracts.query.v1.StatementRequest;
 import dev.weir.contracts.query.v1.UsesRequest;
+import dev.weir.contracts.query.v1.WarmRequest;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import java.time.Duration;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client that presents all gateways of a warehouse as a single {@link QueryGateway}. Thread-safe.
@@ -36,6 +40,9 @@ public final class RemoteGateway implements QueryGateway {
 
   /** Leaves a gateway time to count the nodes of its clusters. */
   private static final long INSPECT_SECONDS = 5;
+
+  /** Leaves a gateway time to read the metadata of a dashboard's tables. */
+  private static final long WARM_SECONDS = 30;
 
   private final GatewayPods pods;
   private final GatewayFailover failover;
@@ -91,6 +98,50 @@ public final class RemoteGateway implements QueryGateway {
         gateway ->
             GatewayResponses.description(
                 gateway.describe(QueryRequestEncoder.encode(request)).getJson()));
+  }
+
+  @Override
+  public void expectQuery(@Nullable String cluster, Duration delay) {
+    ExpectRequest.Builder request = ExpectRequest.newBuilder().setDelayMillis(delay.toMillis());
+    if (cluster != null) {
+      request.setCluster(cluster);
+    }
+    hint(pods.all(), FIND_SECONDS, gateway -> gateway.expect(request.build()));
+  }
+
+  /** Calls the user's usual gateway, which has the user's cached results. */
+  @Override
+  public void warm(List<QueryRequest> shown, List<QueryRequest> hidden) {
+    if (!shown.isEmpty()) {
+      WarmRequest request =
+          WarmRequest.newBuilder()
+              .addAllShown(shown.stream().map(QueryRequestEncoder::encode).toList())
+              .addAllHidden(hidden.stream().map(QueryRequestEncoder::encode).toList())
+              .build();
+      hint(pods.inOrder(shown.getFirst().caller()), WARM_SECONDS, gateway -> gateway.warm(request));
+    }
+  }
+
+  /** Sends a hint to the first gateway that is reachable and of a release that knows it. */
+  private static void hint(
+      List<QueryDoorBlockingV2Stub> gateways,
+      long seconds,
+      GatewayFailover.Call<HintResponse> call) {
+    for (QueryDoorBlockingV2Stub gateway : gateways) {
+      try {
+        var unused = call.on(gateway.withDeadlineAfter(seconds, TimeUnit.SECONDS));
+        return;
+      } catch (StatusException e) {
+        Status.Code code = e.getStatus().getCode();
+        if (code == Status.Code.DEADLINE_EXCEEDED) {
+          // The gateway may still act on it, and the scheduler must not wait for each in turn.
+          return;
+        }
+        if (code != Status.Code.UNAVAILABLE && code != Status.Code.UNIMPLEMENTED) {
+          throw MetaErrors.fromStatus(e);
+        }
+      }
+    }
   }
 
   /**

@@ -12,9 +12,10 @@ final class ViewAsRequests {
   private static final Pattern READING_POSTS =
       Pattern.compile(
           "/api/v1/(queries(/describe|/warm)?"
+              + "|clusters/[^/]+/wake"
               + "|reporting/(subscribers/check|chart-values)"
               + "|structured-queries/(data|compile|fields|values)"
-              + "|dashboards/[^/]+/(pdf|filters/[^/]+/options"
+              + "|dashboards/[^/]+/(pdf|warm|filters/[^/]+/options"
               + "|charts/[^/]+/(data|csv|excel|preview|drill(/(data|csv|excel))?))"
               + "|notebooks/[^/]+/(dependents|cells/[^/]+/(run|statement)))");
 

@@ -36,6 +36,7 @@ public final class TestingDuckDbGateway implements QueryGateway, AutoCloseable {
   private final DuckDBConnection database;
   private final Map<String, TestingHandle> cache = new ConcurrentHashMap<>();
   private final List<QueryRequest> requests = new ArrayList<>();
+  private final List<List<QueryRequest>> warmed = new ArrayList<>();
   private final AtomicInteger runs = new AtomicInteger();
   private volatile boolean unavailable;
 
@@ -73,6 +74,16 @@ public final class TestingDuckDbGateway implements QueryGateway, AutoCloseable {
   /** Returns the requests passed to {@link #run}, in order. */
   public synchronized List<QueryRequest> requests() {
     return List.copyOf(requests);
+  }
+
+  /** Returns the shown and the hidden queries of each call of {@link #warm}, in order. */
+  public synchronized List<List<QueryRequest>> warmed() {
+    return List.copyOf(warmed);
+  }
+
+  @Override
+  public synchronized void warm(List<QueryRequest> shown, List<QueryRequest> hidden) {
+    warmed.addAll(List.of(shown, hidden));
   }
 
   /** Returns the number of statements that DuckDB executed. */

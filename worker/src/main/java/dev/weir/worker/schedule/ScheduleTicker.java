@@ -1,7 +1,9 @@
 package dev.weir.worker.schedule;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.content.ContentRepository;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.database.schedule.ScheduleRepository;
@@ -34,15 +36,18 @@ final class ScheduleTicker {
   private final ScheduleRepository states;
   private final SnapshotWatch snapshots;
   private final JobQueue queue;
+  private final RunAnnouncer announcer;
 
   /** The states of the scheduled objects, by ID. */
   private final Map<String, ScheduleState> cachedStates = new HashMap<>();
 
-  ScheduleTicker(MetadataDatabase database, SnapshotWatch snapshots, JobQueue queue) {
+  ScheduleTicker(
+      MetadataDatabase database, SnapshotWatch snapshots, JobQueue queue, QueryGateway gateway) {
     this.plans = new SchedulePlanCache(database);
     this.states = new ScheduleRepository(database);
     this.snapshots = snapshots;
     this.queue = queue;
+    this.announcer = new RunAnnouncer(new ContentRepository(database), snapshots, gateway);
   }
 
   /** Clears the cached schedule states, which another leader may have changed. */
@@ -60,6 +65,7 @@ final class ScheduleTicker {
     cachedStates
         .keySet()
         .retainAll(current.stream().map(SchedulePlan::id).collect(Collectors.toSet()));
+    announcer.retain(cachedStates.keySet());
     for (SchedulePlan plan : current) {
       try {
         tick(plan, now, checkTables);
@@ -85,6 +91,9 @@ final class ScheduleTicker {
       return;
     }
     Long due = state.nextEpochMillis();
+    if (due != null && due > now.toEpochMilli()) {
+      announcer.beforeRun(plan, Instant.ofEpochMilli(due), now);
+    }
     if (due != null && due <= now.toEpochMilli()) {
       String job = isBusy(state) ? state.lastJob() : submit(plan, "at " + due);
       saveState(plan, new ScheduleState(plan.definition(), next, state.snapshots(), job));
@@ -132,7 +141,11 @@ final class ScheduleTicker {
                 ContentJobs.arguments(key, plan.id()).toString())
             .withPriority(NewJob.PRIORITY_SCHEDULED)
             .withKey(key.kind().label() + " " + key.slug() + " " + reason);
-    return queue.submit(job).id();
+    String id = queue.submit(job).id();
+    if (plan.timetable() != null) {
+      announcer.afterSubmit(plan);
+    }
+    return id;
   }
 
   private void saveState(SchedulePlan plan, ScheduleState state) {

@@ -1,6 +1,7 @@
 package dev.weir.worker.schedule;
 
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.queue.Coordination;
@@ -42,11 +43,13 @@ public final class Scheduler implements AutoCloseable {
       MetadataDatabase database,
       Coordination coordination,
       MetaServiceBlockingStub meta,
+      QueryGateway gateway,
       MaintenancePlanner maintenance,
       InstantSource clock) {
     this.maintenance = maintenance;
     this.locks = coordination.locks();
-    this.ticker = new ScheduleTicker(database, new SnapshotWatch(meta), coordination.jobs());
+    this.ticker =
+        new ScheduleTicker(database, new SnapshotWatch(meta), coordination.jobs(), gateway);
     this.clock = clock;
     this.task = PeriodicTask.every("scheduler", TICK, this::tick).startNow();
   }

@@ -25,11 +25,16 @@ final class SnapshotWatch {
    * without a snapshot. It changes whenever one of the tables does.
    */
   String fingerprint(SchedulePlan plan) {
+    return fingerprint(plan, plan.after());
+  }
+
+  /** Like {@link #fingerprint(SchedulePlan)}, for other tables. */
+  String fingerprint(SchedulePlan plan, List<String> tables) {
     ResolveRequest.Builder request =
         ResolveRequest.newBuilder()
             .setTenant(plan.key().tenant())
             .setPrincipal(Ids.name(plan.authorId()));
-    plan.after().forEach(table -> request.addNames(name(table)));
+    tables.forEach(table -> request.addNames(name(table)));
     return meta.call(stub -> stub.resolve(request.build())).getRelationsList().stream()
         .filter(Relation::hasSnapshotId)
         .map(relation -> relation.getUuid() + "@" + relation.getSnapshotId())

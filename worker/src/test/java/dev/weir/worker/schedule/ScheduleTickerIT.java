@@ -7,6 +7,10 @@ import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.ResolveRequest;
+import dev.weir.contracts.meta.v1.ResolveResponse;
+import dev.weir.contracts.query.ForwardingQueryGateway;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.content.Authorship;
 import dev.weir.database.content.ContentRepository;
@@ -26,11 +30,15 @@ import dev.weir.queue.JobQueue;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.database.DatabaseCoordination;
 import io.grpc.ManagedChannel;
+import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.stub.StreamObserver;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,6 +62,36 @@ class ScheduleTickerIT {
   /** A channel without a server, because no schedule in this test has table triggers. */
   private final ManagedChannel unconnected = InProcessChannelBuilder.forName("unconnected").build();
 
+  private final TestingGateway gateway = new TestingGateway();
+
+  /** Records the expected queries, and supports no other call. */
+  private static final class TestingGateway extends ForwardingQueryGateway {
+    private final List<String> expected = new ArrayList<>();
+
+    TestingGateway() {
+      super(null);
+    }
+
+    @Override
+    public void expectQuery(@Nullable String cluster, Duration delay) {
+      expected.add(cluster + " in " + delay.toSeconds());
+    }
+  }
+
+  /** Resolves every name to one table. */
+  private static final class TestingMeta extends MetaServiceGrpc.MetaServiceImplBase {
+    private volatile long snapshot;
+
+    @Override
+    public void resolve(ResolveRequest request, StreamObserver<ResolveResponse> client) {
+      client.onNext(
+          ResolveResponse.newBuilder()
+              .addRelations(Relation.newBuilder().setSnapshotId(snapshot))
+              .build());
+      client.onCompleted();
+    }
+  }
+
   @BeforeEach
   void open() {
     database = MetadataDatabase.open(DatabaseConfig.onDisk(folder));
@@ -70,7 +108,7 @@ class ScheduleTickerIT {
 
   private ScheduleTicker ticker() {
     return new ScheduleTicker(
-        database, new SnapshotWatch(MetaServiceGrpc.newBlockingStub(unconnected)), queue);
+        database, new SnapshotWatch(MetaServiceGrpc.newBlockingStub(unconnected)), queue, gateway);
   }
 
   private void store(long version, String schedule) {
@@ -273,5 +311,51 @@ class ScheduleTickerIT {
                 .toString(),
             false,
             Map.of()));
+  }
+
+  @Test
+  void shouldAnnounceARunToTheClusterOfItsQueriesUnlessItsTablesAreUnchanged() throws Exception {
+    // Given an hourly report of a notebook
+    ContentRepository contents = new ContentRepository(database);
+    String metadata = "\"metadata\": {\"namespace\": \"default\", \"name\": \"a\"}";
+    String notebook =
+        """
+        {"kind": "Notebook", %s, "spec": {"computeClusterRef": {"name": "etl"}}}""";
+    String report =
+        """
+        {"kind": "Report", %s, "spec": {%s, "content": {"notebookRef": {"name": "a"}}}}""";
+    ContentKey reportKey = new ContentKey("default", ContentKind.REPORT, "a");
+    for (StoredContent content :
+        List.of(
+            new StoredContent(
+                openSummary(KEY, "A", null, 1, List.of("default.t"), 1, "ada", 1, 1),
+                notebook.formatted(metadata)),
+            new StoredContent(
+                openSummary(reportKey, "A", null, 1, List.of(), 1, "ada", 2, 2),
+                report.formatted(metadata, cron("0 * * * *"))))) {
+      assertThat(contents.insert(content, "ada")).isTrue();
+    }
+    TestingMeta meta = new TestingMeta();
+    Server server = InProcessServerBuilder.forName(folder.toString()).addService(meta).build();
+    ManagedChannel channel = InProcessChannelBuilder.forName(folder.toString()).build();
+    ScheduleTicker ticker =
+        new ScheduleTicker(
+            database, new SnapshotWatch(MetaServiceGrpc.newBlockingStub(channel)), queue, gateway);
+    try {
+      server.start();
+
+      // When the first run approaches
+      List.of(1, 58, 59, 59, 60).forEach(count -> ticker.tick(minute(count), false));
+      assertThat(gateway.expected).containsExactly("etl in 60");
+
+      // When the table changes only shortly before the second
+      ticker.tick(minute(119), false);
+      meta.snapshot++;
+      ticker.tick(minute(119).plusSeconds(30), false);
+      assertThat(gateway.expected).containsExactly("etl in 60", "etl in 30");
+    } finally {
+      channel.shutdownNow();
+      server.shutdownNow();
+    }
   }
 }

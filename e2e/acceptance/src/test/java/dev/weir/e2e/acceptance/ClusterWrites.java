@@ -61,7 +61,6 @@ final class ClusterWrites {
         });
     assertThat(suite.admin.rows(submit(suite, "SELECT 1"))).hasToString("[[1]]");
     assertThat(pods.pods("compute")).noneMatch(ClusterWrites::isOfCluster);
-    List<String> inGateway = writes(pods.pods("gateway").getFirst());
 
     suite.admin.rows(
         submit(
@@ -69,7 +68,6 @@ final class ClusterWrites {
             "CREATE TABLE woken PRIMARY KEY (id) AS SELECT range AS id FROM range(1000000)"));
 
     assertThat(writes(node(pods))).containsExactly("weir_writes_total 1.0");
-    assertThat(writes(pods.pods("gateway").getFirst())).isEqualTo(inGateway);
     assertThat(suite.admin.sql("SELECT count(*) FROM woken")).hasToString("[[1000000]]");
   }
 

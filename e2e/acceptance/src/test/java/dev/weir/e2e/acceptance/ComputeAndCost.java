@@ -74,6 +74,13 @@ final class ComputeAndCost {
     apply(suite, "Unused");
     assertThat(suite.target.get("dashboard", "costed").at("/status/cost/queries").asText())
         .isEqualTo("0");
+    // Neither hint runs a query of the dashboard, so its usage below is that of one chart.
+    String opened = "{\"shown\": {\"total\": {}}}";
+    assertThat(suite.admin.send("POST", "/api/v1/dashboards/costed/warm", opened).statusCode())
+        .isEqualTo(204);
+    assertThat(suite.admin.send("POST", "/api/v1/clusters/default/wake", "{}").statusCode())
+        .isEqualTo(204);
+
     JsonNode chart = suite.admin.call("POST", "/api/v1/dashboards/costed/charts/total/data", "{}");
     double cpuSeconds = chart.at("/stats/cpuMicros").asLong() / 1e6;
 

@@ -13,7 +13,9 @@ import dev.weir.engine.write.apply.ChangeApplier;
 import dev.weir.engine.write.file.WriteResult;
 import dev.weir.engine.write.maintenance.Compaction;
 import dev.weir.engine.write.table.TableAccess;
+import java.time.Duration;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.jspecify.annotations.Nullable;
 
 /** Submits writes to the {@link WriteScheduler}, and waits for their results. Thread-safe. */
 public final class ScheduledWrites {
@@ -55,6 +57,11 @@ public final class ScheduledWrites {
       throws InterruptedException {
     TableIdentifier table = RefreshTask.tableOf(task.definition());
     return schedule(task.toCommand(), table, false, context, progress).result();
+  }
+
+  /** Resumes a cluster in time for a refresh; see {@link WriteScheduler#expectWrite}. */
+  public void expectRefresh(@Nullable String cluster, Duration delay) {
+    scheduler.expectWrite(cluster, delay);
   }
 
   /**

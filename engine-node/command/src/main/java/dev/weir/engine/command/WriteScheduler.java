@@ -3,6 +3,7 @@ package dev.weir.engine.command;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.session.QueryContext;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,9 @@ public interface WriteScheduler {
   default boolean needsNode(@Nullable String cluster) {
     return false;
   }
+
+  /** See {@link dev.weir.contracts.query.QueryGateway#expectQuery}. */
+  default void expectWrite(@Nullable String cluster, Duration delay) {}
 
   /**
    * Runs a write to completion.

@@ -2,6 +2,7 @@ package dev.weir.engine.gateway;
 
 import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.DemandSnapshot;
+import dev.weir.engine.task.ExpectedDemand;
 import dev.weir.engine.task.StatementRunner;
 import java.util.function.IntSupplier;
 
@@ -12,9 +13,20 @@ import java.util.function.IntSupplier;
  * @param admission limits the cluster's concurrent queries
  * @param runner executes the cluster's queries, unless its engine is Trino
  * @param nodes supplies the number of nodes that accept queries
+ * @param expected the queries that have not arrived yet
  */
 public record Cluster(
-    String name, AdmissionController admission, StatementRunner runner, IntSupplier nodes) {
+    String name,
+    AdmissionController admission,
+    StatementRunner runner,
+    IntSupplier nodes,
+    ExpectedDemand expected) {
+
+  /** Creates a cluster that expects no query yet. */
+  public Cluster(
+      String name, AdmissionController admission, StatementRunner runner, IntSupplier nodes) {
+    this(name, admission, runner, nodes, new ExpectedDemand(System::nanoTime));
+  }
 
   /** Returns the current demand on the cluster. */
   public DemandSnapshot demand() {

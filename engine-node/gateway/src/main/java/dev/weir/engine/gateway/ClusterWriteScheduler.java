@@ -65,6 +65,11 @@ public final class ClusterWriteScheduler implements WriteScheduler {
     return clusters.hasRemoteNodes() && !definitions.limits(definitions.resolve(cluster)).isTrino();
   }
 
+  @Override
+  public void expectWrite(@Nullable String cluster, Duration delay) {
+    clusters.expectQuery(cluster, delay);
+  }
+
   /** Writes in the gateway, in a slot of the Trino cluster that runs the write's query. */
   private WriteOutcome runWithTrino(QueryContext context, Progress progress, LocalWrite local)
       throws InterruptedException {

@@ -2,6 +2,7 @@ package dev.weir.engine.gateway;
 
 import dev.weir.contracts.query.CacheUsage;
 import dev.weir.engine.task.AdmissionController;
+import java.time.Duration;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,11 @@ public interface Clusters extends AutoCloseable {
   /** Like {@link #find}, with a queue and a runner that need no node and add no demand. */
   default Cluster findForHealthCheck(@Nullable String name) {
     return find(name);
+  }
+
+  /** Implements {@link dev.weir.contracts.query.QueryGateway#expectQuery}. */
+  default void expectQuery(@Nullable String name, Duration delay) {
+    String unused = definitions().resolve(name);
   }
 
   /** Returns the runner for the clusters whose engine is Trino. */

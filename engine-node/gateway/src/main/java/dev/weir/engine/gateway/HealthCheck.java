@@ -1,5 +1,6 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.syntax.Expr;
@@ -45,6 +46,14 @@ final class HealthCheck {
       Set.of("BIGINT", "BOOLEAN", "INT", "INTEGER", "SMALLINT", "TEXT", "VARCHAR");
 
   private HealthCheck() {}
+
+  /**
+   * Returns whether the gateway may answer a request itself. No driver bypasses the result cache,
+   * and a caller who does wants the cluster to run the query.
+   */
+  static boolean isPossible(Clusters clusters, QueryRequest request) {
+    return clusters.hasRemoteNodes() && request.useCache();
+  }
 
   /** Returns whether a query is a health check. A query in Trino's dialect never is. */
   static boolean matches(ParsedStatement statement) {

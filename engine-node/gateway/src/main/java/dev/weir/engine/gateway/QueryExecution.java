@@ -9,6 +9,7 @@ import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.Descriptor;
+import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.result.BatchSink;
@@ -82,7 +83,7 @@ final class QueryExecution implements AutoCloseable {
     query.canceller().check();
     query.moveTo(QueryState.PLANNING);
     Caller caller = query.context().caller();
-    switch (parse(query.context().request().sql(), query.limits().isTrino())) {
+    switch (parse(query.context().request(), query.limits().isTrino())) {
       case StatementCache.CommandStatement(Command command) -> {
         Descriptor statement = command.descriptor();
         query.parsed(statement);
@@ -137,18 +138,27 @@ final class QueryExecution implements AutoCloseable {
 
   /** Describes a statement's result from table schemas alone, without reading data files. */
   StatementDescription describe(QueryContext context, ClusterLimits limits) {
-    return switch (parse(context.request().sql(), limits.isTrino())) {
+    return switch (parse(context.request(), limits.isTrino())) {
       case StatementCache.CommandStatement(Command command) ->
           limits.isTrino()
               ? describeOnTrino(context, limits, command)
               : commandExecution.describe(context, command);
       case StatementCache.QueryStatement(ParsedStatement query) -> {
         commandExecution.beforeDescribe(context, Descriptor.QUERY);
-        yield limits.isTrino() && !selects.runsInGateway(query)
+        yield limits.isTrino() && !selects.runsInGateway(context, query)
             ? new TrinoDescriber(sessions, clusters).describe(context, limits, query)
             : selects.describe(context, query);
       }
     };
+  }
+
+  /** Returns the part of its cluster that a query would need; nothing for any other statement. */
+  ClusterWarmer.Need needOf(QueryContext context, ClusterLimits limits) {
+    return parse(context.request(), limits.isTrino())
+                instanceof StatementCache.QueryStatement(ParsedStatement query)
+            && query.mode() == Dialect.Mode.RUN
+        ? selects.needOf(context, limits, query)
+        : ClusterWarmer.Need.NOTHING;
   }
 
   private StatementDescription describeOnTrino(
@@ -163,11 +173,12 @@ final class QueryExecution implements AutoCloseable {
   }
 
   private StatementCache.Statement parse(QueryRequest request) {
-    return parse(request.sql(), clusters.definitions().isTrino(request.cluster()));
+    return parse(request, clusters.definitions().isTrino(request.cluster()));
   }
 
-  private StatementCache.Statement parse(String sql, boolean trino) {
-    if (trino && clusters.hasRemoteNodes() && HealthCheck.matchesOnTrino(sql)) {
+  private StatementCache.Statement parse(QueryRequest request, boolean trino) {
+    String sql = request.sql();
+    if (trino && HealthCheck.isPossible(clusters, request) && HealthCheck.matchesOnTrino(sql)) {
       return statements.load(HealthCheck.TRINO_EQUIVALENT);
     }
     return trino

@@ -64,7 +64,7 @@ final class SelectExecution {
     if (statement.mode() == Dialect.Mode.RUN) {
       query.use().recordReads(resolution);
     }
-    if (query.limits().isTrino() && !runsInGateway(statement)) {
+    if (query.limits().isTrino() && !runsInGateway(context, statement)) {
       int unused = clusters.trino().client().check(context, statement, resolution);
     }
     long rowsMax = rowsMax(context, sink != null);
@@ -126,7 +126,9 @@ final class SelectExecution {
       throws NodeLostException {
     String name = task.context().request().cluster();
     Cluster cluster =
-        runsInGateway(task.statement()) ? clusters.findForHealthCheck(name) : clusters.find(name);
+        runsInGateway(task.context(), task.statement())
+            ? clusters.findForHealthCheck(name)
+            : clusters.find(name);
     try (AdmissionController.Permit permit =
         QueryWaits.admit(query, cluster.admission(), sink == null ? key : null)) {
       ResultCache.Entry cachedMeanwhile = key == null ? null : cache.find(key);
@@ -169,8 +171,8 @@ final class SelectExecution {
   }
 
   /** Returns whether a query is a health check, which must neither start nor retain a node. */
-  boolean runsInGateway(ParsedStatement statement) {
-    return clusters.hasRemoteNodes() && HealthCheck.matches(statement);
+  boolean runsInGateway(QueryContext context, ParsedStatement statement) {
+    return HealthCheck.isPossible(clusters, context.request()) && HealthCheck.matches(statement);
   }
 
   private boolean isCacheable(
@@ -220,7 +222,7 @@ final class SelectExecution {
     // limits of its latest task, so stale limits would undo a change.
     ClusterLimits limits = clusters.definitions().limits(cluster.name());
     LimitErrors.checkEngine(limits, query.limits().isTrino());
-    boolean inGateway = runsInGateway(task.statement());
+    boolean inGateway = runsInGateway(task.context(), task.statement());
     QueryAttempt run =
         new QueryAttempt(
             query,
@@ -260,6 +262,25 @@ final class SelectExecution {
     long limit = streamed ? 0 : config.result().rowsMax();
     long requested = context.request().rowsMax();
     return requested <= 0 ? limit : limit == 0 ? requested : Math.min(requested, limit);
+  }
+
+  /** Resolves and authorizes a query, and returns the part of its cluster that it would need. */
+  ClusterWarmer.Need needOf(QueryContext context, ClusterLimits limits, ParsedStatement statement) {
+    Resolution resolution = sessions.resolve(context, statement);
+    ResultCache.Entry cached =
+        cache.isEnabled() && isCacheable(context, statement, resolution)
+            ? cache.load(
+                ResultKey.of(statement, context, limits, resolution, rowsMax(context, false)))
+            : null;
+    if (cached != null) {
+      cached.result().close();
+    }
+    if (cached != null || runsInGateway(context, statement)) {
+      return ClusterWarmer.Need.NOTHING;
+    }
+    return limits.isTrino() || resolution.readsExternal() || resolution.tables().isEmpty()
+        ? ClusterWarmer.Need.NODE
+        : ClusterWarmer.Need.DATA_FILES;
   }
 
   StatementDescription describe(QueryContext context, ParsedStatement statement) {

@@ -51,6 +51,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   private final Clusters clusters;
   private final QueryLifecycle lifecycle;
   private final GatewayInspector inspector;
+  private final ClusterWarmer warmer;
   private final PeriodicTask progress;
   private final ScheduledThreadPoolExecutor timer;
   private final ThreadPoolExecutor workers;
@@ -96,6 +97,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
         new QueryLifecycle(
             execution, registry, statements, clusters.definitions(), finished, metrics, timer);
     this.inspector = new GatewayInspector(clusters, registry);
+    this.warmer = new ClusterWarmer(clusters, this::needOf, this::run);
     metrics.watch(inspector::demand);
     // One thread per running or queued query. The executor has no queue, so that all queuing
     // happens in admission control, which is fair.
@@ -210,6 +212,21 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     return execution.describe(lifecycle.context(numbered(request), limits), limits);
   }
 
+  @Override
+  public void expectQuery(@Nullable String cluster, Duration delay) {
+    clusters.expectQuery(cluster, delay);
+  }
+
+  @Override
+  public void warm(List<QueryRequest> shown, List<QueryRequest> hidden) {
+    warmer.warm(shown, hidden);
+  }
+
+  private ClusterWarmer.Need needOf(QueryRequest request) {
+    ClusterLimits limits = lifecycle.validate(request);
+    return execution.needOf(lifecycle.context(numbered(request), limits), limits);
+  }
+
   private static QueryRequest numbered(QueryRequest request) {
     return NamedParameters.of(request.sql()).applyTo(request);
   }
@@ -267,6 +284,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   /** Aborts running statements and releases all results. */
   @Override
   public void close() {
+    warmer.close();
     abortRunning();
     workers.shutdown();
     try {

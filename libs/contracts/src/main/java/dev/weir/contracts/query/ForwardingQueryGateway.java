@@ -1,8 +1,10 @@
 package dev.weir.contracts.query;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The base of gateway decorators: forwards every call that a subclass does not override. */
 public abstract class ForwardingQueryGateway implements QueryGateway {
@@ -35,6 +37,16 @@ public abstract class ForwardingQueryGateway implements QueryGateway {
   @Override
   public StatementDescription describe(QueryRequest request) {
     return delegate.describe(request);
+  }
+
+  @Override
+  public void expectQuery(@Nullable String cluster, Duration delay) {
+    delegate.expectQuery(cluster, delay);
+  }
+
+  @Override
+  public void warm(List<QueryRequest> shown, List<QueryRequest> hidden) {
+    delegate.warm(shown, hidden);
   }
 
   @Override

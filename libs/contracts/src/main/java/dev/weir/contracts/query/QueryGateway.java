@@ -2,9 +2,11 @@ package dev.weir.contracts.query;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entry point for SQL. Every component submits its queries here, so that authorization,
@@ -58,6 +60,25 @@ public interface QueryGateway {
    * @throws WeirException for the failures of {@link #run} that can be detected before execution
    */
   StatementDescription describe(QueryRequest request);
+
+  /**
+   * Resumes a cluster in time for a query, and counts it as busy until then. This is a hint: it has
+   * no effect in standalone mode, if no gateway responds, or if the delay exceeds two minutes.
+   *
+   * @param cluster null for the default cluster
+   * @param delay the time until the query
+   * @throws WeirException BAD_REQUEST if the cluster does not exist
+   */
+  default void expectQuery(@Nullable String cluster, Duration delay) {}
+
+  /**
+   * If a shown query is authorized and has no cached result, resumes its cluster and prefetches the
+   * data files of all such queries in the background. This is a hint, like {@link #expectQuery}.
+   *
+   * @param shown the queries that one user is about to run on one cluster
+   * @param hidden further queries that the user may run there later
+   */
+  default void warm(List<QueryRequest> shown, List<QueryRequest> hidden) {}
 
   /** Returns the query with this ID if {@code caller} owns it or is an administrator. */
   Optional<QueryHandle> find(String queryId, Caller caller);

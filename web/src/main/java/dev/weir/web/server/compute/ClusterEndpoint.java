@@ -6,11 +6,14 @@ import dev.weir.web.console.ClusterService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** REST endpoint for the ComputeClusters on which statements can run. */
@@ -31,5 +34,16 @@ public class ClusterEndpoint {
   @Operation(operationId = "listClusters", summary = "Lists the ComputeClusters, sorted by name")
   public List<ClusterSummary> list() {
     return clusters.list();
+  }
+
+  /** Resumes an idle cluster. */
+  @POST
+  @Path("/{name}/wake")
+  @Operation(
+      operationId = "wakeCluster",
+      summary = "Resumes an autoscaled ComputeCluster as a query would, without waiting for it")
+  @APIResponse(responseCode = "204", description = "The request was accepted")
+  public void wake(@PathParam("name") String name) {
+    clusters.wake(name);
   }
 }

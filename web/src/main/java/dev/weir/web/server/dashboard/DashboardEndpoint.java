@@ -10,11 +10,13 @@ import dev.weir.web.api.dashboard.DashboardResponse;
 import dev.weir.web.api.dashboard.DashboardSummary;
 import dev.weir.web.api.dashboard.FilterOptions;
 import dev.weir.web.api.dashboard.RowsResponse;
+import dev.weir.web.api.dashboard.WarmDashboardRequest;
 import dev.weir.web.api.sharing.GuestEntry;
 import dev.weir.web.api.sharing.GuestRequest;
 import dev.weir.web.api.sharing.GuestResponse;
 import dev.weir.web.dashboard.ChartDataService;
 import dev.weir.web.dashboard.DashboardService;
+import dev.weir.web.dashboard.DashboardWarmer;
 import dev.weir.web.dashboard.FilterOptionService;
 import dev.weir.web.dashboard.ThumbnailService;
 import dev.weir.web.embed.GuestService;
@@ -60,6 +62,7 @@ import org.jspecify.annotations.Nullable;
 public class DashboardEndpoint {
   private final DashboardService dashboards;
   private final ChartDataService charts;
+  private final DashboardWarmer warmer;
   private final FilterOptionService options;
   private final GuestService guests;
   private final ThumbnailService thumbnails;
@@ -69,6 +72,7 @@ public class DashboardEndpoint {
     this.costs = costs;
     this.dashboards = content.dashboards().service();
     this.charts = content.dashboards().charts();
+    this.warmer = content.dashboards().warmer();
     this.options = content.dashboards().options();
     this.guests = access.guests();
     this.thumbnails = content.thumbnails();
@@ -137,6 +141,24 @@ public class DashboardEndpoint {
               content = @Content(schema = @Schema(ref = "#/components/schemas/Dashboard")))
           String resource) {
     dashboards.check(Callers.of(request), slug, resource);
+  }
+
+  /** Prepares the cluster of a dashboard that a user has opened. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Path("/{slug}/warm")
+  @Operation(
+      operationId = "warmDashboard",
+      summary =
+          "If a shown chart has no cached result, resumes the dashboard's cluster and prefetches "
+              + "the data of the shown and hidden charts")
+  @APIResponse(responseCode = "204", description = "The request was accepted")
+  public void warm(
+      @Context ContainerRequestContext request,
+      @PathParam("slug") String slug,
+      @RequestBody(required = true) @Nullable WarmDashboardRequest charts) {
+    warmer.warm(
+        Callers.of(request), slug, charts == null ? new WarmDashboardRequest(null, null) : charts);
   }
 
   /** Deletes a dashboard. */

@@ -37,6 +37,11 @@ public final class RemoteClusters implements Clusters {
   /** How long channels to the nodes of a deleted cluster stay open after its last query. */
   private static final Duration DELETED_IDLE_MAX = Duration.ofMinutes(1);
 
+  /** How long before an expected query its cluster is resumed: a start, with a margin. */
+  private static final Duration NATIVE_STARTUP = Duration.ofSeconds(10);
+
+  private static final Duration TRINO_STARTUP = Duration.ofMinutes(1);
+
   private record Remote(Cluster cluster, ComputeNodePool nodes) {}
 
   private final MetaServiceBlockingStub meta;
@@ -125,6 +130,13 @@ public final class RemoteClusters implements Clusters {
     }
     remote.cluster().admission().capacityChanged();
     return remote.cluster();
+  }
+
+  @Override
+  public void expectQuery(@Nullable String name, Duration delay) {
+    Cluster cluster = clusters.computeIfAbsent(definitions.resolve(name), this::open).cluster();
+    boolean isTrino = definitions.limits(cluster.name()).isTrino();
+    cluster.expected().add(delay, isTrino ? TRINO_STARTUP : NATIVE_STARTUP);
   }
 
   @Override

@@ -17,6 +17,8 @@ import dev.weir.contracts.query.v1.CallerName;
 import dev.weir.contracts.query.v1.CancelResponse;
 import dev.weir.contracts.query.v1.Chunk;
 import dev.weir.contracts.query.v1.DescriptionDocument;
+import dev.weir.contracts.query.v1.ExpectRequest;
+import dev.weir.contracts.query.v1.HintResponse;
 import dev.weir.contracts.query.v1.HistoryDocument;
 import dev.weir.contracts.query.v1.HistoryRequest;
 import dev.weir.contracts.query.v1.LoadHead;
@@ -31,10 +33,12 @@ import dev.weir.contracts.query.v1.RowsRequest;
 import dev.weir.contracts.query.v1.StatementRequest;
 import dev.weir.contracts.query.v1.UsesDocument;
 import dev.weir.contracts.query.v1.UsesRequest;
+import dev.weir.contracts.query.v1.WarmRequest;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -106,6 +110,30 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
             DescriptionDocument.newBuilder()
                 .setJson(json(gateway.describe(QueryRequestDecoder.request(request))))
                 .build());
+  }
+
+  @Override
+  public void expect(ExpectRequest request, StreamObserver<HintResponse> client) {
+    accept(
+        client,
+        () -> {
+          gateway.expectQuery(
+              request.hasCluster() ? request.getCluster() : null,
+              Duration.ofMillis(request.getDelayMillis()));
+          return HintResponse.getDefaultInstance();
+        });
+  }
+
+  @Override
+  public void warm(WarmRequest request, StreamObserver<HintResponse> client) {
+    accept(
+        client,
+        () -> {
+          gateway.warm(
+              request.getShownList().stream().map(QueryRequestDecoder::request).toList(),
+              request.getHiddenList().stream().map(QueryRequestDecoder::request).toList());
+          return HintResponse.getDefaultInstance();
+        });
   }
 
   @Override

@@ -13,9 +13,19 @@ import java.time.Duration;
  */
 record ClusterLoad(DemandSnapshot demand, Duration idle, boolean used) {
 
+  /** An expected query counts as queued while there is no other, which every autoscaler acts on. */
   static ClusterLoad of(Cluster cluster) {
+    DemandSnapshot demand = cluster.demand();
+    Duration idle = cluster.admission().idle();
+    Duration sinceExpected = cluster.expected().idle().orElse(null);
+    if (sinceExpected == null) {
+      return new ClusterLoad(demand, idle, cluster.admission().isUsed());
+    }
+    boolean waiting = sinceExpected.isZero() && demand.queued() + demand.running() == 0;
     return new ClusterLoad(
-        cluster.demand(), cluster.admission().idle(), cluster.admission().isUsed());
+        waiting ? new DemandSnapshot(demand.cluster(), 1, 0, 0, demand.nodes()) : demand,
+        idle.compareTo(sinceExpected) < 0 ? idle : sinceExpected,
+        true);
   }
 
   /** Returns the number of running and queued queries. */

@@ -143,6 +143,8 @@ final class RefreshLoop {
               new RefreshPass.Request(
                   definition, null, true, context, (rows, bytes, percent) -> {}));
       metrics.observe(definition, store.loadStatus(definition.id()).value());
+    } else if (since.isPresent() && !definition.schedule().suspended()) {
+      runner.expect(definition, untilDue(definition, status));
     }
   }
 
@@ -163,12 +165,16 @@ final class RefreshLoop {
     return times.build().min();
   }
 
-  /** Aims to finish at half the target lag, which leaves time for the checks and for variation. */
   private static boolean isDue(DynamicTableDefinition definition, DynamicTableStatus status) {
+    return status.failure() != null || !untilDue(definition, status).isPositive();
+  }
+
+  /** Aims to finish at half the target lag, which leaves time for the checks and for variation. */
+  private static Duration untilDue(DynamicTableDefinition definition, DynamicTableStatus status) {
     long expectedMillis = status.lastRefresh() == null ? 0 : status.lastRefresh().durationMillis();
-    double lagMillis = status.lagSeconds(System.currentTimeMillis()) * 1000;
-    return status.failure() != null
-        || lagMillis + expectedMillis >= definition.schedule().targetLagMillis() / 2.0;
+    long lagMillis = Math.round(status.lagSeconds(System.currentTimeMillis()) * 1000);
+    return Duration.ofMillis(
+        definition.schedule().targetLagMillis() / 2 - lagMillis - expectedMillis);
   }
 
   private static boolean isTableOf(

@@ -139,4 +139,9 @@ final class RefreshRunner {
     return (long)
         Math.min(BACKOFF_MAX.toMillis(), Math.scalb((double) BACKOFF_MIN.toMillis(), attempts - 1));
   }
+
+  /** Resumes a table's cluster in time for a refresh that starts after a delay. */
+  void expect(DynamicTableDefinition definition, Duration delay) {
+    writes.expectRefresh(definition.schedule().cluster(), delay);
+  }
 }

@@ -1,0 +1,122 @@
+package dev.weir.worker.schedule;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.database.content.ContentReferences;
+import dev.weir.database.content.ContentRepository;
+import dev.weir.database.content.Referrer;
+import dev.weir.database.content.StoredContent;
+import dev.weir.database.identity.ContentKind;
+import dev.weir.database.identity.ContentName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Announces scheduled runs to the gateway, which resumes their clusters in time. A run whose tables
+ * and definition are unchanged since the previous run is not announced, because its results are
+ * probably cached. Not thread-safe.
+ */
+final class RunAnnouncer {
+  private static final Logger LOG = LoggerFactory.getLogger(RunAnnouncer.class);
+
+  /** How early a run is announced; enough for the engine that starts slowest. */
+  private static final Duration NOTICE = Duration.ofMinutes(1);
+
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(15);
+
+  /** The state that determines the results of a run. */
+  private record Inputs(@Nullable String cluster, String resource, String snapshots) {}
+
+  private final ContentRepository contents;
+  private final SnapshotWatch snapshots;
+  private final QueryGateway gateway;
+
+  // Both maps are keyed by the ID of the scheduled object.
+  private final Map<String, Integer> lastInputs = new HashMap<>();
+  private final Map<String, Instant> nextChecks = new HashMap<>();
+
+  RunAnnouncer(ContentRepository contents, SnapshotWatch snapshots, QueryGateway gateway) {
+    this.contents = contents;
+    this.snapshots = snapshots;
+    this.gateway = gateway;
+  }
+
+  /** Forgets all objects but those with the given IDs. */
+  void retain(Set<String> ids) {
+    lastInputs.keySet().retainAll(ids);
+    nextChecks.keySet().retainAll(ids);
+  }
+
+  /** Announces a run if it is near and will need its cluster. */
+  void beforeRun(SchedulePlan plan, Instant due, Instant now) {
+    Duration delay = Duration.between(now, due);
+    if (delay.compareTo(NOTICE) > 0 || now.isBefore(nextChecks.getOrDefault(plan.id(), now))) {
+      return;
+    }
+    nextChecks.put(plan.id(), now.plus(CHECK_INTERVAL));
+    attempt(
+        plan,
+        inputs -> {
+          if (!Objects.equals(lastInputs.get(plan.id()), inputs.hashCode())) {
+            gateway.expectQuery(inputs.cluster(), delay);
+          }
+        });
+  }
+
+  /** Records the inputs of a run that was just submitted. */
+  void afterSubmit(SchedulePlan plan) {
+    attempt(plan, inputs -> lastInputs.put(plan.id(), inputs.hashCode()));
+  }
+
+  private void attempt(SchedulePlan plan, Consumer<Inputs> action) {
+    try {
+      contents
+          .find(plan.key())
+          .flatMap(this::findSource)
+          .map(source -> inputsOf(plan, source))
+          .filter(inputs -> !inputs.snapshots().isEmpty())
+          .ifPresent(action);
+    } catch (WeirException e) {
+      // The run reports the same failure, or resumes the cluster itself.
+      LOG.debug("cannot announce a scheduled run: object={} code={}", plan.label(), e.code());
+    }
+  }
+
+  /** Returns the object that defines the queries: that of a report's reference, or the same. */
+  private Optional<StoredContent> findSource(StoredContent scheduled) {
+    if (scheduled.key().kind() != ContentKind.REPORT) {
+      return Optional.of(scheduled);
+    }
+    ContentName name = ContentName.listIn(tree(scheduled)).stream().findFirst().orElse(null);
+    return name == null
+        ? Optional.of(scheduled)
+        : new ContentReferences(contents)
+            .find(Referrer.of(scheduled.summary()), name)
+            .flatMap(summary -> contents.find(summary.key()));
+  }
+
+  private Inputs inputsOf(SchedulePlan plan, StoredContent source) {
+    List<String> tables = source.summary().relations();
+    return new Inputs(
+        tree(source).at("/spec/computeClusterRef/name").textValue(),
+        source.resource(),
+        tables.isEmpty() ? "" : snapshots.fingerprint(plan, tables));
+  }
+
+  private static JsonNode tree(StoredContent stored) {
+    return InternalJson.readTree(JsonMappers.LENIENT, stored.resource());
+  }
+}
