@@ -38,7 +38,7 @@ final class RunAnnouncer {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(15);
 
   /** The state that determines the results of a run. */
-  private record Inputs(@Nullable String cluster, String resource, String snapshots) {}
+  private record Inputs(@Nullable String cluster, String resource, List<Long> snapshots) {}
 
   private final ContentRepository contents;
   private final SnapshotWatch snapshots;
@@ -113,7 +113,7 @@ final class RunAnnouncer {
     return new Inputs(
         tree(source).at("/spec/computeClusterRef/name").textValue(),
         source.resource(),
-        tables.isEmpty() ? "" : snapshots.fingerprint(plan, tables));
+        tables.isEmpty() ? List.of() : snapshots.loadSnapshots(plan, tables));
   }
 
   private static JsonNode tree(StoredContent stored) {

@@ -25,16 +25,11 @@ final class SnapshotWatch {
    * without a snapshot. It changes whenever one of the tables does.
    */
   String fingerprint(SchedulePlan plan) {
-    return fingerprint(plan, plan.after());
-  }
-
-  /** Like {@link #fingerprint(SchedulePlan)}, for other tables. */
-  String fingerprint(SchedulePlan plan, List<String> tables) {
     ResolveRequest.Builder request =
         ResolveRequest.newBuilder()
             .setTenant(plan.key().tenant())
             .setPrincipal(Ids.name(plan.authorId()));
-    tables.forEach(table -> request.addNames(name(table)));
+    plan.after().forEach(table -> request.addNames(name(table)));
     return meta.call(stub -> stub.resolve(request.build())).getRelationsList().stream()
         .filter(Relation::hasSnapshotId)
         .map(relation -> relation.getUuid() + "@" + relation.getSnapshotId())
@@ -48,5 +43,21 @@ final class SnapshotWatch {
         .addAllNamespace(namespace.isEmpty() ? List.of(DEFAULT_NAMESPACE) : namespace)
         .setName(levels.getLast())
         .build();
+  }
+
+  /**
+   * Loads the current snapshot IDs of tables, as a plan's author, skipping those that have none.
+   */
+  List<Long> loadSnapshots(SchedulePlan plan, List<String> tables) {
+    ResolveRequest request =
+        ResolveRequest.newBuilder()
+            .setTenant(plan.key().tenant())
+            .setPrincipal(Ids.name(plan.authorId()))
+            .addAllNames(tables.stream().map(SnapshotWatch::name).toList())
+            .build();
+    return meta.call(service -> service.resolve(request)).getRelationsList().stream()
+        .filter(Relation::hasSnapshotId)
+        .map(Relation::getSnapshotId)
+        .toList();
   }
 }
