@@ -101,4 +101,20 @@ final class SnapshotWatch {
         .setName(levels.getLast())
         .build();
   }
+
+  /**
+   * Loads the current snapshot IDs of tables, as a plan's author, skipping those that have none.
+   */
+  List<Long> loadSnapshots(SchedulePlan plan, List<String> tables) {
+    ResolveRequest request =
+        ResolveRequest.newBuilder()
+            .setTenant(plan.key().tenant())
+            .setPrincipal(Ids.name(plan.authorId()))
+            .addAllNames(tables.stream().map(SnapshotWatch::name).toList())
+            .build();
+    return meta.call(service -> service.resolve(request)).getRelationsList().stream()
+        .filter(Relation::hasSnapshotId)
+        .map(Relation::getSnapshotId)
+        .toList();
+  }
 }

@@ -3,6 +3,7 @@ package dev.weir.engine.command;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.session.QueryContext;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,20 @@ public interface WriteScheduler {
      */
     WriteOutcome run(@Nullable ClusterDefinition cluster) throws InterruptedException;
   }
+
+  /**
+   * Returns whether a planned write would run on a node of a native cluster, and so start or retain
+   * that node.
+   *
+   * @param cluster null for the default cluster
+   * @throws dev.weir.contracts.error.WeirException BAD_REQUEST if the cluster does not exist
+   */
+  default boolean needsNode(@Nullable String cluster) {
+    return false;
+  }
+
+  /** See {@link dev.weir.contracts.query.QueryGateway#expectQuery}. */
+  default void expectWrite(@Nullable String cluster, Duration delay) {}
 
   /**
    * Runs a write to completion.

@@ -64,7 +64,7 @@ final class SelectExecution {
     if (statement.mode() == Dialect.Mode.RUN) {
       query.use().recordReads(resolution);
     }
-    if (query.limits().isTrino()) {
+    if (query.limits().isTrino() && !runsInGateway(context, statement)) {
       int unused = clusters.trino().client().check(context, statement, resolution);
     }
     long rowsMax = rowsMax(context, sink != null);
@@ -124,7 +124,11 @@ final class SelectExecution {
       long rowsMax,
       @Nullable ResultKey key)
       throws NodeLostException {
-    Cluster cluster = clusters.find(task.context().request().cluster());
+    String name = task.context().request().cluster();
+    Cluster cluster =
+        runsInGateway(task.context(), task.statement())
+            ? clusters.findForHealthCheck(name)
+            : clusters.find(name);
     try (AdmissionController.Permit permit =
         QueryWaits.admit(query, cluster.admission(), sink == null ? key : null)) {
       ResultCache.Entry cachedMeanwhile = key == null ? null : cache.find(key);
@@ -164,6 +168,11 @@ final class SelectExecution {
           "Check the cluster's status and the logs of its nodes.",
           e);
     }
+  }
+
+  /** Returns whether a query is a health check, which must neither start nor retain a node. */
+  boolean runsInGateway(QueryContext context, ParsedStatement statement) {
+    return HealthCheck.isPossible(clusters, context.request()) && HealthCheck.matches(statement);
   }
 
   private boolean isCacheable(
@@ -213,11 +222,12 @@ final class SelectExecution {
     // limits of its latest task, so stale limits would undo a change.
     ClusterLimits limits = clusters.definitions().limits(cluster.name());
     LimitErrors.checkEngine(limits, query.limits().isTrino());
+    boolean inGateway = runsInGateway(task.context(), task.statement());
     QueryAttempt run =
         new QueryAttempt(
             query,
-            limits.isTrino() ? clusters.trino() : cluster.runner(),
-            task.withCluster(limits.definition()),
+            limits.isTrino() && !inGateway ? clusters.trino() : cluster.runner(),
+            task.withCluster(inGateway ? null : limits.definition()),
             rowsMax,
             config.statement().columnsMax());
     try {
@@ -252,6 +262,25 @@ final class SelectExecution {
     long limit = streamed ? 0 : config.result().rowsMax();
     long requested = context.request().rowsMax();
     return requested <= 0 ? limit : limit == 0 ? requested : Math.min(requested, limit);
+  }
+
+  /** Resolves and authorizes a query, and returns the part of its cluster that it would need. */
+  ClusterWarmer.Need needOf(QueryContext context, ClusterLimits limits, ParsedStatement statement) {
+    Resolution resolution = sessions.resolve(context, statement);
+    ResultCache.Entry cached =
+        cache.isEnabled() && isCacheable(context, statement, resolution)
+            ? cache.load(
+                ResultKey.of(statement, context, limits, resolution, rowsMax(context, false)))
+            : null;
+    if (cached != null) {
+      cached.result().close();
+    }
+    if (cached != null || runsInGateway(context, statement)) {
+      return ClusterWarmer.Need.NOTHING;
+    }
+    return limits.isTrino() || resolution.readsExternal() || resolution.tables().isEmpty()
+        ? ClusterWarmer.Need.NODE
+        : ClusterWarmer.Need.DATA_FILES;
   }
 
   StatementDescription describe(QueryContext context, ParsedStatement statement) {

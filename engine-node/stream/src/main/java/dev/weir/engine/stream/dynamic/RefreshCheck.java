@@ -45,6 +45,9 @@ final class RefreshCheck {
   /** The deadline of a scheduled refresh, including its upstream tables and its time in queues. */
   private static final Duration REFRESH_TIMEOUT = Duration.ofHours(6);
 
+  /** A gateway ignores a refresh that is announced much earlier, so a check then repeats it. */
+  private static final Duration ANNOUNCEMENT_LEAD = Duration.ofSeconds(90);
+
   private final DynamicTableStore store;
   private final CatalogReader catalog;
   private final RefreshGraph graph;
@@ -163,7 +166,10 @@ final class RefreshCheck {
     }
     Duration untilDue = untilDue(definition, status);
     if (untilDue.isPositive()) {
-      return new NextCheck(interval, inputsOf(nodes), untilDue);
+      runner.expect(definition, untilDue);
+      Duration untilAnnouncement = untilDue.minus(ANNOUNCEMENT_LEAD);
+      return new NextCheck(
+          interval, inputsOf(nodes), untilAnnouncement.isPositive() ? untilAnnouncement : untilDue);
     }
     if (!mayRefresh) {
       return new RefreshDue(definition.schedule().cluster());
