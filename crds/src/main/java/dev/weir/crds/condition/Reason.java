@@ -50,6 +50,8 @@ public enum Reason {
   PROGRESSING("Progressing"),
   /** Pods are being replaced one by one with a new version or configuration. */
   ROLLING_UPDATE("RollingUpdate"),
+  /** The autoscaler is adding or removing nodes of a cluster that accepts queries. */
+  SCALING("Scaling"),
   /** The cluster has been idle for longer than {@code suspendAfter}. */
   IDLE("Idle"),
   /** Reconciliation is paused until the annotation {@code weir.dev/paused} is removed. */

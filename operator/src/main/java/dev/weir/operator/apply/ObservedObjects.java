@@ -23,7 +23,8 @@ public final class ObservedObjects {
         .map(type::cast);
   }
 
-  Optional<HasMetadata> findMatching(HasMetadata object) {
+  /** Finds the object with the same kind and name. */
+  public Optional<HasMetadata> findMatching(HasMetadata object) {
     return Optional.ofNullable(objects.get(Key.of(object)));
   }
 

@@ -1,6 +1,7 @@
 package dev.weir.operator.apply;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -27,25 +28,26 @@ public record Rollout(int desired, int existing, int ready, boolean updated) {
   public static Rollout of(StatefulSet set) {
     int desired = or(set.getSpec().getReplicas(), 1);
     StatefulSetStatus status = set.getStatus();
-    if (status == null
-        || !isObserved(set.getMetadata().getGeneration(), status.getObservedGeneration())) {
-      return new Rollout(desired, 0, status == null ? 0 : or(status.getReadyReplicas(), 0), false);
+    if (status == null) {
+      return new Rollout(desired, 0, 0, false);
     }
     boolean oneRevision =
         status.getUpdateRevision() == null
             || Objects.equals(status.getUpdateRevision(), status.getCurrentRevision())
             || or(status.getUpdatedReplicas(), 0) >= desired;
     return new Rollout(
-        desired, or(status.getReplicas(), 0), or(status.getReadyReplicas(), 0), oneRevision);
+        desired,
+        or(status.getReplicas(), 0),
+        or(status.getReadyReplicas(), 0),
+        isObserved(set, status.getObservedGeneration()) && oneRevision);
   }
 
   /** Returns the progress of a Deployment. */
   public static Rollout of(Deployment deployment) {
     int desired = or(deployment.getSpec().getReplicas(), 1);
     DeploymentStatus status = deployment.getStatus();
-    if (status == null
-        || !isObserved(deployment.getMetadata().getGeneration(), status.getObservedGeneration())) {
-      return new Rollout(desired, 0, status == null ? 0 : or(status.getReadyReplicas(), 0), false);
+    if (status == null) {
+      return new Rollout(desired, 0, 0, false);
     }
     int existing = or(status.getReplicas(), 0);
     int updated = or(status.getUpdatedReplicas(), 0);
@@ -53,7 +55,9 @@ public record Rollout(int desired, int existing, int ready, boolean updated) {
         desired,
         existing,
         or(status.getReadyReplicas(), 0),
-        updated >= desired && existing <= updated);
+        isObserved(deployment, status.getObservedGeneration())
+            && updated >= desired
+            && existing <= updated);
   }
 
   /** Returns whether exactly the desired number of pods exist, all updated and ready. */
@@ -61,7 +65,32 @@ public record Rollout(int desired, int existing, int ready, boolean updated) {
     return updated && ready >= desired && existing <= desired;
   }
 
-  private static boolean isObserved(@Nullable Long generation, @Nullable Long observed) {
+  /**
+   * Returns whether a workload replaces pods, as opposed to only adding or removing them.
+   *
+   * @param before the same workload before it was applied
+   */
+  public static boolean replacesPods(HasMetadata before, HasMetadata workload) {
+    if (!template(before).equals(template(workload))) {
+      return true;
+    }
+    if (workload instanceof StatefulSet set) {
+      StatefulSetStatus status = set.getStatus();
+      return status == null
+          || !Objects.equals(status.getUpdateRevision(), status.getCurrentRevision());
+    }
+    DeploymentStatus status = ((Deployment) workload).getStatus();
+    return status == null || or(status.getReplicas(), 0) > or(status.getUpdatedReplicas(), 0);
+  }
+
+  private static PodTemplateSpec template(HasMetadata workload) {
+    return workload instanceof StatefulSet set
+        ? set.getSpec().getTemplate()
+        : ((Deployment) workload).getSpec().getTemplate();
+  }
+
+  private static boolean isObserved(HasMetadata workload, @Nullable Long observed) {
+    Long generation = workload.getMetadata().getGeneration();
     return generation == null || (observed != null && observed >= generation);
   }
 

@@ -216,7 +216,7 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
     Finding cause = workloads.diagnose(context.getClient()).orElse(null);
     return storeStatus(
         context,
-        status.applied(workloads, warehouse.get(), scaling, reported, cause),
+        status.applied(workloads, observed, warehouse.get(), scaling, reported, cause),
         requeueDelay(workloads.complete(), scaling, reported));
   }
 

@@ -3,12 +3,14 @@ package dev.weir.operator.compute;
 import dev.weir.client.apply.WarehouseSettingsFactory;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.cluster.ComputeClusterStatus;
+import dev.weir.crds.condition.Condition;
 import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.validation.UnimplementedField;
 import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.apply.PauseAnnotation;
 import dev.weir.operator.apply.Rollout;
 import dev.weir.operator.diagnosis.Finding;
@@ -21,13 +23,18 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the status of a ComputeCluster from the observed state. Performs no I/O. */
 final class ComputeClusterStatusFactory {
   private static final Duration TIME_TOLERANCE = Duration.ofSeconds(20);
+
+  /** How long an autoscaled cluster stays ready while it waits for its first node or a volume. */
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private final ComputeCluster cluster;
   private final Instant now;
@@ -91,12 +98,14 @@ final class ComputeClusterStatusFactory {
   /**
    * Returns the status after all objects were applied, based on the rollout progress.
    *
+   * @param observed the objects before they were applied
    * @param scaling null if the spec sets the node count
    * @param demand the query counts to report
    * @param cause why nodes are missing or not ready; null if they are merely starting
    */
   ComputeClusterStatus applied(
       ComputeWorkloads workloads,
+      ObservedObjects observed,
       Warehouse warehouse,
       @Nullable ScalingResult scaling,
       AggregateDemand demand,
@@ -126,6 +135,14 @@ final class ComputeClusterStatusFactory {
       conditions
           .setFalse(ConditionType.RECONCILING, Reason.AS_SPECIFIED, "no changes are in progress")
           .setTrue(ConditionType.READY, suspended ? suspension : Reason.AS_SPECIFIED, text);
+    } else if (scaling != null
+        && isScalingStep(nodes)
+        && !workloads.rollsOut(observed)
+        && isAvailable(workloads, suspended, cause)) {
+      // Reconciling stays false, because kstatus would report the cluster as in progress.
+      conditions
+          .setFalse(ConditionType.RECONCILING, Reason.SCALING, "only the node count is changing")
+          .setTrue(ConditionType.READY, Reason.SCALING, text);
     } else {
       Reason reason =
           nodes.updated() && coordinator.map(Rollout::updated).orElse(true)
@@ -165,6 +182,61 @@ final class ComputeClusterStatusFactory {
     conditions.setTrue(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "the Warehouse was found");
     Hibernation.setConditions(conditions, progress);
     return status(nodes.existing(), nodes.ready(), nodes.desired(), null, null, null);
+  }
+
+  /**
+   * Returns whether the current generation was rolled out, and has stayed ready while its node
+   * count changed. A new generation is unready until it is complete, which clients wait for.
+   */
+  private boolean isScalingStep(Rollout nodes) {
+    String reason =
+        findPrevious(ConditionType.READY)
+            .filter(ready -> ready.status().equals(Condition.TRUE))
+            .map(Condition::reason)
+            .orElse("");
+    boolean settled =
+        reason.equals(Reason.AS_SPECIFIED.text()) || reason.equals(Reason.IDLE.text());
+    return reason.equals(Reason.SCALING.text())
+        || (settled
+            && before != null
+            && !Objects.equals(before.desiredReplicas(), nodes.desired()));
+  }
+
+  /**
+   * Returns whether the cluster serves, can be resumed, or has been resuming for less than {@link
+   * #START_TIMEOUT}. A cause that occurs in a normal start is tolerated for the same time.
+   */
+  private boolean isAvailable(
+      ComputeWorkloads workloads, boolean suspended, @Nullable Finding cause) {
+    if (cause != null && !cause.temporary()) {
+      return false;
+    }
+    if (workloads.serves()) {
+      return cause == null || heldRecently(ConditionType.DEGRADED, Condition.FALSE);
+    }
+    return suspended || heldRecently(ConditionType.SUSPENDED, Condition.TRUE);
+  }
+
+  /** Returns whether a stored condition had this status within the last {@link #START_TIMEOUT}. */
+  private boolean heldRecently(ConditionType type, String status) {
+    return findPrevious(type)
+        .filter(
+            condition ->
+                condition.status().equals(status)
+                    || Instant.parse(condition.lastTransitionTime())
+                        .plus(START_TIMEOUT)
+                        .isAfter(now))
+        .isPresent();
+  }
+
+  /** Finds a stored condition of the current generation. */
+  private Optional<Condition> findPrevious(ConditionType type) {
+    Long generation = cluster.getMetadata().getGeneration();
+    return Stream.ofNullable(before)
+        .flatMap(status -> status.conditions().stream())
+        .filter(condition -> condition.type().equals(type.text()))
+        .filter(condition -> Objects.equals(condition.observedGeneration(), generation))
+        .findFirst();
   }
 
   /** Returns why the cluster is suspended, or null if it is not. */

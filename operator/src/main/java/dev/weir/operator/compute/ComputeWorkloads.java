@@ -37,6 +37,23 @@ record ComputeWorkloads(ComputeCluster cluster, ObservedObjects objects) {
     return all().stream().map(Rollout::ofWorkload).allMatch(Rollout::complete);
   }
 
+  /** Returns whether a workload is new or replaces its pods, given the objects before the apply. */
+  boolean rollsOut(ObservedObjects before) {
+    return all().stream()
+        .anyMatch(
+            workload ->
+                before
+                    .findMatching(workload)
+                    .map(old -> Rollout.replacesPods(old, workload))
+                    .orElse(true));
+  }
+
+  /** Returns whether enough pods are ready to run a query. */
+  boolean serves() {
+    return nodes().filter(nodes -> nodes.ready() > 0).isPresent()
+        && coordinator().map(coordinator -> coordinator.ready() > 0).orElse(true);
+  }
+
   boolean stopped() {
     return complete() && all().stream().allMatch(each -> Rollout.ofWorkload(each).desired() == 0);
   }

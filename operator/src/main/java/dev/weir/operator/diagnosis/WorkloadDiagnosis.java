@@ -167,13 +167,15 @@ public final class WorkloadDiagnosis {
               nextStep));
     }
     List<Event> events = events(claim);
-    return last(events, Set.of("ProvisioningFailed"))
+    Optional<Event> failure = last(events, Set.of("ProvisioningFailed"));
+    return failure
         .map(event -> subject + " has no volume: " + StableText.of(event.getMessage()))
         .or(
             () ->
                 last(events, Set.of("ExternalProvisioning", "FailedBinding"))
                     .map(event -> subject + " waits for a volume of StorageClass " + storageClass))
-        .map(cause -> paths.finding(Reason.VOLUME_PENDING, cause, "if this persists, " + nextStep));
+        .map(cause -> paths.finding(Reason.VOLUME_PENDING, cause, "if this persists, " + nextStep))
+        .map(finding -> new Finding(finding.reason(), finding.message(), failure.isEmpty()));
   }
 
   private static Optional<Finding> unschedulable(Pod pod, SpecPaths paths) {

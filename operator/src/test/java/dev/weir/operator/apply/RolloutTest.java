@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RolloutTest {
@@ -17,6 +18,8 @@ class RolloutTest {
         .endMetadata()
         .withNewSpec()
         .withReplicas(2)
+        .withNewTemplate()
+        .endTemplate()
         .endSpec()
         .withNewStatus()
         .withObservedGeneration(observed)
@@ -34,6 +37,8 @@ class RolloutTest {
         .endMetadata()
         .withNewSpec()
         .withReplicas(3)
+        .withNewTemplate()
+        .endTemplate()
         .endSpec()
         .withNewStatus()
         .withObservedGeneration(2L)
@@ -55,7 +60,7 @@ class RolloutTest {
   void shouldIgnoreAStatusOfAnOlderGeneration() {
     Rollout rollout = Rollout.of(deployment(1, 2, 2, 2));
 
-    assertThat(rollout.updated()).isFalse();
+    assertThat(rollout).isEqualTo(new Rollout(2, 2, 2, false));
     assertThat(rollout.complete()).isFalse();
   }
 
@@ -74,6 +79,14 @@ class RolloutTest {
     assertThat(rollout.updated()).isTrue();
     assertThat(rollout.complete()).isFalse();
     assertThat(rollout.ready()).isEqualTo(2);
+  }
+
+  @Test
+  void shouldDistinguishAReplacementFromScaling() {
+    assertThat(List.of(deployment(2, 3, 2, 3), set("a", "b", 3, 3)))
+        .allMatch(workload -> Rollout.replacesPods(workload, workload));
+    assertThat(List.of(deployment(1, 1, 1, 1), deployment(2, 3, 3, 3), set("a", "a", 5, 5)))
+        .noneMatch(workload -> Rollout.replacesPods(workload, workload));
   }
 
   @Test

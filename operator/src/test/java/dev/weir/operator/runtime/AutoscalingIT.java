@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.crds.cluster.ComputeCluster;
+import dev.weir.crds.cluster.ComputeClusterStatus;
 import dev.weir.crds.condition.Condition;
+import dev.weir.crds.condition.ConditionType;
+import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.warehouse.ComponentCredentialsReader;
@@ -19,6 +22,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -235,10 +239,25 @@ class AutoscalingIT {
   @Test
   void shouldSuspendWhenIdleAndResumeForTheNextQuery() throws Exception {
     create("{\"min\":0,\"max\":2,\"suspendAfter\":\"4s\"}");
+    // The control plane has no nodes, so its scheduler would report each new pod as unschedulable.
+    patch("{\"podTemplate\":{\"spec\":{\"schedulerName\":\"none\"}}}");
     awaitReplicas(1);
+    gateway.run(1);
+    awaitFounded();
+    awaitReady("AsSpecified", 1);
+    List<ComputeClusterStatus> statuses = new CopyOnWriteArrayList<>();
+    var watch =
+        client
+            .resources(ComputeCluster.class)
+            .inNamespace(namespace)
+            .withName(NAME)
+            .informOnCondition(
+                all -> {
+                  all.forEach(cluster -> statuses.add(cluster.getStatus()));
+                  return false;
+                });
 
     // When
-    gateway.run(1);
     gateway.run(0);
     Eventually.holds(
         () -> {
@@ -247,6 +266,7 @@ class AutoscalingIT {
         });
 
     // Then
+    awaitReady("Idle", 0);
     Eventually.holds(
         () -> {
           assertThat(condition("Suspended").status()).isEqualTo("True");
@@ -272,6 +292,31 @@ class AutoscalingIT {
         "FIGURE query at a suspended cluster to its scale patch: %d ms%n",
         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - requested));
     Eventually.holds(() -> assertThat(condition("Suspended").status()).isEqualTo("False"));
+
+    // When
+    awaitReady("AsSpecified", 1);
+    gateway.run(8);
+
+    // Then the cluster was ready throughout
+    awaitReady("AsSpecified", 2);
+    watch.cancel(true);
+    assertThat(statuses)
+        .anyMatch(status -> status.conditions().getFirst().reason().equals("Scaling"))
+        .allMatch(status -> Conditions.isTrue(status.conditions(), ConditionType.READY))
+        .allMatch(status -> status.replicas() >= status.readyReplicas());
+  }
+
+  private void awaitReady(String reason, int readyNodes) throws Exception {
+    Eventually.holds(
+        () -> {
+          ComputeCluster cluster = cluster();
+          assertThat(cluster.getStatus().observedGeneration())
+              .isEqualTo(cluster.getMetadata().getGeneration());
+          assertThat(cluster.getStatus().readyReplicas()).isEqualTo(readyNodes);
+          assertThat(cluster.getStatus().conditions())
+              .extracting(Condition::type, Condition::reason)
+              .contains(tuple("Ready", reason));
+        });
   }
 
   @Test
