@@ -81,6 +81,12 @@
 - apiGroups:
   - ""
   resources:
+  - "pods/resize"
+  verbs:
+  - "patch"
+- apiGroups:
+  - ""
+  resources:
   - "persistentvolumeclaims"
   verbs:
   - "get"

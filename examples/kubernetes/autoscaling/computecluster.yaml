@@ -1,4 +1,4 @@
-# The operator scales this cluster with the query load, and to zero after ten idle minutes.
+# The operator scales this cluster with the query load, to standby after one idle minute, and to zero after ten.
 apiVersion: weir.dev/v1alpha1
 kind: ComputeCluster
 metadata:
@@ -15,6 +15,7 @@ spec:
     min: 0
     max: 8
     targetConcurrentQueries: 4
+    standby: { after: 1m }
     suspendAfter: 10m
 ---
 # Without replicas and autoscaling, the cluster starts with one node and an external autoscaler sets the count: here the

@@ -82,6 +82,40 @@ spec:
                     maximum: 1000.0
                     minimum: 0.0
                     type: integer
+                  standby:
+                    description: If set, an idle cluster retains one node that releases
+                      its memory, lowers its pod's requests and serves the next query
+                      at once. Requires engine Native. Lowering the requests requires
+                      Kubernetes 1.33.
+                    properties:
+                      after:
+                        default: 1m
+                        description: Idle time after which the cluster enters standby.
+                          Changing it replaces the pods.
+                        maxLength: 15
+                        minLength: 2
+                        pattern: ^([0-9]{1,3}h)?([0-9]{1,4}m)?([0-9]{1,5}s)?$
+                        type: string
+                      cpu:
+                        default: 100m
+                        description: CPU request in standby. A lower request of the
+                          node is retained.
+                        maxLength: 16
+                        minLength: 1
+                        pattern: ^[0-9]+(\.[0-9]+)?m?$
+                        type: string
+                      memory:
+                        default: 512Mi
+                        description: Memory request in standby. A lower request of
+                          the node is retained.
+                        maxLength: 16
+                        minLength: 1
+                        pattern: ^[0-9]+(\.[0-9]+)?(k|M|G|Ki|Mi|Gi)?$
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - message: after must be at least 1s
+                      rule: duration(self.after) >= duration('1s')
                   suspendAfter:
                     default: 10m
                     description: Idle time after which a cluster with `min` 0 scales
@@ -105,6 +139,11 @@ spec:
                   rule: self.min <= self.max
                 - message: activeMin must not be more than max
                   rule: '!has(self.activeMin) || self.activeMin <= self.max'
+                - message: standby requires min 0 or 1
+                  rule: '!has(self.standby) || self.min <= 1'
+                - message: standby.after must be shorter than suspendAfter
+                  rule: '!has(self.standby) || self.min > 0 || self.suspendAfter.matches(''[1-9][0-9]{6}'')
+                    || duration(self.standby.after) < duration(self.suspendAfter)'
               cache:
                 description: Local disk cache of each node.
                 properties:
@@ -442,6 +481,8 @@ spec:
               rule: self.engine == 'Trino' || !has(self.trinoProperties)
             - message: trino requires engine Trino
               rule: self.engine == 'Trino' || !has(self.trino)
+            - message: autoscaling.standby requires engine Native
+              rule: self.engine != 'Trino' || !has(self.autoscaling) || !has(self.autoscaling.standby)
             - message: warehouseRef cannot be changed; create a new cluster
               rule: self.warehouseRef.name == oldSelf.warehouseRef.name
           status:

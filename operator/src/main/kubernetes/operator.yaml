@@ -102,6 +102,12 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - "pods/resize"
+  verbs:
+  - "patch"
+- apiGroups:
+  - ""
+  resources:
   - "persistentvolumeclaims"
   verbs:
   - "get"

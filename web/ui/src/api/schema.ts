@@ -168,7 +168,7 @@ export interface ClusterQuery {
   status: QueryStatus;
 }
 
-export type ClusterState = "RUNNING" | "WAITING" | "DRAINING" | "SUSPENDED" | "UNAVAILABLE";
+export type ClusterState = "RUNNING" | "STANDBY" | "WAITING" | "DRAINING" | "SUSPENDED" | "UNAVAILABLE";
 
 export interface ClusterSummary {
   name: string;

@@ -7,6 +7,11 @@ import { Panel, Unmeasured } from './Panel.tsx';
 export const STATES: Record<ClusterOverview['state'], { label: string; tone: string; description: string }> =
   {
     RUNNING: { label: 'Running', tone: 'ok', description: 'The cluster accepts queries.' },
+    STANDBY: {
+      label: 'Standby',
+      tone: '',
+      description: 'The idle node has released its memory, and serves the next query at once.',
+    },
     WAITING: {
       label: 'Waiting for a node',
       tone: 'warn',

@@ -18,6 +18,15 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "!has(self.activeMin) || self.activeMin <= self.max",
     message = "activeMin must not be more than max")
+@ValidationRule(
+    value = "!has(self.standby) || self.min <= 1",
+    message = "standby requires min 0 or 1")
+// A suspendAfter of seven digits could overflow a CEL duration.
+@ValidationRule(
+    value =
+        "!has(self.standby) || self.min > 0 || self.suspendAfter.matches('[1-9][0-9]{6}')"
+            + " || duration(self.standby.after) < duration(self.suspendAfter)",
+    message = "standby.after must be shorter than suspendAfter")
 public record Autoscaling(
     @Default("0")
         @Min(0)
@@ -42,7 +51,10 @@ public record Autoscaling(
         @Max(1000)
         @JsonPropertyDescription(
             "Minimum number of nodes while the cluster has queries; 1 if unset. On a Trino cluster, queries wait for this many workers.")
-        @Nullable Integer activeMin) {
+        @Nullable Integer activeMin,
+    @JsonPropertyDescription(
+            "If set, an idle cluster retains one node that releases its memory, lowers its pod's requests and serves the next query at once. Requires engine Native. Lowering the requests requires Kubernetes 1.33.")
+        @Nullable Standby standby) {
 
   public Autoscaling {
     min = SpecDefaults.orElse(min, 0);

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
     value = "self.engine == 'Trino' || !has(self.trino)",
     message = "trino requires engine Trino")
 @ValidationRule(
+    value = "self.engine != 'Trino' || !has(self.autoscaling) || !has(self.autoscaling.standby)",
+    message = "autoscaling.standby requires engine Native")
+@ValidationRule(
     value = "self.warehouseRef.name == oldSelf.warehouseRef.name",
     message = "warehouseRef cannot be changed; create a new cluster")
 public record ComputeClusterSpec(

@@ -15,7 +15,9 @@ public enum ConditionType {
   /** The resource is only partly working: replicas are missing, or its last run failed. */
   DEGRADED("Degraded"),
   /** The resource is scaled to zero. An idle cluster resumes with the next query. */
-  SUSPENDED("Suspended");
+  SUSPENDED("Suspended"),
+  /** The only node of an idle cluster has released its memory. Present only if it is configured. */
+  STANDBY("Standby");
 
   private final String text;
 

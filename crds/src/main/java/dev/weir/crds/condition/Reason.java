@@ -52,6 +52,12 @@ public enum Reason {
   ROLLING_UPDATE("RollingUpdate"),
   /** The autoscaler is adding or removing nodes of a cluster that accepts queries. */
   SCALING("Scaling"),
+  /** The cluster has been idle for longer than {@code standby.after}, and still serves. */
+  STANDBY("Standby"),
+  /** The kubelet has not applied a change to a pod's requests yet. */
+  RESIZE_PENDING("ResizePending"),
+  /** Kubernetes cannot change a running pod's requests, or refuses to. */
+  RESIZE_UNAVAILABLE("ResizeUnavailable"),
   /** The cluster has been idle for longer than {@code suspendAfter}. */
   IDLE("Idle"),
   /** Reconciliation is paused until the annotation {@code weir.dev/paused} is removed. */

@@ -15,6 +15,7 @@ import dev.weir.engine.compute.NodeWrites;
 import dev.weir.engine.compute.ParsedQueryCache;
 import dev.weir.engine.compute.PeerCacheClient;
 import dev.weir.engine.compute.TableAffinity;
+import dev.weir.engine.task.EngineMetrics;
 import dev.weir.storage.ObjectStore;
 import io.prometheus.client.CollectorRegistry;
 import org.apache.iceberg.io.FileIO;
@@ -98,8 +99,13 @@ public final class ComputeNode implements AutoCloseable {
               writes,
               components::readFile,
               components::cacheUsage,
+              () -> {
+                queries.clear();
+                return components.releaseMemory();
+              },
               dependencies.meta(),
               dependencies.token());
+      EngineMetrics.watchStandby(dependencies.metrics(), server::isInStandby);
       return new ComputeNode(
           peerCaches,
           components,

@@ -212,6 +212,18 @@ final class EngineComponents implements AutoCloseable {
     return files == null ? null : files.read(range);
   }
 
+  /**
+   * Empties the caches in memory. The disk cache, its index and the hot tier's files remain.
+   *
+   * @return false if DuckDB is in use, so that its buffers were not released
+   */
+  boolean releaseMemory() {
+    metadata.clear();
+    sessions.clearCaches();
+    bytesRead.clearCache();
+    return duck.releaseMemory();
+  }
+
   CacheUsage cacheUsage() {
     return files == null
         ? new CacheUsage(0, 0, 0, 0, hot.bytes(), hot.tables())

@@ -65,6 +65,12 @@ public interface ServerConfig {
    */
   Optional<String> statementTimeout();
 
+  /**
+   * The idle time after which a compute pod releases its memory. The operator sets it from {@code
+   * autoscaling.standby.after}. Defaults to never.
+   */
+  Optional<@WithConverter(DurationConverter.class) Duration> standbyAfter();
+
   /** The size of the streamed rows per table that may wait to be applied. Defaults to 1 GiB. */
   @WithConverter(ByteSizeConverter.class)
   OptionalLong backlogBytesMax();

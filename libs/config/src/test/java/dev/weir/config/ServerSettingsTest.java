@@ -13,6 +13,7 @@ import dev.weir.contracts.error.WeirException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +99,7 @@ class ServerSettingsTest {
     variables.put(PodEnvironment.STORAGE_PREFIX, "");
     variables.put(PodEnvironment.STORAGE_PATH_STYLE, "false");
     variables.put(PodEnvironment.CACHE_STRATEGY, "LOAD_ALL");
+    variables.put(PodEnvironment.STANDBY_AFTER, "90s");
 
     ServerSettings settings = ServerSettings.of(variables);
 
@@ -106,6 +108,7 @@ class ServerSettingsTest {
     assertThat(settings.adminToken()).isEqualTo("weir_" + SECRET);
     assertThat(settings.tls()).isNull();
     assertThat(settings.config().cache().strategy()).contains(FileCacheStrategy.LOAD_ALL);
+    assertThat(settings.config().standbyAfter()).contains(Duration.ofSeconds(90));
     assertThat(settings.database().orElseThrow().caFile()).hasContent("a certificate");
     assertThat(settings.bucket())
         .contains(

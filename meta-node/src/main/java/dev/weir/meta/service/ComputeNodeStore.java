@@ -162,6 +162,7 @@ public final class ComputeNodeStore {
         .setRunning(node.getRunning())
         .setAccepting(node.getAccepting())
         .setPreloads(node.getPreloads())
+        .setStandby(node.getStandby())
         .setRenewedMillis(now)
         .setExpiresMillis(expires)
         .build();
@@ -243,6 +244,7 @@ public final class ComputeNodeStore {
         .setExpiresEpochMillis(record.getExpiresMillis())
         .setSeat(record.getSeat())
         .setPreloads(record.getPreloads())
+        .setStandby(record.getStandby())
         .build();
   }
 }

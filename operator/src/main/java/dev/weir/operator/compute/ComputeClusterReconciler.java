@@ -27,6 +27,8 @@ import dev.weir.operator.pod.PodProblems;
 import dev.weir.operator.scaling.AggregateDemand;
 import dev.weir.operator.scaling.Autoscaler;
 import dev.weir.operator.scaling.ScalingResult;
+import dev.weir.operator.scaling.StandbyScaler;
+import dev.weir.operator.scaling.StandbyState;
 import dev.weir.operator.warehouse.Hibernation;
 import dev.weir.operator.warehouse.RestoreRules;
 import dev.weir.operator.warehouse.SecretRestarts;
@@ -73,6 +75,9 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
   /** The requeue delay while a StatefulSet is being recreated with a new volume claim template. */
   private static final Duration DISK_CHANGE_DELAY = Duration.ofSeconds(1);
 
+  /** The requeue delay while the kubelet resizes a pod. The operator does not watch pods. */
+  private static final Duration RESIZE_POLL = Duration.ofSeconds(2);
+
   /**
    * The reconcile interval of an idle cluster. Each reconcile refreshes the query counts in the
    * status and keeps the demand streams from the gateways open.
@@ -83,6 +88,7 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
   private final ObjectApplier applier;
   private final OperatorMetrics metrics;
   private final Autoscaler autoscaler;
+  private final StandbyScaler standbyScaler;
   private final DemandEvents demand;
   private final EventRecorder events;
   private final TransitionRecorder transitions;
@@ -98,12 +104,14 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
       ObjectApplier applier,
       OperatorMetrics metrics,
       Autoscaler autoscaler,
+      StandbyScaler standbyScaler,
       DemandEvents demand,
       EventRecorder events) {
     this.config = config;
     this.applier = applier;
     this.metrics = metrics;
     this.autoscaler = autoscaler;
+    this.standbyScaler = standbyScaler;
     this.demand = demand;
     this.events = events;
     this.transitions = new TransitionRecorder(events);
@@ -214,10 +222,18 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
     before.ifPresent(old -> recordScaling(cluster, old.desired(), nodes.desired(), scaling));
     AggregateDemand reported = autoscaler.sample(cluster, warehouse.get());
     Finding cause = workloads.diagnose(context.getClient()).orElse(null);
+    StandbyState standby =
+        standbyScaler.reconcile(
+            cluster, warehouse.get(), nodes.desired(), ComputeModel.selectorOf(cluster));
+    Duration delay = requeueDelay(workloads.complete(), scaling, reported);
     return storeStatus(
         context,
-        status.applied(workloads, observed, warehouse.get(), scaling, reported, cause),
-        requeueDelay(workloads.complete(), scaling, reported));
+        status.applied(workloads, observed, warehouse.get(), scaling, reported, cause, standby),
+        isResizing(standby) && RESIZE_POLL.compareTo(delay) < 0 ? RESIZE_POLL : delay);
+  }
+
+  private static boolean isResizing(@Nullable StandbyState standby) {
+    return standby != null && standby.problem() != null && standby.problem().temporary();
   }
 
   /** Stops the nodes once the gateways have drained their queries. Changes nothing else. */

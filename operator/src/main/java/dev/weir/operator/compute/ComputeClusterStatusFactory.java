@@ -16,6 +16,7 @@ import dev.weir.operator.apply.Rollout;
 import dev.weir.operator.diagnosis.Finding;
 import dev.weir.operator.scaling.AggregateDemand;
 import dev.weir.operator.scaling.ScalingResult;
+import dev.weir.operator.scaling.StandbyState;
 import dev.weir.operator.warehouse.Hibernation;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,6 +103,7 @@ final class ComputeClusterStatusFactory {
    * @param scaling null if the spec sets the node count
    * @param demand the query counts to report
    * @param cause why nodes are missing or not ready; null if they are merely starting
+   * @param standby null if the spec has no standby
    */
   ComputeClusterStatus applied(
       ComputeWorkloads workloads,
@@ -109,7 +111,8 @@ final class ComputeClusterStatusFactory {
       Warehouse warehouse,
       @Nullable ScalingResult scaling,
       AggregateDemand demand,
-      @Nullable Finding cause) {
+      @Nullable Finding cause,
+      @Nullable StandbyState standby) {
     Rollout nodes = workloads.nodes().orElseThrow();
     Optional<Rollout> coordinator = workloads.coordinator().filter(rollout -> !rollout.complete());
     accept(warnings(warehouse));
@@ -131,7 +134,14 @@ final class ComputeClusterStatusFactory {
       conditions.setFalse(
           ConditionType.SUSPENDED, Reason.AS_SPECIFIED, "the cluster accepts queries");
     }
-    if (workloads.complete()) {
+    if (standby != null) {
+      setStandby(standby);
+    }
+    if (workloads.complete() && standby != null && standby.active()) {
+      conditions
+          .setFalse(ConditionType.RECONCILING, Reason.AS_SPECIFIED, "no changes are in progress")
+          .setTrue(ConditionType.READY, Reason.STANDBY, text + "; " + standbyMessage(standby));
+    } else if (workloads.complete()) {
       conditions
           .setFalse(ConditionType.RECONCILING, Reason.AS_SPECIFIED, "no changes are in progress")
           .setTrue(ConditionType.READY, suspended ? suspension : Reason.AS_SPECIFIED, text);
@@ -157,6 +167,12 @@ final class ComputeClusterStatusFactory {
     }
     if (nodes.ready() > 0 && nodes.ready() < nodes.desired()) {
       conditions.setTrue(ConditionType.DEGRADED, Reason.REPLICAS_MISSING, text);
+    } else if (standby != null
+        && !standby.active()
+        && standby.problem() != null
+        && !standby.problem().temporary()) {
+      conditions.setTrue(
+          ConditionType.DEGRADED, standby.problem().reason(), standbyMessage(standby));
     } else {
       conditions.setFalse(
           ConditionType.DEGRADED,
@@ -172,6 +188,28 @@ final class ComputeClusterStatusFactory {
         cause == null ? null : cause.message());
   }
 
+  private void setStandby(StandbyState standby) {
+    Reason settled = standby.active() ? Reason.STANDBY : Reason.AS_SPECIFIED;
+    Reason reason = standby.problem() == null ? settled : standby.problem().reason();
+    if (standby.active()) {
+      conditions.setTrue(ConditionType.STANDBY, reason, standbyMessage(standby));
+    } else {
+      conditions.setFalse(ConditionType.STANDBY, reason, standbyMessage(standby));
+    }
+  }
+
+  private static String standbyMessage(StandbyState standby) {
+    if (standby.problem() == null) {
+      return standby.active()
+          ? "the node has released its memory, and its requests are lowered"
+          : "no node is in standby";
+    }
+    return (standby.active()
+            ? "the node has released its memory, but its requests are not lowered: "
+            : "the node has left standby, but its requests are not restored: ")
+        + standby.problem().message();
+  }
+
   /**
    * Returns the status of a cluster whose Warehouse has {@code spec.hibernate}.
    *
@@ -181,6 +219,9 @@ final class ComputeClusterStatusFactory {
     accept();
     conditions.setTrue(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "the Warehouse was found");
     Hibernation.setConditions(conditions, progress);
+    if (findPrevious(ConditionType.STANDBY).isPresent()) {
+      setStandby(StandbyState.INACTIVE);
+    }
     return status(nodes.existing(), nodes.ready(), nodes.desired(), null, null, null);
   }
 
@@ -195,7 +236,8 @@ final class ComputeClusterStatusFactory {
             .map(Condition::reason)
             .orElse("");
     boolean settled =
-        reason.equals(Reason.AS_SPECIFIED.text()) || reason.equals(Reason.IDLE.text());
+        Stream.of(Reason.AS_SPECIFIED, Reason.STANDBY, Reason.IDLE)
+            .anyMatch(each -> each.text().equals(reason));
     return reason.equals(Reason.SCALING.text())
         || (settled
             && before != null

@@ -2,12 +2,15 @@ package dev.weir.operator.compute;
 
 import dev.weir.contracts.config.ComputeVolume;
 import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.crds.cluster.Autoscaling;
 import dev.weir.crds.cluster.Cache;
 import dev.weir.crds.cluster.CacheStrategy;
+import dev.weir.crds.cluster.Standby;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.Claims;
 import dev.weir.operator.pod.ComponentPodBuilder;
 import dev.weir.operator.pod.PodDefaults;
+import dev.weir.operator.scaling.Durations;
 import dev.weir.operator.warehouse.NetworkPolicies;
 import dev.weir.operator.warehouse.StorageSettings;
 import dev.weir.operator.warehouse.WeirPods;
@@ -108,6 +111,7 @@ final class ComputeObjects {
             .environment(
                 PodEnvironment.QUERIES_RUNNING_MAX,
                 String.valueOf(model.spec().limits().concurrentQueriesMax()))
+            .environment(PodEnvironment.STANDBY_AFTER, standbyAfter(model.spec().autoscaling()))
             .port("query", PodEnvironment.COMPUTE_PORT)
             .spreadFrom(selector(model));
     WeirPods.mountConnections(pod, model.warehouse());
@@ -116,6 +120,11 @@ final class ComputeObjects {
 
   private static @Nullable String strategy(Cache cache) {
     return cache.strategy() == CacheStrategy.LOAD_ON_DEMAND ? null : cache.strategy().name();
+  }
+
+  private static @Nullable String standbyAfter(@Nullable Autoscaling autoscaling) {
+    Standby standby = autoscaling == null ? null : autoscaling.standby();
+    return standby == null ? null : Durations.parse(standby.after()).toSeconds() + "s";
   }
 
   private static String cacheBytes(String size) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Removes from a Kubernetes or container message the details that differ between two attempts, so
  * that a status that quotes it does not change with each retry.
  */
-final class StableText {
+public final class StableText {
   private static final int LENGTH_MAX = 700;
 
   /** Text that is dropped without a trace. */
@@ -38,7 +38,7 @@ final class StableText {
   private StableText() {}
 
   /** Returns the message as one line of limited length; empty for null. */
-  static String of(@Nullable String message) {
+  public static String of(@Nullable String message) {
     if (message == null) {
       return "";
     }

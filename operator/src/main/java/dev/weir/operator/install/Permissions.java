@@ -54,6 +54,8 @@ public final class Permissions {
         rule("", List.of("configmaps", "secrets"), MANAGE),
         // Needed to set the pod deletion cost, which selects the pods to remove on scale-down.
         rule("", List.of("pods"), List.of("get", "list", "patch")),
+        // Needed to lower and restore the requests of a compute pod in standby.
+        rule("", List.of("pods/resize"), List.of("patch")),
         // Needed to expand volumes, and to delete the volumes of pods that left the meta Raft
         // group.
         rule("", List.of("persistentvolumeclaims"), List.of("get", "list", "patch", "delete")),

@@ -34,6 +34,8 @@ import dev.weir.operator.scaling.Autoscaler;
 import dev.weir.operator.scaling.DeletionCosts;
 import dev.weir.operator.scaling.DemandFeed;
 import dev.weir.operator.scaling.NodeDrainer;
+import dev.weir.operator.scaling.PodResizer;
+import dev.weir.operator.scaling.StandbyScaler;
 import dev.weir.operator.scaling.WorkerScaler;
 import dev.weir.operator.warehouse.ComponentCredentialsReader;
 import dev.weir.operator.warehouse.WarehouseReconciler;
@@ -132,9 +134,9 @@ public final class WeirOperator implements AutoCloseable {
             credentials,
             (names, cluster) -> demand.onDemandIncrease(names.namespace(), cluster));
     DeletionCosts costs = new DeletionCosts(client);
-    Autoscaler autoscaler =
-        new Autoscaler(
-            feed, new NodeDrainer(addresses, credentials), costs, config.scaleDownWindow());
+    NodeDrainer nodes = new NodeDrainer(addresses, credentials);
+    Autoscaler autoscaler = new Autoscaler(feed, nodes, costs, config.scaleDownWindow());
+    StandbyScaler standby = new StandbyScaler(feed, nodes, new PodResizer(client, metrics));
     WorkerScaler workers = new WorkerScaler(apis::of, costs, config.scaleDownWindow(), clock);
     EventRecorder events = new EventRecorder(client, config.pod());
     List<Reconciler<? extends HasMetadata>> reconcilers =
@@ -147,7 +149,8 @@ public final class WeirOperator implements AutoCloseable {
                 workers,
                 new TransitionRecorder(events),
                 clock),
-            new ComputeClusterReconciler(config, applier, metrics, autoscaler, demand, events),
+            new ComputeClusterReconciler(
+                config, applier, metrics, autoscaler, standby, demand, events),
             new BackupReconciler(config, metrics.backups(), new TransitionRecorder(events), clock),
             new TableReconciler(apis, new ClusterLoadFiles(npm(config))),
             new ModelReconciler(apis),

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.Locale;
 
 /** Parses durations in the format used by resources, such as {@code 1h30m} or {@code 90s}. */
-final class Durations {
+public final class Durations {
   private Durations() {}
 
   /**
    * @param text a value that has passed CRD schema validation
    */
-  static Duration parse(String text) {
+  public static Duration parse(String text) {
     return Duration.parse("PT" + text.toUpperCase(Locale.ROOT));
   }
 }

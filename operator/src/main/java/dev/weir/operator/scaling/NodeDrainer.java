@@ -69,6 +69,16 @@ public final class NodeDrainer {
         });
   }
 
+  /**
+   * Lists the live nodes of a cluster.
+   *
+   * @throws dev.weir.contracts.error.WeirException UNAVAILABLE if no member responds
+   */
+  List<ComputeNode> list(WarehouseNames warehouse, int members, String cluster) {
+    ListNodesRequest request = ListNodesRequest.newBuilder().setCluster(cluster).build();
+    return callAnyMember(warehouse, members, meta -> meta.listNodes(request).getNodesList());
+  }
+
   /** Runs a call on the first meta member that responds. */
   private <A> A callAnyMember(
       WarehouseNames warehouse, int members, Function<MetaServiceBlockingStub, A> call) {

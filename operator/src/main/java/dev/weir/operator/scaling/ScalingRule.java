@@ -1,13 +1,15 @@
 package dev.weir.operator.scaling;
 
 import dev.weir.crds.cluster.Autoscaling;
+import dev.weir.crds.cluster.Standby;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the desired node count of a cluster. Scales up immediately, down after a full window of
- * low demand, and to zero after being idle for {@code suspendAfter}. A cluster without nodes stays
- * suspended until it receives a query. Has no side effects.
+ * low demand, to one node for standby, and to zero after being idle for {@code suspendAfter}. A
+ * cluster without nodes stays suspended until it receives a query. Has no side effects.
  */
 final class ScalingRule {
   private ScalingRule() {}
@@ -47,6 +49,9 @@ final class ScalingRule {
     if (needed > current) {
       return new Decision(needed, describeDemand(settings, demand));
     }
+    if (current > 1 && isStandbyDue(settings, demand)) {
+      return new Decision(1, "idle for " + Objects.requireNonNull(settings.standby()).after());
+    }
     if (peak == null || !demand.complete()) {
       return new Decision(current, null);
     }
@@ -62,6 +67,15 @@ final class ScalingRule {
     return enough < current
         ? new Decision(enough, "lower demand: " + describeDemand(settings, demand))
         : new Decision(current, null);
+  }
+
+  /** Returns whether the cluster is known to have been idle for {@code standby.after}. */
+  static boolean isStandbyDue(Autoscaling settings, AggregateDemand demand) {
+    Standby standby = settings.standby();
+    return standby != null
+        && demand.complete()
+        && demand.activeQueries() == 0
+        && demand.idle().compareTo(Durations.parse(standby.after())) >= 0;
   }
 
   private static int bounded(Autoscaling settings, int nodes) {

@@ -16,12 +16,18 @@ import java.util.function.Supplier;
 
 /** Aggregates the demand streams of one Warehouse's gateways. Thread-safe. */
 final class WarehouseFeed implements AutoCloseable {
+  /** Shorter pauses between queries are not worth a reconcile. */
+  private static final Duration IDLE_TOLERANCE = Duration.ofSeconds(1);
+
   private final WarehouseNames warehouse;
   private final Consumer<String> onIncrease;
   private final Map<HostPort, GatewayStream> streams = new HashMap<>();
 
   /** The query count of each cluster at the last report, used to detect increases. */
   private final Map<String, Integer> lastCounts = new HashMap<>();
+
+  /** The idle time of each cluster at the last report. */
+  private final Map<String, Duration> lastIdle = new HashMap<>();
 
   private boolean known;
   private long usedNanos = System.nanoTime();
@@ -74,9 +80,13 @@ final class WarehouseFeed implements AutoCloseable {
   }
 
   private synchronized boolean hasIncreased(String cluster) {
-    int now = sum(cluster).activeQueries();
+    AggregateDemand demand = sum(cluster);
+    int now = demand.activeQueries();
     Integer before = lastCounts.put(cluster, now);
-    return now > (before == null ? 0 : before);
+    // A short query can start and end between two reports, and then only resets the idle time.
+    Duration idle = demand.complete() ? lastIdle.put(cluster, demand.idle()) : null;
+    boolean missed = idle != null && idle.minus(demand.idle()).compareTo(IDLE_TOLERANCE) > 0;
+    return missed || now > (before == null ? 0 : before);
   }
 
   /** Returns the total demand on a cluster. */

@@ -49,7 +49,8 @@ class ComputeClusterFieldsTest {
         objects(cluster),
         WarehouseSettingsFactory.standalone(warehouse, List.of(cluster)),
         TrinoProblems.find(cluster, warehouse),
-        autoscaling == null ? List.of() : TestingDecisions.nodes(autoscaling));
+        autoscaling == null ? List.of() : TestingDecisions.nodes(autoscaling),
+        autoscaling == null ? List.of() : TestingDecisions.standby(autoscaling));
   }
 
   private Object objects(ComputeCluster cluster) {

@@ -15,6 +15,7 @@ import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.diagnosis.Finding;
 import dev.weir.operator.scaling.AggregateDemand;
 import dev.weir.operator.scaling.ScalingResult;
+import dev.weir.operator.scaling.StandbyState;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatusBuilder;
 import java.time.Duration;
@@ -33,6 +34,7 @@ class ComputeClusterStatusFactoryTest {
   private Instant now = Instant.parse("2026-01-01T12:00:00Z");
   private @Nullable Finding cause;
   private @Nullable String image;
+  private @Nullable StandbyState standby;
   private ObservedObjects observed = ObservedObjects.of(List.of());
 
   @Test
@@ -45,6 +47,18 @@ class ComputeClusterStatusFactoryTest {
     assertThat(List.of(scale(2, 1), scale(2, 2), scale(1, 2), scale(0, 1), scale(0, 0)))
         .containsExactly(
             "True Scaling", "True AsSpecified", "True Scaling", "True Scaling", "True Idle");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void shouldStayReadyWhenScalingFromStandby(int nodes) {
+    rollOut(1);
+    standby = new StandbyState(true, null);
+    assertThat(scale(1, 1)).isEqualTo("True Standby");
+
+    standby = StandbyState.INACTIVE;
+
+    assertThat(scale(nodes, 1)).isEqualTo("True Scaling");
   }
 
   @ParameterizedTest
@@ -141,7 +155,8 @@ class ComputeClusterStatusFactoryTest {
                 warehouse,
                 new ScalingResult(desired, null, null, Duration.ZERO),
                 queried(0),
-                cause));
+                cause,
+                standby));
     observed = applied;
     List<Condition> conditions = cluster.getStatus().conditions();
     assertThat(Conditions.isTrue(conditions, ConditionType.RECONCILING))
@@ -173,6 +188,6 @@ class ComputeClusterStatusFactoryTest {
     ComputeWorkloads workloads =
         new ComputeWorkloads(cluster, ObservedObjects.of(ComputeObjects.of(model)));
     return new ComputeClusterStatusFactory(cluster, now)
-        .applied(workloads, workloads.objects(), warehouse, null, demand, null);
+        .applied(workloads, workloads.objects(), warehouse, null, demand, null, null);
   }
 }

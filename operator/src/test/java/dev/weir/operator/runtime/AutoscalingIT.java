@@ -1,6 +1,7 @@
 package dev.weir.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.groups.Tuple.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,7 +15,13 @@ import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.warehouse.ComponentCredentialsReader;
+import io.fabric8.kubernetes.api.model.LimitRange;
+import io.fabric8.kubernetes.api.model.LimitRangeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodConditionBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -26,6 +33,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -304,6 +312,170 @@ class AutoscalingIT {
         .anyMatch(status -> status.conditions().getFirst().reason().equals("Scaling"))
         .allMatch(status -> Conditions.isTrue(status.conditions(), ConditionType.READY))
         .allMatch(status -> status.replicas() >= status.readyReplicas());
+  }
+
+  @Test
+  void shouldLowerTheRequestsInStandbyAndRestoreThemForAQuery() throws Exception {
+    // Given
+    String uid = createWithStandby();
+    long revision = deploymentGeneration();
+
+    // When
+    gateway.run(0);
+
+    // Then
+    awaitStandby("True", "Standby", "100m", "512Mi");
+    assertThat(condition("Ready"))
+        .extracting(Condition::status, Condition::reason)
+        .containsExactly("True", "Standby");
+    assertThat(condition("Suspended").status()).isEqualTo("False");
+    assertThat(resources().getLimits()).containsOnly(entry("memory", new Quantity("16Gi")));
+
+    // When
+    gateway.run(1);
+
+    // Then
+    awaitStandby("False", "AsSpecified", "4", "16Gi");
+    assertThat(nodes.pods()).extracting(pod -> pod.getMetadata().getUid()).containsExactly(uid);
+    assertThat(deploymentGeneration()).isEqualTo(revision);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldRetainStandbyAcrossARestartAndReportResizesThatFail() throws Exception {
+    // Given a namespace that refuses low requests
+    createWithStandby();
+    LimitRange range =
+        new LimitRangeBuilder()
+            .withNewMetadata()
+            .withName("floor")
+            .withNamespace(namespace)
+            .endMetadata()
+            .withNewSpec()
+            .addNewLimit()
+            .withType("Container")
+            .addToMin("cpu", new Quantity("200m"))
+            .endLimit()
+            .endSpec()
+            .build();
+    client.resource(range).create();
+    gateway.run(0);
+    awaitStandby("True", "ResizeUnavailable", "4", "16Gi");
+    assertThat(condition("Ready").status()).isEqualTo("True");
+    assertThat(condition("Ready").message()).contains("not lowered", "minimum cpu usage");
+    client.resource(range).delete();
+    awaitStandby("True", "Standby", "100m", "512Mi");
+
+    // When the operator restarts, it writes nothing
+    operator.close();
+    List<String> versions = versions();
+    operator =
+        new RunningOperator(
+            controlPlane, namespace, catalog.addresses().withGateway(gateway.address()));
+    Eventually.holds(
+        () -> {
+          nodes.renew();
+          assertThat(operator.succeeded("ComputeCluster")).isGreaterThanOrEqualTo(3);
+        });
+    assertThat(versions().getFirst()).isEqualTo(versions.getFirst());
+    versions = versions();
+    double reconciles = operator.succeeded("ComputeCluster");
+    Eventually.holds(
+        () -> {
+          nodes.renew();
+          assertThat(operator.succeeded("ComputeCluster")).isGreaterThan(reconciles);
+        });
+    assertThat(versions()).isEqualTo(versions);
+
+    // When other pods have taken the room
+    setDeferred(true);
+    gateway.run(1);
+    awaitStandby("False", "ResizePending", "4", "16Gi");
+    assertThat(condition("Degraded").message()).contains("not restored", "no room");
+    assertThat(condition("Ready").status()).isEqualTo("True");
+    setDeferred(false);
+    awaitStandby("False", "AsSpecified", "4", "16Gi");
+    assertThat(condition("Degraded").status()).isEqualTo("False");
+
+    // When the cluster is suspended from standby
+    gateway.run(0);
+    awaitStandby("True", "Standby", "100m", "512Mi");
+    double resizes = operator.written().get("Pod apply");
+    patch("{\"autoscaling\":{\"suspendAfter\":\"2s\"}}");
+    Eventually.holds(
+        () -> {
+          nodes.renew();
+          assertThat(condition("Ready").reason()).isEqualTo("Idle");
+        });
+    assertThat(condition("Standby").status()).isEqualTo("False");
+    assertThat(operator.written()).containsEntry("Pod apply", resizes);
+  }
+
+  /** Creates a busy cluster whose node reports standby, and returns the UID of its pod. */
+  private String createWithStandby() throws Exception {
+    gateway.run(1);
+    TestingResources.createCluster(client, "autoscaling", namespace);
+    patch(
+        """
+        {"autoscaling":{"standby":{"after":"1s"}},"podTemplate":{"spec":{"schedulerName":"none"}}}
+        """);
+    nodes.setStandby(true);
+    awaitFounded();
+    awaitReady("AsSpecified", 1);
+    awaitStandby("False", "AsSpecified", "4", "16Gi");
+    return nodes.pods().getFirst().getMetadata().getUid();
+  }
+
+  private void awaitStandby(String status, String reason, String cpu, String memory)
+      throws Exception {
+    Eventually.holds(
+        () -> {
+          nodes.renew();
+          assertThat(nodes.pods()).hasSize(1);
+          assertThat(condition("Standby"))
+              .extracting(Condition::status, Condition::reason)
+              .containsExactly(status, reason);
+          assertThat(resources().getRequests())
+              .containsOnly(entry("cpu", new Quantity(cpu)), entry("memory", new Quantity(memory)));
+        });
+  }
+
+  private ResourceRequirements resources() {
+    return nodes.pods().getFirst().getSpec().getContainers().getFirst().getResources();
+  }
+
+  private long deploymentGeneration() {
+    return client
+        .apps()
+        .deployments()
+        .inNamespace(namespace)
+        .withName(NAME + "-compute")
+        .require()
+        .getMetadata()
+        .getGeneration();
+  }
+
+  /** Returns the resource versions of the pod and the cluster. */
+  private List<String> versions() {
+    return List.of(
+        nodes.pods().getFirst().getMetadata().getResourceVersion(),
+        cluster().getMetadata().getResourceVersion());
+  }
+
+  /** Reports, as a kubelet would, whether the Kubernetes node lacks the room for a resize. */
+  private void setDeferred(boolean deferred) {
+    Pod pod = nodes.pods().getFirst();
+    List<PodCondition> conditions = pod.getStatus().getConditions();
+    conditions.removeIf(condition -> condition.getType().equals("PodResizePending"));
+    if (deferred) {
+      conditions.add(
+          new PodConditionBuilder()
+              .withType("PodResizePending")
+              .withStatus("True")
+              .withReason("Deferred")
+              .build());
+    }
+    var unused = client.resource(pod).updateStatus();
   }
 
   private void awaitReady(String reason, int readyNodes) throws Exception {

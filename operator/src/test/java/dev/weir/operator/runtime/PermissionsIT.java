@@ -370,6 +370,12 @@ class PermissionsIT {
   private void scale(String namespace, TestingDemandGateway gateway, TestingNodes nodes)
       throws Exception {
     create("autoscaling", "scaled", namespace);
+    admin
+        .resources(ComputeCluster.class)
+        .inNamespace(namespace)
+        .withName("scaled")
+        .patch(MERGE, "{\"spec\":{\"autoscaling\":{\"standby\":{\"after\":\"1s\"}}}}");
+    nodes.setStandby(true);
     for (int queries : List.of(1, 5, 0)) {
       gateway.run(queries);
       Eventually.holds(
@@ -385,6 +391,12 @@ class PermissionsIT {
             assertThat(nodes.listed()).hasSizeGreaterThanOrEqualTo(queries > 1 ? 2 : 1);
           });
     }
+    Eventually.holds(
+        () -> {
+          nodes.renew();
+          assertThat(status(namespace).conditions())
+              .anyMatch(condition -> condition.reason().equals("Standby"));
+        });
   }
 
   /**

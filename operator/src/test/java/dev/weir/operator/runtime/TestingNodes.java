@@ -28,6 +28,7 @@ final class TestingNodes implements AutoCloseable {
   private final String cluster;
   private final ManagedChannel channel;
   private final Map<String, Integer> running = new TreeMap<>();
+  private boolean standby;
 
   TestingNodes(KubernetesClient client, WarehouseNames warehouse, String cluster, HostPort meta) {
     this.client = client;
@@ -64,6 +65,11 @@ final class TestingNodes implements AutoCloseable {
     running.put(address, queries);
   }
 
+  /** Sets whether the nodes report that they have released their memory. */
+  void setStandby(boolean released) {
+    standby = released;
+  }
+
   /** Renews the leases, as the processes of the pods would. */
   void renew() {
     for (Pod pod : pods()) {
@@ -77,6 +83,7 @@ final class TestingNodes implements AutoCloseable {
                 .setPort(7440)
                 .setRunning(running.getOrDefault(address, 0))
                 .setAccepting(true)
+                .setStandby(standby)
                 .build();
         var unused =
             meta()

@@ -3,6 +3,7 @@ package dev.weir.operator.scaling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.crds.cluster.Autoscaling;
+import dev.weir.crds.cluster.Standby;
 import java.time.Duration;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ScalingRuleTest {
-  private static final Autoscaling SETTINGS = new Autoscaling(0, 4, 4, "10m", null);
+  private static final Autoscaling SETTINGS = new Autoscaling(0, 4, 4, "10m", null, null);
 
   private static AggregateDemand demand(int queued, int running) {
     return new AggregateDemand(queued, running, Duration.ZERO, null, true);
@@ -82,7 +83,7 @@ class ScalingRuleTest {
 
   @Test
   void shouldRunActiveMinNodesUntilTheClusterIsSuspended() {
-    Autoscaling three = new Autoscaling(0, 5, 1, "10m", 3);
+    Autoscaling three = new Autoscaling(0, 5, 1, "10m", 3, null);
 
     assertThat(ScalingRule.decide(three, 0, demand(0, 0), 0).nodes()).isZero();
     assertThat(ScalingRule.decide(three, 0, demand(1, 0), 0))
@@ -96,8 +97,23 @@ class ScalingRuleTest {
   }
 
   @Test
+  void shouldRetainOneNodeBetweenStandbyAndSuspension() {
+    Autoscaling standby = new Autoscaling(0, 5, 1, "10m", 3, new Standby("30s", null, null));
+    AggregateDemand partly = new AggregateDemand(0, 0, Duration.ofMinutes(1), null, false);
+
+    assertThat(ScalingRule.decide(standby, 3, idle(Duration.ofSeconds(29)), 0).nodes())
+        .isEqualTo(3);
+    assertThat(ScalingRule.decide(standby, 3, partly, 0).nodes()).isEqualTo(3);
+    assertThat(ScalingRule.decide(standby, 3, idle(Duration.ofSeconds(30)), 3))
+        .isEqualTo(new ScalingRule.Decision(1, "idle for 30s"));
+    assertThat(ScalingRule.decide(standby, 1, idle(Duration.ofMinutes(9)), 0).nodes()).isEqualTo(1);
+    assertThat(ScalingRule.decide(standby, 1, idle(Duration.ofMinutes(10)), 0).nodes()).isZero();
+    assertThat(ScalingRule.decide(standby, 0, idle(Duration.ofMinutes(1)), 0).nodes()).isZero();
+  }
+
+  @Test
   void shouldRespectChangedBounds() {
-    Autoscaling two = new Autoscaling(2, 3, 4, "10m", null);
+    Autoscaling two = new Autoscaling(2, 3, 4, "10m", null, null);
     assertThat(ScalingRule.decide(two, 0, demand(0, 0), null).nodes()).isEqualTo(2);
     assertThat(ScalingRule.decide(two, 4, demand(99, 0), null).nodes()).isEqualTo(3);
     assertThat(ScalingRule.decide(two, 2, idle(Duration.ofHours(1)), 0).nodes()).isEqualTo(2);
@@ -112,7 +128,7 @@ class ScalingRuleTest {
       @ForAll @IntRange(max = 2) int min,
       @ForAll @IntRange(min = 2, max = 9) int max,
       @ForAll @IntRange(min = 1, max = 8) int each) {
-    Autoscaling settings = new Autoscaling(min, max, each, "1s", null);
+    Autoscaling settings = new Autoscaling(min, max, each, "1s", null, null);
     int nodes = ScalingRule.decide(settings, now, demand(queued, running), peak).nodes();
 
     assertThat(nodes).isBetween(min, max);

@@ -1,8 +1,10 @@
 package dev.weir.operator.scaling;
 
 import dev.weir.crds.cluster.Autoscaling;
+import dev.weir.crds.cluster.Standby;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.Rollout;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -21,6 +23,17 @@ public final class TestingDecisions {
         .map(queries -> new AggregateDemand(0, queries, Duration.ofMinutes(5), null, true))
         .map(demand -> ScalingRule.decide(settings, 1, demand, 0).nodes())
         .toList();
+  }
+
+  /** Returns whether standby is due after five idle minutes, and a large pod's requests in it. */
+  public static List<Object> standby(Autoscaling settings) {
+    Standby standby = settings.standby();
+    return standby == null
+        ? List.of()
+        : List.of(
+            ScalingRule.isStandbyDue(
+                settings, new AggregateDemand(0, 0, Duration.ofMinutes(5), null, true)),
+            new PodRequests(new Quantity("8"), new Quantity("8Gi")).in(standby));
   }
 
   /**

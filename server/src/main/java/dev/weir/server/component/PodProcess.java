@@ -191,10 +191,11 @@ public final class PodProcess implements ProcessComponents {
             ComputeNode.start(
                 settings.engine(),
                 ComputeConfig.defaults(
-                    id,
-                    config.address().orElseThrow(),
-                    config.cache().strategy().orElse(FileCacheStrategy.LOAD_ON_DEMAND),
-                    transports.tls()),
+                        id,
+                        config.address().orElseThrow(),
+                        config.cache().strategy().orElse(FileCacheStrategy.LOAD_ON_DEMAND),
+                        transports.tls())
+                    .withStandbyAfter(config.standbyAfter().orElse(null)),
                 new ComputeNode.Dependencies(
                     store, new ObjectStoreFileIO(store), meta(), transports.token(), metrics)));
     checks.add(

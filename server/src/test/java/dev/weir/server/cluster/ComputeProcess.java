@@ -63,7 +63,8 @@ public final class ComputeProcess {
     ComputeNode node =
         ComputeNode.start(
             TestingCluster.config(Path.of(arguments[1])),
-            TestingCluster.computeConfig(arguments[0]),
+            TestingCluster.computeConfig(arguments[0])
+                .withStandbyAfter(ServerSettings.ofProcess().config().standbyAfter().orElse(null)),
             new ComputeNode.Dependencies(
                 store,
                 new ObjectStoreFileIO(store),

@@ -39,7 +39,7 @@ class MetricsReferenceIT {
       Set<String> exported = rows(ofCompute);
       assertThat(rows(cluster.metrics()))
           .as("metrics exported by both gateways and compute nodes")
-          .containsAll(exported);
+          .containsAll(exported.stream().filter(row -> !row.startsWith("| `weir_node_")).toList());
       exported.addAll(rows(cluster.metrics()));
       exported.addAll(rowsOfMetadata(root));
       assertThat(documented()).isEqualTo(exported);

@@ -2,6 +2,7 @@ package dev.weir.web.compute;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
+import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
 import dev.weir.contracts.query.CacheUsage;
 import dev.weir.contracts.query.Caller;
@@ -82,12 +83,14 @@ public final class ComputeService {
 
   private ClusterOverview overview(
       Caller caller, GatewayReport.ClusterShare share, GatewayLoad load, UsageResponse today) {
-    List<ClusterNode> nodes = share.trino() ? List.of() : listNodes(share.name(), load);
+    List<ComputeNode> leases =
+        share.trino() || load.localCache().isPresent() ? List.of() : listLeases(share.name());
+    List<ClusterNode> nodes = share.trino() ? List.of() : describeNodes(leases, load);
     return new ClusterOverview(
         share.name(),
         share.isDefault(),
         share.trino(),
-        state(share, !nodes.isEmpty(), load.localCache().isPresent()),
+        state(share, leases, load.localCache().isPresent()),
         share.nodes(),
         share.running(),
         share.queued(),
@@ -101,9 +104,14 @@ public final class ComputeService {
             .orElse(UsageService.measures(UsageSums.ZERO, today.price())));
   }
 
-  static ClusterState state(GatewayReport.ClusterShare share, boolean leased, boolean standalone) {
+  static ClusterState state(
+      GatewayReport.ClusterShare share, List<ComputeNode> leases, boolean standalone) {
     if (share.nodes() > 0) {
-      return ClusterState.RUNNING;
+      boolean standby =
+          share.running() + share.queued() == 0
+              && !leases.isEmpty()
+              && leases.stream().allMatch(ComputeNode::getStandby);
+      return standby ? ClusterState.STANDBY : ClusterState.RUNNING;
     }
     if (standalone) {
       return ClusterState.UNAVAILABLE;
@@ -111,17 +119,21 @@ public final class ComputeService {
     if (share.queued() > 0) {
       return ClusterState.WAITING;
     }
-    return leased ? ClusterState.DRAINING : ClusterState.SUSPENDED;
+    return leases.isEmpty() ? ClusterState.SUSPENDED : ClusterState.DRAINING;
   }
 
-  private List<ClusterNode> listNodes(String cluster, GatewayLoad load) {
+  private List<ComputeNode> listLeases(String cluster) {
+    ListNodesRequest request = ListNodesRequest.newBuilder().setCluster(cluster).build();
+    return meta.call(stub -> stub.listNodes(request)).getNodesList();
+  }
+
+  private static List<ClusterNode> describeNodes(List<ComputeNode> leases, GatewayLoad load) {
     if (load.localCache().isPresent()) {
       int running =
           load.clusters().stream().mapToInt(share -> share.trino() ? 0 : share.running()).sum();
       return List.of(new ClusterNode(LOCAL_NODE, true, running, null, load.localCache().get()));
     }
-    ListNodesRequest request = ListNodesRequest.newBuilder().setCluster(cluster).build();
-    return meta.call(stub -> stub.listNodes(request)).getNodesList().stream()
+    return leases.stream()
         .map(
             node ->
                 new ClusterNode(

@@ -2,6 +2,7 @@ package dev.weir.web.compute;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.query.GatewayReport;
 import dev.weir.web.api.compute.ClusterState;
 import java.util.List;
@@ -46,7 +47,17 @@ class GatewayLoadTest {
   })
   void shouldDeriveTheStateOfACluster(
       int nodes, int queued, boolean leased, boolean standalone, ClusterState expected) {
-    assertThat(ComputeService.state(share(nodes, 0, queued), leased, standalone))
+    List<ComputeNode> leases = leased ? List.of(ComputeNode.getDefaultInstance()) : List.of();
+
+    assertThat(ComputeService.state(share(nodes, 0, queued), leases, standalone))
         .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, STANDBY", "1, RUNNING"})
+  void shouldShowStandbyUntilAQueryArrives(int running, ClusterState expected) {
+    List<ComputeNode> leases = List.of(ComputeNode.newBuilder().setStandby(true).build());
+
+    assertThat(ComputeService.state(share(1, running, 0), leases, false)).isEqualTo(expected);
   }
 }

@@ -65,6 +65,11 @@ public final class FilePlanner {
                 .build());
   }
 
+  public void clearCaches() {
+    manifests.clear();
+    deletes.clear();
+  }
+
   /**
    * Plans the scan of a table.
    *

@@ -46,6 +46,10 @@ final class SnapshotDeletes {
     this.versions = new RecentVersions<>(entries::invalidate);
   }
 
+  void clear() {
+    cache.clear();
+  }
+
   /** Returns the delete files of each data file that has any, by data file location. */
   Map<String, List<DeleteFile>> of(ResolvedTable table, Snapshot snapshot) {
     boolean none =

@@ -21,6 +21,7 @@ import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -44,18 +45,21 @@ public final class ComputeServer implements AutoCloseable {
   private final ComputeEndpoint endpoint;
   private final Server server;
   private final NodeLease lease;
+  private final NodeStandby standby;
 
   private ComputeServer(
       ComputeConfig config,
       NodeTasks tasks,
       ComputeEndpoint endpoint,
       Server server,
-      NodeLease lease) {
+      NodeLease lease,
+      NodeStandby standby) {
     this.config = config;
     this.tasks = tasks;
     this.endpoint = endpoint;
     this.server = server;
     this.lease = lease;
+    this.standby = standby;
   }
 
   /**
@@ -67,6 +71,7 @@ public final class ComputeServer implements AutoCloseable {
    * @param files reads a byte range of a data file for a peer node; returns null unless the whole
    *     range is cached locally
    * @param caches supplies the usage of the caches, which the lease reports
+   * @param releaseCaches empties the caches in memory, or returns false if they are in use
    * @param meta meta service, where the lease is renewed
    * @param token the warehouse's internal token
    * @throws WeirException PORT_IN_USE
@@ -80,6 +85,7 @@ public final class ComputeServer implements AutoCloseable {
       NodeWrites writes,
       Function<FileRange, byte @Nullable []> files,
       Supplier<CacheUsage> caches,
+      BooleanSupplier releaseCaches,
       MetaServiceBlockingStub meta,
       ComponentToken token) {
     NodeTasks tasks = new NodeTasks(engine);
@@ -103,10 +109,18 @@ public final class ComputeServer implements AutoCloseable {
               .addService(ServerInterceptors.intercept(endpoint, token.serverInterceptor()))
               .build()
               .start();
+      NodeStandby standby = new NodeStandby(config.standbyAfter(), tasks, releaseCaches).start();
       NodeLease lease =
-          new NodeLease(meta, config, engine.cluster(), server.getPort(), tasks::running, caches)
+          new NodeLease(
+                  meta,
+                  config,
+                  engine.cluster(),
+                  server.getPort(),
+                  tasks::running,
+                  caches,
+                  standby::isActive)
               .start();
-      return new ComputeServer(config, tasks, endpoint, server, lease);
+      return new ComputeServer(config, tasks, endpoint, server, lease, standby);
     } catch (IOException e) {
       tasks.close();
       endpoint.close();
@@ -133,6 +147,11 @@ public final class ComputeServer implements AutoCloseable {
     return tasks.running();
   }
 
+  /** Returns whether the node has released its memory and has had no task since. */
+  public boolean isInStandby() {
+    return standby.isActive();
+  }
+
   /**
    * Stops accepting queries, waits up to the configured timeout for running queries, and releases
    * the lease.
@@ -140,6 +159,7 @@ public final class ComputeServer implements AutoCloseable {
   @Override
   public void close() {
     lease.drain();
+    standby.close();
     tasks.drain(config.drainMillisMax());
     lease.close();
     GracefulShutdown.stop(server, STOP_SECONDS);

@@ -10,6 +10,7 @@ import dev.weir.contracts.task.PeriodicTask;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -37,6 +38,7 @@ final class NodeLease implements AutoCloseable {
   private final int port;
   private final IntSupplier running;
   private final Supplier<CacheUsage> caches;
+  private final BooleanSupplier standby;
   private final PeriodicTask renewals =
       PeriodicTask.paced("node-lease", () -> this.interval, this::renew);
   private volatile boolean accepting = true;
@@ -56,13 +58,15 @@ final class NodeLease implements AutoCloseable {
       String cluster,
       int port,
       IntSupplier running,
-      Supplier<CacheUsage> caches) {
+      Supplier<CacheUsage> caches,
+      BooleanSupplier standby) {
     this.meta = meta;
     this.config = config;
     this.cluster = cluster;
     this.port = port;
     this.running = running;
     this.caches = caches;
+    this.standby = standby;
   }
 
   /** Starts renewing immediately, and continues even while the meta service is unreachable. */
@@ -104,6 +108,7 @@ final class NodeLease implements AutoCloseable {
             .setRunning(running.getAsInt())
             .setCache(caches.get().toMessage())
             .setAccepting(accepting)
+            .setStandby(standby.getAsBoolean())
             .setPreloads(config.cache() != FileCacheStrategy.LOAD_ON_DEMAND)
             .build();
     var unused =

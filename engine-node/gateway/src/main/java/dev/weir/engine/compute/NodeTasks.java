@@ -39,6 +39,7 @@ final class NodeTasks implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("task-timer").factory());
   private volatile boolean accepting = true;
+  private volatile long lastEndNanos = System.nanoTime();
 
   /** The cluster limits received with the latest task. */
   private volatile ClusterLimits limits;
@@ -58,6 +59,11 @@ final class NodeTasks implements AutoCloseable {
   /** Returns the number of tasks that this node has accepted and not yet finished. */
   int running() {
     return runs.size();
+  }
+
+  /** Returns the {@link System#nanoTime} at which the last task ended, or the node started. */
+  long lastEndNanos() {
+    return lastEndNanos;
   }
 
   Executor threads() {
@@ -125,6 +131,7 @@ final class NodeTasks implements AutoCloseable {
 
   private void unregister(Run<?> run) {
     synchronized (runs) {
+      lastEndNanos = System.nanoTime();
       runs.remove(run);
       runs.notifyAll();
     }

@@ -37,6 +37,10 @@ public final class ParsedQueryCache {
     return parsed.get(sql, parser::parse);
   }
 
+  public void clear() {
+    parsed.invalidateAll();
+  }
+
   private static int weight(String sql, ParsedStatement statement) {
     long bytes = 2L * sql.length() + (long) BYTES_PER_TREE_CHAR * statement.treeBytes();
     return (int) Math.min(Integer.MAX_VALUE, bytes);

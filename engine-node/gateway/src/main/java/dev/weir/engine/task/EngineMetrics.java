@@ -8,6 +8,7 @@ import io.prometheus.client.GaugeMetricFamily;
 import io.prometheus.client.Histogram;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -76,6 +77,20 @@ public final class EngineMetrics {
                 "weir_sql_connections",
                 "Number of SQL engine connections in use.",
                 inUse.getAsInt()));
+      }
+    }.register(registry);
+  }
+
+  /** Registers a gauge of whether a compute node is in standby. */
+  public static void watchStandby(CollectorRegistry registry, BooleanSupplier standby) {
+    new Collector() {
+      @Override
+      public List<MetricFamilySamples> collect() {
+        return List.of(
+            new GaugeMetricFamily(
+                "weir_node_standby",
+                "1 if the compute node has released its memory and has had no query since.",
+                standby.getAsBoolean() ? 1 : 0));
       }
     }.register(registry);
   }

@@ -104,7 +104,8 @@ class NodeLeaseTest {
             "default",
             7440,
             () -> 0,
-            () -> new CacheUsage(0, 0, 0, 0, 0, 0))
+            () -> new CacheUsage(0, 0, 0, 0, 0, 0),
+            () -> false)
         .start();
   }
 }

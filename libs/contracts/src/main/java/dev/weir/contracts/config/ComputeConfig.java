@@ -1,6 +1,7 @@
 package dev.weir.contracts.config;
 
 import dev.weir.contracts.component.ComponentTls;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param drainMillisMax how long shutdown waits for running queries
  * @param cache which data is prefetched to the disk cache
  * @param tls mutual TLS for connections from gateways; null for plaintext
+ * @param standbyAfter the idle time after which the node releases its memory; null for never
  */
 public record ComputeConfig(
     String nodeId,
@@ -25,10 +27,49 @@ public record ComputeConfig(
     int leaseMillis,
     long drainMillisMax,
     FileCacheStrategy cache,
-    @Nullable ComponentTls tls) {
+    @Nullable ComponentTls tls,
+    @Nullable Duration standbyAfter) {
   private static final long RENEW_MILLIS = 3_000;
   private static final int LEASE_MILLIS = 10_000;
   private static final long DRAIN_MILLIS_MAX = 60_000;
+
+  /** Creates the settings of a node without standby. */
+  public ComputeConfig(
+      String nodeId,
+      String address,
+      String listenHost,
+      int port,
+      long renewMillis,
+      int leaseMillis,
+      long drainMillisMax,
+      FileCacheStrategy cache,
+      @Nullable ComponentTls tls) {
+    this(
+        nodeId,
+        address,
+        listenHost,
+        port,
+        renewMillis,
+        leaseMillis,
+        drainMillisMax,
+        cache,
+        tls,
+        null);
+  }
+
+  public ComputeConfig withStandbyAfter(@Nullable Duration idle) {
+    return new ComputeConfig(
+        nodeId,
+        address,
+        listenHost,
+        port,
+        renewMillis,
+        leaseMillis,
+        drainMillisMax,
+        cache,
+        tls,
+        idle);
+  }
 
   /** Returns the settings for a node that runs in its own pod and listens on the standard port. */
   public static ComputeConfig defaults(

@@ -111,6 +111,9 @@ public final class PodEnvironment {
   /** Name of a {@link FileCacheStrategy}; defaults to LOAD_ON_DEMAND. Read by compute pods. */
   public static final String CACHE_STRATEGY = "WEIR_CACHE_STRATEGY";
 
+  /** The idle time after which a node releases its memory, such as 60s. Read by compute pods. */
+  public static final String STANDBY_AFTER = "WEIR_STANDBY_AFTER";
+
   /** Maximum number of concurrent queries per compute node. Read by gateway and compute pods. */
   public static final String QUERIES_RUNNING_MAX = "WEIR_QUERIES_RUNNING_MAX";
 

@@ -4,6 +4,8 @@ package dev.weir.web.api.compute;
 public enum ClusterState {
   /** At least one node accepts queries. */
   RUNNING,
+  /** Every node has released its memory, and still accepts queries. */
+  STANDBY,
   /** Queries are held until a node accepts them. */
   WAITING,
   /** All nodes are shutting down. */

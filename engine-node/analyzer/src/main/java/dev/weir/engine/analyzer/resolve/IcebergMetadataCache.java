@@ -57,6 +57,11 @@ public final class IcebergMetadataCache {
     this.versions = new RecentVersions<>(entries::invalidate);
   }
 
+  public void clear() {
+    loads.clear();
+    shapes.clear();
+  }
+
   /** Returns the FileIO that the metadata is read with. */
   public FileIO io() {
     return io;

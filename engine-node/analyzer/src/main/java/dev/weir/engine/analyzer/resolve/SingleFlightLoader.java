@@ -23,6 +23,10 @@ public final class SingleFlightLoader<K, V> {
     this.cache = cache;
   }
 
+  public void clear() {
+    cache.invalidateAll();
+  }
+
   /**
    * Returns the cached value or the result of {@code loader}. If another thread's load fails, each
    * waiting thread runs its own load.

@@ -122,6 +122,15 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
     return budget;
   }
 
+  /**
+   * Returns DuckDB's buffers to the operating system, including those of the hot tier.
+   *
+   * @return false if an operation is running
+   */
+  public boolean releaseMemory() {
+    return budget.evictBuffers();
+  }
+
   /** Borrows a connection for use by one thread. Return it with {@link #release}. */
   DuckDBConnection borrow() throws SQLException {
     synchronized (idle) {

@@ -185,6 +185,12 @@ public final class DuckSessions implements SessionOpener {
         : resolution;
   }
 
+  /** Empties the caches of manifests and views. */
+  public void clearCaches() {
+    planner.clearCaches();
+    factory.clearViews();
+  }
+
   /** Returns the source against which this node resolves names. */
   public RelationSource relations() {
     return resolver.source();

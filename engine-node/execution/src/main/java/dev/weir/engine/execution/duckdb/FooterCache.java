@@ -71,6 +71,10 @@ public final class FooterCache {
     return footers.size() == files.size() ? footers : null;
   }
 
+  public void clear() {
+    cache.invalidateAll();
+  }
+
   private Map<String, FileFooter> read(List<String> paths) throws SQLException {
     DuckDBConnection connection = engine.borrow();
     boolean usable = false;

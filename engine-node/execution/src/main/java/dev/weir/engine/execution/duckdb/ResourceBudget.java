@@ -112,6 +112,24 @@ final class ResourceBudget {
         .orElseGet(() -> claim(null));
   }
 
+  /**
+   * Lowers the memory limit for a moment, which makes DuckDB evict its buffers and flush its
+   * allocator. An operation that starts meanwhile waits for its claim, and so gets its full limit.
+   *
+   * @return false if an operation is running
+   */
+  synchronized boolean evictBuffers() {
+    if (!claims.isEmpty()) {
+      return false;
+    }
+    // A rejected limit has also evicted every buffer that can be evicted.
+    if (set("memory_limit", MEMORY_BYTES_MIN)) {
+      memoryBytes = MEMORY_BYTES_MIN;
+    }
+    apply();
+    return true;
+  }
+
   private synchronized void release(Claim claim) {
     if (claims.remove(claim)) {
       apply();

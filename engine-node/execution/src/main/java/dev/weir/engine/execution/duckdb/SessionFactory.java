@@ -56,6 +56,14 @@ final class SessionFactory {
     this.viewSets = new ViewSetCache(engine, viewSetsMax);
   }
 
+  void clearViews() {
+    try {
+      viewSets.clear();
+    } catch (SQLException e) {
+      throw DuckErrors.plain(e);
+    }
+  }
+
   /** Opens a session whose tables have columns but no rows. */
   DuckSession openEmpty(
       QueryContext context,

@@ -147,9 +147,21 @@ final class ViewSetCache {
           surplus.add(name);
         }
       }
+      evict(idleMax, surplus);
+    }
+  }
+
+  /** Detaches all unused databases. */
+  void clear() throws SQLException {
+    evict(0, new ArrayList<>());
+  }
+
+  /** Detaches {@code surplus}, and the oldest unused databases above {@code retained}. */
+  private void evict(int retained, List<String> surplus) throws SQLException {
+    synchronized (this) {
       List<DuckDBConnection> freed = new ArrayList<>();
       Iterator<Map.Entry<String, Entry>> oldest = entries.entrySet().iterator();
-      int excess = entries.size() - idleMax;
+      int excess = entries.size() - retained;
       while (excess > 0 && oldest.hasNext()) {
         Map.Entry<String, Entry> candidate = oldest.next();
         if (candidate.getValue().users == 0) {

@@ -38,6 +38,10 @@ public final class BytesReadEstimator {
     this.locator = locator;
   }
 
+  public void clearCache() {
+    footers.clear();
+  }
+
   /** Returns the tables of a statement, ordered by name. */
   List<TableRead> tables(StatementPlan plan) {
     return TableRead.all(plan, locator);
