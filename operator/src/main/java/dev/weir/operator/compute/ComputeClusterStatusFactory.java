@@ -3,17 +3,20 @@ package dev.weir.operator.compute;
 import dev.weir.client.apply.WarehouseSettingsFactory;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.cluster.ComputeClusterStatus;
+import dev.weir.crds.condition.Condition;
 import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.validation.UnimplementedField;
 import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.apply.PauseAnnotation;
 import dev.weir.operator.apply.Rollout;
 import dev.weir.operator.diagnosis.Finding;
 import dev.weir.operator.scaling.AggregateDemand;
 import dev.weir.operator.scaling.ScalingResult;
+import dev.weir.operator.scaling.StandbyState;
 import dev.weir.operator.warehouse.Hibernation;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,13 +24,18 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the status of a ComputeCluster from the observed state. Performs no I/O. */
 final class ComputeClusterStatusFactory {
   private static final Duration TIME_TOLERANCE = Duration.ofSeconds(20);
+
+  /** How long an autoscaled cluster stays ready while it waits for its first node or a volume. */
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private final ComputeCluster cluster;
   private final Instant now;
@@ -91,16 +99,20 @@ final class ComputeClusterStatusFactory {
   /**
    * Returns the status after all objects were applied, based on the rollout progress.
    *
+   * @param observed the objects before they were applied
    * @param scaling null if the spec sets the node count
    * @param demand the query counts to report
    * @param cause why nodes are missing or not ready; null if they are merely starting
+   * @param standby null if the spec has no standby
    */
   ComputeClusterStatus applied(
       ComputeWorkloads workloads,
+      ObservedObjects observed,
       Warehouse warehouse,
       @Nullable ScalingResult scaling,
       AggregateDemand demand,
-      @Nullable Finding cause) {
+      @Nullable Finding cause,
+      @Nullable StandbyState standby) {
     Rollout nodes = workloads.nodes().orElseThrow();
     Optional<Rollout> coordinator = workloads.coordinator().filter(rollout -> !rollout.complete());
     accept(warnings(warehouse));
@@ -122,10 +134,25 @@ final class ComputeClusterStatusFactory {
       conditions.setFalse(
           ConditionType.SUSPENDED, Reason.AS_SPECIFIED, "the cluster accepts queries");
     }
-    if (workloads.complete()) {
+    if (standby != null) {
+      setStandby(standby);
+    }
+    if (workloads.complete() && standby != null && standby.active()) {
+      conditions
+          .setFalse(ConditionType.RECONCILING, Reason.AS_SPECIFIED, "no changes are in progress")
+          .setTrue(ConditionType.READY, Reason.STANDBY, text + "; " + standbyMessage(standby));
+    } else if (workloads.complete()) {
       conditions
           .setFalse(ConditionType.RECONCILING, Reason.AS_SPECIFIED, "no changes are in progress")
           .setTrue(ConditionType.READY, suspended ? suspension : Reason.AS_SPECIFIED, text);
+    } else if (scaling != null
+        && isScalingStep(nodes)
+        && !workloads.rollsOut(observed)
+        && isAvailable(workloads, suspended, cause)) {
+      // Reconciling stays false, because kstatus would report the cluster as in progress.
+      conditions
+          .setFalse(ConditionType.RECONCILING, Reason.SCALING, "only the node count is changing")
+          .setTrue(ConditionType.READY, Reason.SCALING, text);
     } else {
       Reason reason =
           nodes.updated() && coordinator.map(Rollout::updated).orElse(true)
@@ -140,6 +167,12 @@ final class ComputeClusterStatusFactory {
     }
     if (nodes.ready() > 0 && nodes.ready() < nodes.desired()) {
       conditions.setTrue(ConditionType.DEGRADED, Reason.REPLICAS_MISSING, text);
+    } else if (standby != null
+        && !standby.active()
+        && standby.problem() != null
+        && !standby.problem().temporary()) {
+      conditions.setTrue(
+          ConditionType.DEGRADED, standby.problem().reason(), standbyMessage(standby));
     } else {
       conditions.setFalse(
           ConditionType.DEGRADED,
@@ -155,6 +188,28 @@ final class ComputeClusterStatusFactory {
         cause == null ? null : cause.message());
   }
 
+  private void setStandby(StandbyState standby) {
+    Reason settled = standby.active() ? Reason.STANDBY : Reason.AS_SPECIFIED;
+    Reason reason = standby.problem() == null ? settled : standby.problem().reason();
+    if (standby.active()) {
+      conditions.setTrue(ConditionType.STANDBY, reason, standbyMessage(standby));
+    } else {
+      conditions.setFalse(ConditionType.STANDBY, reason, standbyMessage(standby));
+    }
+  }
+
+  private static String standbyMessage(StandbyState standby) {
+    if (standby.problem() == null) {
+      return standby.active()
+          ? "the node has released its memory, and its requests are lowered"
+          : "no node is in standby";
+    }
+    return (standby.active()
+            ? "the node has released its memory, but its requests are not lowered: "
+            : "the node has left standby, but its requests are not restored: ")
+        + standby.problem().message();
+  }
+
   /**
    * Returns the status of a cluster whose Warehouse has {@code spec.hibernate}.
    *
@@ -164,7 +219,66 @@ final class ComputeClusterStatusFactory {
     accept();
     conditions.setTrue(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "the Warehouse was found");
     Hibernation.setConditions(conditions, progress);
+    if (findPrevious(ConditionType.STANDBY).isPresent()) {
+      setStandby(StandbyState.INACTIVE);
+    }
     return status(nodes.existing(), nodes.ready(), nodes.desired(), null, null, null);
+  }
+
+  /**
+   * Returns whether the current generation was rolled out, and has stayed ready while its node
+   * count changed. A new generation is unready until it is complete, which clients wait for.
+   */
+  private boolean isScalingStep(Rollout nodes) {
+    String reason =
+        findPrevious(ConditionType.READY)
+            .filter(ready -> ready.status().equals(Condition.TRUE))
+            .map(Condition::reason)
+            .orElse("");
+    boolean settled =
+        Stream.of(Reason.AS_SPECIFIED, Reason.STANDBY, Reason.IDLE)
+            .anyMatch(each -> each.text().equals(reason));
+    return reason.equals(Reason.SCALING.text())
+        || (settled
+            && before != null
+            && !Objects.equals(before.desiredReplicas(), nodes.desired()));
+  }
+
+  /**
+   * Returns whether the cluster serves, can be resumed, or has been resuming for less than {@link
+   * #START_TIMEOUT}. A cause that occurs in a normal start is tolerated for the same time.
+   */
+  private boolean isAvailable(
+      ComputeWorkloads workloads, boolean suspended, @Nullable Finding cause) {
+    if (cause != null && !cause.temporary()) {
+      return false;
+    }
+    if (workloads.serves()) {
+      return cause == null || heldRecently(ConditionType.DEGRADED, Condition.FALSE);
+    }
+    return suspended || heldRecently(ConditionType.SUSPENDED, Condition.TRUE);
+  }
+
+  /** Returns whether a stored condition had this status within the last {@link #START_TIMEOUT}. */
+  private boolean heldRecently(ConditionType type, String status) {
+    return findPrevious(type)
+        .filter(
+            condition ->
+                condition.status().equals(status)
+                    || Instant.parse(condition.lastTransitionTime())
+                        .plus(START_TIMEOUT)
+                        .isAfter(now))
+        .isPresent();
+  }
+
+  /** Finds a stored condition of the current generation. */
+  private Optional<Condition> findPrevious(ConditionType type) {
+    Long generation = cluster.getMetadata().getGeneration();
+    return Stream.ofNullable(before)
+        .flatMap(status -> status.conditions().stream())
+        .filter(condition -> condition.type().equals(type.text()))
+        .filter(condition -> Objects.equals(condition.observedGeneration(), generation))
+        .findFirst();
   }
 
   /** Returns why the cluster is suspended, or null if it is not. */
