@@ -1149,7 +1149,8 @@ spec:
                 description: Number of charts.
                 type: integer
               conditions:
-                description: 'Current conditions: `Ready`, `Accepted` and `ResolvedRefs`.'
+                description: 'Current conditions: `Ready`, `Accepted`, `ResolvedRefs`
+                  and `Degraded`.'
                 items:
                   properties:
                     lastTransitionTime:

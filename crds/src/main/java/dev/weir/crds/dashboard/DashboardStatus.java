@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** The observed state of a Dashboard. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record DashboardStatus(
-    @JsonPropertyDescription("Current conditions: `Ready`, `Accepted` and `ResolvedRefs`.")
+    @JsonPropertyDescription(
+            "Current conditions: `Ready`, `Accepted`, `ResolvedRefs` and `Degraded`.")
         List<Condition> conditions,
     @JsonPropertyDescription("The `metadata.generation` that this status describes.")
         @Nullable Long observedGeneration,

@@ -126,6 +126,23 @@ class StatusValuesIT {
   }
 
   @Test
+  void shouldDegradeADashboardWhileItsColumnIsMissing() {
+    setUp("brokenchart");
+    String spec = "title: T, charts: [{name: c, type: Table, sql: 'SELECT n FROM #_t'}]";
+    access.sql("CREATE TABLE #_t (id INT, n INT)");
+    apply("Dashboard", "#", spec);
+    assertThat(status()).doesNotContain("QueryInvalid");
+
+    access.sql("ALTER TABLE #_t RENAME COLUMN n TO m");
+    apply("Dashboard", "#", spec);
+    TestingAccess.await("the failure", () -> status().contains("QueryInvalid"));
+    assertThat(status()).contains("spec.charts[0].sql");
+
+    access.sql("ALTER TABLE #_t RENAME COLUMN m TO n");
+    TestingAccess.await("the recovery", () -> !status().contains("QueryInvalid"));
+  }
+
+  @Test
   void shouldHideTheErrorsOfTables() throws IOException {
     setUp("quotedtables");
     apply("Table", "#1", "dynamic: {targetLag: 1 day, query: 'SELECT person::INT AS n FROM #'}");

@@ -172,15 +172,19 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
       } else {
         conditions.setFalse(ConditionType.READY, outcome.reason(), outcome.message());
       }
-      LastRun run = outcome.lastRun();
-      if (run != null) {
-        run.addTo(conditions, outcome.message());
+      Health health = outcome.health();
+      if (health != null) {
+        health.addTo(conditions, outcome.message());
       }
-      String error = run == null ? null : run.error();
+      String error = health == null ? null : health.error();
       T status = kind.status(resource, outcome.facts(), conditions.toList(), generation, error);
+      // No event reports that a table was repaired.
+      boolean brokenQuery = health instanceof QueryHealth && error != null;
       return new ApplyResult(
           status,
-          outcome.reason() == Reason.ALREADY_OWNED || outcome.reason() == Reason.TABLE_MISSING);
+          brokenQuery
+              || outcome.reason() == Reason.ALREADY_OWNED
+              || outcome.reason() == Reason.TABLE_MISSING);
     } catch (WeirException e) {
       Reason reason = FailureClassifier.reason(e.code());
       String message = FailureClassifier.message(StatusFailures.ofValidation(e, resource));

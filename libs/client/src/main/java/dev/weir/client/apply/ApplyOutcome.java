@@ -10,20 +10,20 @@ import org.jspecify.annotations.Nullable;
  * @param ready whether the warehouse matches the spec; null if not yet known
  * @param reason the reason of the Ready condition
  * @param message the message of the Ready condition
- * @param lastRun null for kinds that have no runs
+ * @param health null for kinds that cannot be degraded
  */
 record ApplyOutcome<T>(
     @Nullable T facts,
     @Nullable Boolean ready,
     Reason reason,
     String message,
-    @Nullable LastRun lastRun) {
+    @Nullable Health health) {
   ApplyOutcome(@Nullable T facts, @Nullable Boolean ready, Reason reason, String message) {
     this(facts, ready, reason, message, null);
   }
 
-  ApplyOutcome<T> with(LastRun run) {
-    return new ApplyOutcome<>(facts, ready, reason, message, run);
+  ApplyOutcome<T> with(Health found) {
+    return new ApplyOutcome<>(facts, ready, reason, message, found);
   }
 
   static <T> ApplyOutcome<T> asSpecified(@Nullable T facts, String message) {

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param failed whether that run failed; if not, {@code error} prevents the next run
  * @param error the failure; null if the run succeeded or no further run is expected
  */
-public record LastRun(@Nullable String time, boolean failed, @Nullable String error) {
+public record LastRun(@Nullable String time, boolean failed, @Nullable String error)
+    implements Health {
   /**
    * Extracts the last run from a status.
    *
@@ -37,6 +38,7 @@ public record LastRun(@Nullable String time, boolean failed, @Nullable String er
    * Sets the {@code Ready} and {@code Degraded} conditions of an applied resource according to
    * whether its last run failed.
    */
+  @Override
   public void addTo(Conditions conditions, String readyMessage) {
     if (error == null) {
       conditions

@@ -33,6 +33,18 @@ final class WebContent {
    */
   static JsonNode apply(
       RestClient api, String collection, WeirResource<?, ?> resource, Claim claim) {
+    return store(api, collection, resource, claim).status();
+  }
+
+  /**
+   * The result of {@link #store}.
+   *
+   * @param written whether the resource was written, and thereby validated
+   */
+  record Stored(JsonNode status, boolean written) {}
+
+  /** Like {@link #apply}, but also reports whether the resource was written. */
+  static Stored store(RestClient api, String collection, WeirResource<?, ?> resource, Claim claim) {
     String path = path(collection, resource);
     JsonNode stored = find(api, path);
     boolean bound = stored != null && uid(stored).equals(claim.objectId());
@@ -51,7 +63,8 @@ final class WebContent {
       claim.restoreFromTrash();
       stored = find(api, path);
     }
-    if (stored == null || !isSame(stored, resource)) {
+    boolean changed = stored == null || !isSame(stored, resource);
+    if (changed) {
       ObjectNode body = body(resource);
       if (stored != null && (restores || isManualEdit(stored, resource, claim))) {
         // Confirms that this object is meant, even if it has become private.
@@ -60,7 +73,7 @@ final class WebContent {
       stored = api.put(path, body).path("resource");
     }
     claim.bind(uid(stored));
-    return stored.path("status");
+    return new Stored(stored.path("status"), changed);
   }
 
   private static boolean isManualEdit(JsonNode stored, WeirResource<?, ?> resource, Claim claim) {

@@ -54,7 +54,9 @@ class ContentAppliersTest extends AppliersFixture {
     // Then
     assertReady(first, "True", "AsSpecified");
     assertThat(firstCalls).containsExactly("GET " + path, "PUT " + path);
-    assertThat(server.takeCalls()).containsExactly("GET " + path);
+    assertThat(server.takeCalls())
+        .filteredOn(call -> !call.endsWith("/check"))
+        .containsExactly("GET " + path);
     assertThat(second).isEqualTo(first);
     assertThat(first.retry()).isFalse();
     assertThat(first.status().observedGeneration()).isEqualTo(1);
@@ -183,7 +185,35 @@ class ContentAppliersTest extends AppliersFixture {
 
     // Then
     assertReady(applied, "True", "AsSpecified");
-    assertThat(server.takeCalls()).containsExactly("GET /api/v1/dashboards/on-time");
+    assertThat(server.takeCalls())
+        .containsExactly("GET /api/v1/dashboards/on-time", "POST /api/v1/dashboards/on-time/check");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"INVALID_RESOURCE", "TABLE_NOT_FOUND"})
+  void shouldDegradeADashboardWhileItDoesNotMatchItsTables(ErrorCode code) throws IOException {
+    // Given
+    WeirResource<?, ?> dashboard = add("flights/dashboard.yaml").getFirst().resource();
+    setStatus(dashboard, appliers.apply(dashboard, NOW));
+
+    // When
+    server.refuse(new WeirException(code, "chart late: no delay"));
+    ApplyResult broken = appliers.apply(dashboard, NOW);
+    setStatus(dashboard, broken);
+    server.refuse(new WeirException(ErrorCode.UNAVAILABLE, "the gateway is restarting"));
+    ApplyResult unknown = appliers.apply(dashboard, LATER);
+    server.refuse(null);
+    ApplyResult repaired = appliers.apply(dashboard, LATER);
+
+    // Then
+    assertReady(broken, "True", "QueryInvalid");
+    assertThat(condition(broken, "Degraded").message()).isEqualTo("chart late: no delay");
+    assertThat(broken.retry()).isTrue();
+    assertThat(unknown).isEqualTo(broken);
+    assertReady(repaired, "True", "AsSpecified");
+    assertThat(condition(repaired, "Degraded").status()).isEqualTo("False");
+    assertThat(((DashboardStatus) repaired.status()).lastError()).isNull();
+    assertThat(repaired.retry()).isFalse();
   }
 
   @Test

@@ -69,7 +69,7 @@ class DynamicTablePlanTest {
     assertThat(outcome.message())
         .startsWith("1 row; lag 130 s of 120 s; the refresh fails: VALUE_ERROR: ")
         .doesNotContain("overflow");
-    assertThat(outcome.lastRun().error())
+    assertThat(outcome.health().error())
         .contains("VALUE_ERROR", "SHOW DYNAMIC TABLES")
         .doesNotContain("overflow");
   }

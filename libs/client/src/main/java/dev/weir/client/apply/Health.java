@@ -1,0 +1,13 @@
+package dev.weir.client.apply;
+
+import dev.weir.crds.condition.Conditions;
+import org.jspecify.annotations.Nullable;
+
+/** Whether an applied resource works. A failure makes it {@code Degraded}, but not unready. */
+interface Health {
+  /** Returns the failure; null if there is none. */
+  @Nullable String error();
+
+  /** Sets the {@code Ready} and {@code Degraded} conditions. */
+  void addTo(Conditions conditions, String readyMessage);
+}
