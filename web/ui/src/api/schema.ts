@@ -97,6 +97,10 @@ export interface CellRun {
   rows?: unknown[][] | null;
 }
 
+export interface ChangeWarnings {
+  warnings: string[];
+}
+
 export interface ChannelStatus {
   channel: string;
   offset?: number | null;
@@ -2780,6 +2784,12 @@ export interface Operations {
     query: undefined;
     body: Model;
     response: undefined;
+  };
+  'POST /models/{slug}/warnings': {
+    path: { slug: string };
+    query: undefined;
+    body: Model;
+    response: ChangeWarnings;
   };
   'POST /notebooks/{slug}/cells/{cell}/run': {
     path: { cell: string; slug: string };

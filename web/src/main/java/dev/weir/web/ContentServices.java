@@ -1,6 +1,7 @@
 package dev.weir.web;
 
 import dev.weir.content.dashboard.SourceResolver;
+import dev.weir.content.dependency.DependencyFinder;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.MetadataDatabase;
@@ -32,7 +33,14 @@ public record ContentServices(
     String url = config.publicUrl();
     SourceResolver resolver = new SourceResolver(shared.models(), shared.settings()::load);
     ModelService models =
-        new ModelService(gateway, catalog, url, resolver, shared.dashboards(), shared.content());
+        new ModelService(
+            gateway,
+            catalog,
+            url,
+            resolver,
+            shared.dashboards(),
+            shared.content(),
+            new DependencyFinder(shared.repository(), gateway));
     Dashboards dashboards =
         Dashboards.create(gateway, catalog, url, shared.dashboards(), resolver, shared.content());
     NotebookService notebooks =

@@ -1,17 +1,23 @@
 package dev.weir.web;
 
+import dev.weir.content.dependency.DependencyFinder;
 import dev.weir.contracts.config.SearchConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.console.ConsoleRepository;
+import dev.weir.database.identity.ContentKind;
 import dev.weir.database.lineage.ContentUseRepository;
+import dev.weir.web.catalog.CatalogDefinitions;
 import dev.weir.web.catalog.CatalogService;
+import dev.weir.web.catalog.DynamicTableReader;
 import dev.weir.web.console.ConsoleService;
 import dev.weir.web.content.ContentStore;
 import dev.weir.web.content.UseScores;
 import dev.weir.web.home.AttentionFinder;
 import dev.weir.web.home.HomeService;
 import dev.weir.web.owner.OwnershipService;
+import dev.weir.web.owner.QueryProblems;
+import dev.weir.web.owner.ResourceWarnings;
 import dev.weir.web.search.SearchServer;
 import dev.weir.web.search.SearchService;
 import dev.weir.web.search.SearchSources;
@@ -20,6 +26,7 @@ import dev.weir.web.sharing.RecipientInspector;
 import dev.weir.web.sharing.SharingService;
 import dev.weir.web.trash.TrashService;
 import java.time.InstantSource;
+import java.util.Map;
 
 /** The services that find, share and restore content of every kind, including saved queries. */
 public record LibraryServices(
@@ -28,7 +35,8 @@ public record LibraryServices(
     ConsoleService console,
     SharingService sharing,
     TrashService trash,
-    OwnershipService ownership) {
+    OwnershipService ownership,
+    ResourceWarnings resourceWarnings) {
 
   static LibraryServices create(
       WebConfig config, WebNode.Ports ports, SharedServices shared, ContentServices content) {
@@ -44,6 +52,17 @@ public record LibraryServices(
     SearchServer server = search == null ? null : new OpenSearchIndex(search, clock);
     RecipientInspector recipients =
         new RecipientInspector(shared.users(), catalog, ports.gateway());
+    QueryProblems problems =
+        new QueryProblems(
+            ports.gateway(),
+            new CatalogDefinitions(shared.meta(), catalog, new DynamicTableReader(ports.meta())),
+            shared.repository(),
+            Map.of(
+                ContentKind.DASHBOARD, content.dashboards().service()::listQueryProblems,
+                ContentKind.NOTEBOOK, content.notebooks()::listQueryProblems,
+                ContentKind.REPORT, content.reports().service()::listQueryProblems),
+            config.contentRecheckMillis(),
+            clock);
     return new LibraryServices(
         new HomeService(
             stores.marks(),
@@ -65,6 +84,11 @@ public record LibraryServices(
             ports.audit(),
             clock),
         new OwnershipService(
-            shared.owners(), shared.meta(), shared.repository(), stores.managed()));
+            shared.owners(), shared.meta(), shared.repository(), stores.managed(), problems),
+        new ResourceWarnings(
+            ports.gateway(),
+            catalog,
+            content.models(),
+            new DependencyFinder(shared.repository(), ports.gateway())));
   }
 }

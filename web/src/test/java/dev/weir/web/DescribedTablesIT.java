@@ -182,16 +182,14 @@ class DescribedTablesIT {
         .put(
             warehouse.ada(),
             "why-late",
-            // Add a notebook with an invalid query, so that the columns it depends on cannot be
-            // determined.
+            // A query that is invalid already must not fail the search.
             TestingDashboards.notebook("Why late").replace("avg(delay)", "avg(delay) + more(1)"),
             OptionalLong.empty());
 
-    // Then
+    // Then lineage decides, because this gateway cannot predict the effect
     assertThatThrownBy(() -> drop("delay"))
-        .hasMessage(
-            "Column delay is used by the dashboard 'On time', the notebook 'Why late' "
-                + "(possibly: some of its queries could not be analyzed).");
+        .hasMessageStartingWith(
+            "Column delay is used by the dashboard 'On time' (possibly: some of its queries");
     assertThatThrownBy(() -> drop(null)).hasMessageContaining("default.flights is used by");
     WebNodeIT.assertCode(ErrorCode.COLUMN_NOT_FOUND, () -> drop("dealy"));
     WebNodeIT.assertCode(

@@ -88,19 +88,11 @@ public final class SpecValidator {
                           String.join("; ", ComputeProblems.warnings(cluster.getSpec()))));
       case Backup backup ->
           BackupProblems.find(backup, client).map(Verdict::refused).orElse(Verdict.ALLOWED);
-      default -> {
-        ApplyResult applied = content(resource, object);
-        // Detects a resource that is blocked by an unimplemented field. The admission warnings
-        // already report such fields.
-        boolean blocked =
-            applied.hasReason(Reason.NOT_YET_SUPPORTED)
-                && UnimplementedField.blocking(resource).isPresent();
-        yield blocked ? Verdict.ALLOWED : Verdict.of(applied);
-      }
+      default -> content(resource, object);
     };
   }
 
-  private ApplyResult content(WeirResource<?, ?> resource, JsonNode object) {
+  private Verdict content(WeirResource<?, ?> resource, JsonNode object) {
     String name = object.at("/spec/warehouseRef/name").asText();
     Optional<Warehouse> warehouse =
         Optional.ofNullable(
@@ -110,6 +102,16 @@ public final class SpecValidator {
                 .withName(name)
                 .get());
     resource.setMetadata(ContentPipeline.userMetadata(resource.getMetadata()));
-    return content.check(resource, name, warehouse, clock.instant());
+    ApplyResult applied = content.check(resource, name, warehouse, clock.instant());
+    // Detects a resource that is blocked by an unimplemented field. The admission warnings already
+    // report such fields.
+    if (applied.hasReason(Reason.NOT_YET_SUPPORTED)
+        && UnimplementedField.blocking(resource).isPresent()) {
+      return Verdict.ALLOWED;
+    }
+    Verdict verdict = Verdict.of(applied);
+    return applied.isReady()
+        ? verdict.withWarnings(content.listWarnings(resource, warehouse.orElseThrow()))
+        : verdict;
   }
 }

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  *
  * @param outcome whether the request is admitted
  * @param message the message for the user; may be empty
- * @param warnings the warnings about unimplemented fields, each shown on its own line
+ * @param warnings the warnings about unimplemented fields and broken content, each shown on its own
+ *     line
  */
 public record Verdict(Outcome outcome, String message, List<String> warnings) {
   /** Admits the resource without a message. */
@@ -52,9 +53,9 @@ public record Verdict(Outcome outcome, String message, List<String> warnings) {
     this(outcome, message, List.of());
   }
 
-  /** Returns a copy with the given warnings. */
-  Verdict withWarnings(List<String> unimplemented) {
-    return new Verdict(outcome, message, unimplemented);
+  /** Returns a copy with additional warnings. */
+  Verdict withWarnings(List<String> more) {
+    return new Verdict(outcome, message, Stream.concat(warnings.stream(), more.stream()).toList());
   }
 
   /** Denies the request with the message that the {@code Accepted} condition would have. */

@@ -88,6 +88,13 @@ public final class ContentPipeline {
     return withWarehouse(resource, name, warehouse, now, appliers -> appliers.check(resource, now));
   }
 
+  /** Warns of the content that applying a resource would break. */
+  public List<String> listWarnings(WeirResource<?, ?> resource, Warehouse warehouse) {
+    return !warehouse.getSpec().hibernates() && WarehouseAvailability.isServing(warehouse)
+        ? appliers(warehouse).listWarnings(resource)
+        : List.of();
+  }
+
   private ApplyResult withWarehouse(
       WeirResource<?, ?> resource,
       String name,

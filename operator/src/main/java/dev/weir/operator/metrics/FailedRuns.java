@@ -2,7 +2,7 @@ package dev.weir.operator.metrics;
 
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.condition.ConditionType;
-import dev.weir.crds.condition.Conditions;
+import dev.weir.crds.condition.Reason;
 import io.prometheus.client.Collector;
 import io.prometheus.client.GaugeMetricFamily;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class FailedRuns extends Collector {
         (kind, resources) ->
             resources
                 .get()
-                .filter(FailedRuns::isDegraded)
+                .filter(FailedRuns::hasFailedRun)
                 .forEach(
                     resource ->
                         failed.addMetric(
@@ -54,8 +54,12 @@ public final class FailedRuns extends Collector {
     return List.of(failed);
   }
 
-  private static boolean isDegraded(WeirResource<?, ?> resource) {
+  private static boolean hasFailedRun(WeirResource<?, ?> resource) {
     return resource.getStatus() != null
-        && Conditions.isTrue(resource.getStatus().conditions(), ConditionType.DEGRADED);
+        && resource.getStatus().conditions().stream()
+            .anyMatch(
+                condition ->
+                    condition.type().equals(ConditionType.DEGRADED.text())
+                        && condition.reason().equals(Reason.RUN_FAILED.text()));
   }
 }

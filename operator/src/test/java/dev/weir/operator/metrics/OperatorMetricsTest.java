@@ -55,6 +55,19 @@ class OperatorMetricsTest {
     assertThat(queued()).isZero();
   }
 
+  @Test
+  void shouldNotCountAnInvalidQueryAsAFailedRun() {
+    Condition degraded = new Condition("Degraded", "True", "QueryInvalid", "", "", null);
+    Report report = new Report();
+    report.getMetadata().setName("daily");
+    report.setStatus(
+        new ReportStatus(List.of(degraded), null, null, null, null, null, null, null, null));
+
+    metrics.failedRuns().track("Report", () -> Stream.of(report));
+
+    assertThat(metrics.failedRuns().collect().getFirst().samples).isEmpty();
+  }
+
   /** Checks docs/reference/metrics.md, against which alerts and dashboards are validated. */
   @Test
   void shouldBeDocumented() throws Exception {

@@ -25,7 +25,8 @@ public final class ResourceResponses {
    * @param namespace the namespace; {@code default} if the document specifies none
    * @param name the name, unique within the kind and namespace
    * @param outcome whether the resource was created, changed or unchanged
-   * @param warnings one warning for each field that this Weir version does not implement
+   * @param warnings one warning for each field that this Weir version does not implement, and for
+   *     each object that the change breaks
    */
   public record AppliedResource(
       String kind,

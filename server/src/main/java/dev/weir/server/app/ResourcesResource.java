@@ -5,7 +5,6 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.kind.Kind;
-import dev.weir.crds.validation.UnimplementedField;
 import dev.weir.crds.yaml.ParsedResource;
 import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.crds.yaml.ResourceWriter;
@@ -94,11 +93,7 @@ public final class ResourcesResource {
       ResourceKey key = applied.key();
       items.add(
           new AppliedResource(
-              key.kind(),
-              key.namespace(),
-              key.name(),
-              applied.outcome(),
-              UnimplementedField.warnings(document.resource())));
+              key.kind(), key.namespace(), key.name(), applied.outcome(), applied.warnings()));
     }
     return new AppliedResources(items);
   }

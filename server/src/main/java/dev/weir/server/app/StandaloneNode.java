@@ -107,6 +107,7 @@ public final class StandaloneNode implements ProcessComponents {
                       meta.service(),
                       caller -> metaNode().catalog(caller.tenant()),
                       metadata.history(),
+                      metadata::database,
                       EngineNode::start,
                       "127.0.0.1",
                       true),

@@ -2,6 +2,8 @@ package dev.weir.server.component;
 
 import dev.weir.config.FlightPorts;
 import dev.weir.config.ServerSettings;
+import dev.weir.content.dependency.DependencyFinder;
+import dev.weir.content.dependency.DependencyWarnings;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.meta.MetaAuthenticator;
@@ -9,7 +11,9 @@ import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.rows.RowStreams;
+import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.QueryHistory;
+import dev.weir.database.content.ContentRepository;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
@@ -48,6 +52,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -84,6 +89,7 @@ public final class GatewayComponent implements AutoCloseable {
       MetaServiceBlockingStub meta,
       CatalogProvider catalogs,
       QueryHistory history,
+      Supplier<MetadataDatabase> database,
       BiFunction<EngineConfig, EngineNode.Dependencies, EngineNode> engine,
       String flightHost,
       boolean onlyWriter) {}
@@ -231,7 +237,15 @@ public final class GatewayComponent implements AutoCloseable {
         new CommandDispatcher.StreamHandlers(
             streams.backlogs(),
             new StreamStatements(streams.records(), streams.tasks()::wake),
-            tables.handler()));
+            tables.handler()),
+        (caller, removal) ->
+            DependencyWarnings.list(
+                () ->
+                    new DependencyFinder(
+                            new ContentRepository(adapters.database().get()), engine().gateway())
+                        .list(caller.tenant(), removal, DependencyWarnings.STATEMENT_TIMEOUT),
+                content -> content.mayRead(caller),
+                DependencyWarnings.STATEMENT_TIMEOUT));
   }
 
   private StreamRunner streamRunner(

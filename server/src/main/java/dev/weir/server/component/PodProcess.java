@@ -145,6 +145,7 @@ public final class PodProcess implements ProcessComponents {
                     meta(),
                     caller -> catalog,
                     metadata().history(),
+                    metadata()::database,
                     this::startRemoteEngine,
                     PodTransports.ALL_INTERFACES,
                     false),

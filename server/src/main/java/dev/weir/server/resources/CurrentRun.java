@@ -7,6 +7,7 @@ import dev.weir.client.apply.LastRun;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.condition.Conditions;
+import dev.weir.crds.condition.Reason;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.report.Report;
 import java.time.Instant;
@@ -36,15 +37,24 @@ public final class CurrentRun {
     addRuns.accept(document);
     WeirResource<?, ?> typed = StandaloneReconciler.typed(resource);
     LastRun run = LastRun.of(status, isActive(typed));
+    boolean invalid = resource.ready().path("reason").asText().equals(Reason.QUERY_INVALID.text());
     if (run.error() == null) {
       status.remove("lastError");
+      if (invalid) {
+        // As in the reconciler, only a failed run takes precedence over an invalid query.
+        status.set("lastError", resource.document().at("/status/lastError"));
+        return new StoredResource(document, resource.source());
+      }
     }
     Conditions conditions =
         new Conditions(
             typed.getStatus().conditions(),
             resource.generation(),
             run.time() == null ? Instant.now() : Instant.parse(run.time()));
-    run.addTo(conditions, resource.ready().path("message").asText() + summary(status, run));
+    String invalidQuery = "; " + resource.document().at("/status/lastError").asText();
+    String message = resource.ready().path("message").asText();
+    run.addTo(
+        conditions, (invalid ? message.replace(invalidQuery, "") : message) + summary(status, run));
     status.set("conditions", JSON.valueToTree(conditions.toList()));
     return new StoredResource(document, resource.source());
   }

@@ -2,6 +2,7 @@ package dev.weir.server.resources;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.owner.ManagedKind;
+import dev.weir.crds.WeirResource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -13,6 +14,11 @@ public interface ResourceReconciler {
 
   /** Stops background work. */
   default void stop() {}
+
+  /** Warns of the content that reconciling a changed resource would break. Writes nothing. */
+  default List<String> listWarnings(WeirResource<?, ?> resource) {
+    return List.of();
+  }
 
   /**
    * Makes one reconciliation attempt.

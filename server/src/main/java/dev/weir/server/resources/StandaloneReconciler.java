@@ -104,6 +104,11 @@ public final class StandaloneReconciler implements ResourceReconciler {
   }
 
   @Override
+  public List<String> listWarnings(WeirResource<?, ?> resource) {
+    return appliers.listWarnings(resource);
+  }
+
+  @Override
   public Optional<JsonNode> refresh(StoredResource resource) {
     WeirResource<?, ?> typed = typed(resource);
     if (typed instanceof Warehouse warehouse && process.isStale(warehouse)) {

@@ -11,6 +11,7 @@ import dev.weir.crds.yaml.ResourceWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,8 +33,12 @@ public final class StandaloneResources implements AutoCloseable {
   private final ReconcileLoop loop;
   private final ResourceFileWatcher watch;
 
-  /** The outcome of applying one resource. */
-  public record Applied(ResourceKey key, ResourceStore.Outcome outcome) {}
+  /**
+   * The outcome of applying one resource.
+   *
+   * @param warnings about unimplemented fields, and the content that the change breaks
+   */
+  public record Applied(ResourceKey key, ResourceStore.Outcome outcome, List<String> warnings) {}
 
   /**
    * @param store persists the resources
@@ -60,10 +65,18 @@ public final class StandaloneResources implements AutoCloseable {
   public Applied apply(WeirResource<?, ?> resource, @Nullable String source) {
     ObjectNode document = ResourceWriter.toTree(resource);
     document.withObject("metadata").put("namespace", resource.namespaceOrDefault());
-    ResourceStore.Outcome outcome = store.put(document, source);
     ResourceKey key = new StoredResource(document, source).key();
+    List<String> warnings = new ArrayList<>(UnimplementedField.warnings(resource));
+    // The reconciler may apply the resource as soon as it is stored.
+    if (store
+        .find(key)
+        .filter(old -> !old.document().path("spec").equals(document.path("spec")))
+        .isPresent()) {
+      warnings.addAll(reconciler.listWarnings(resource));
+    }
+    ResourceStore.Outcome outcome = store.put(document, source);
     loop.enqueue(key);
-    return new Applied(key, outcome);
+    return new Applied(key, outcome, warnings);
   }
 
   public List<StoredResource> list() {
@@ -132,8 +145,7 @@ public final class StandaloneResources implements AutoCloseable {
       present.add(applied.key());
       if (applied.outcome() != ResourceStore.Outcome.unchanged) {
         LOG.info("resource {} {}; applied from {}", applied.key(), applied.outcome(), file);
-        UnimplementedField.warnings(parsed.resource())
-            .forEach(warning -> LOG.warn("{} {}", applied.key(), warning));
+        applied.warnings().forEach(warning -> LOG.warn("{} {}", applied.key(), warning));
       }
     }
     return present;

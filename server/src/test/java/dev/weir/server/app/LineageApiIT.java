@@ -143,7 +143,7 @@ class LineageApiIT {
     assertThat(refused.path("message").asText())
         .isEqualTo("Column total is used by the dashboard 'Sales', the dashboard 'Secret'.");
     assertThat(TestingApi.error(user.delete(total)).path("message").asText())
-        .contains("'Sales' (possibly", "1 that is not shared with you")
+        .contains("'Sales', 1 object that is not shared with you")
         .doesNotContain("Secret");
     assertThat(TestingApi.error(user.delete("/api/v1/catalog/shop/orders")).path("code").asText())
         .isEqualTo("PERMISSION_DENIED");
@@ -163,6 +163,42 @@ class LineageApiIT {
         .isEqualTo("IN_USE");
     assertThat(admin.delete("/api/v1/catalog/shop/orders?force=true").statusCode()).isEqualTo(204);
     assertThat(admin.get("/api/v1/catalog/shop/orders").statusCode()).isEqualTo(404);
+  }
+
+  @Test
+  void shouldWarnOfTheContentThatAStatementBreaks() {
+    // Given
+    admin.succeed("CREATE SCHEMA yard");
+    admin.succeed("CREATE TABLE yard.bins (id INT, s INT, kept INT, hidden INT, spare INT)");
+    admin.succeed("CREATE VIEW yard.ids AS SELECT id FROM yard.bins");
+    putDashboard("yard-star", "Star", "SELECT * FROM yard.bins", "");
+    putDashboard("yard-view", "View", "SELECT sum(id) AS s FROM yard.ids", "");
+    putDashboard("yard-where", "Where", "SELECT 1 AS s FROM yard.bins WHERE kept > 0", "");
+    putDashboard(
+        "yard-own", "Own", "SELECT hidden AS s FROM yard.bins", ", \"visibility\": \"Private\"");
+    TestingApi user = admin.asNewUser("yara", meta);
+    admin.succeed("GRANT ALTER ON yard.bins TO ROLE yara");
+
+    // Then a column that only SELECT * reads breaks nothing, unless the chart shows it
+    assertThat(listBroken(admin, "ALTER TABLE yard.bins DROP COLUMN spare")).isEmpty();
+    assertThat(listBroken(admin, "ALTER TABLE yard.bins RENAME COLUMN s TO t"))
+        .containsExactly("the dashboard 'Star'.");
+    assertThat(listBroken(user, "ALTER TABLE yard.bins DROP COLUMN hidden"))
+        .containsExactly("1 object that is not shared with you.");
+    assertThat(listBroken(admin, "ALTER VIEW yard.ids RENAME TO keys"))
+        .containsExactly("the dashboard 'View'.");
+
+    // And content that is broken already is not named again
+    assertThat(listBroken(admin, "DROP NAMESPACE yard CASCADE"))
+        .containsExactly("the dashboard 'Where'.");
+  }
+
+  private static List<String> listBroken(TestingApi api, String sql) {
+    return api.succeed(sql)
+        .path("warnings")
+        .valueStream()
+        .map(warning -> warning.asText().replace("This change breaks ", ""))
+        .toList();
   }
 
   private void putDashboard(String name, String title, String sql, String more) {

@@ -16,6 +16,8 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.Removal;
+import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.protocol.grpc.GatewayRpcServer;
 import dev.weir.server.testing.TestingQueryRunner;
@@ -269,6 +271,23 @@ class RemoteGatewayIT {
   void shouldDescribeStatement() {
     QueryRequest request = TestingQueryRunner.request("SELECT name FROM people WHERE id = ?");
     assertThat(remote.describe(request)).isEqualTo(near.describe(request));
+  }
+
+  @Test
+  void shouldDescribeStatementAfterARemoval() {
+    Removal rename = new Removal(List.of("default.people"), Map.of("name", "label"));
+    QueryRequest star = TestingQueryRunner.request("FROM people");
+
+    assertThat(remote.describeAfter(rename, star).columns())
+        .map(ResultColumn::name)
+        .contains("label")
+        .doesNotContain("name");
+    assertThat(
+            catchThrowableOfType(
+                    WeirException.class,
+                    () -> remote.describeAfter(Removal.ofRelations(rename.relations()), star))
+                .code())
+        .isEqualTo(ErrorCode.TABLE_NOT_FOUND);
   }
 
   @Test

@@ -6,6 +6,7 @@ import static dev.weir.server.app.TestingAccess.ok;
 import static dev.weir.server.app.TestingAccess.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.storage.PutCondition;
@@ -57,8 +58,8 @@ class StatusValuesIT {
     applied.forEach(access.admin::delete);
   }
 
-  private void send(String yaml) {
-    ok(
+  private JsonNode send(String yaml) {
+    return ok(
         TestingApi.send(
             access
                 .admin
@@ -67,12 +68,15 @@ class StatusValuesIT {
                 .PUT(BodyPublishers.ofString("---\n" + access.named(yaml)))));
   }
 
-  private void apply(String kind, String name, String spec) {
-    send(
-        "{apiVersion: weir.dev/v1alpha1, kind: %s, metadata: {name: %s}, spec: {warehouseRef: {name: local}, %s}}"
-            .formatted(kind, name, spec));
+  /** Applies a resource and returns its warnings. */
+  private List<String> apply(String kind, String name, String spec) {
+    JsonNode response =
+        send(
+            "{apiVersion: weir.dev/v1alpha1, kind: %s, metadata: {name: %s}, spec: {warehouseRef: {name: local}, %s}}"
+                .formatted(kind, name, spec));
     applied.add(access.named("/api/v1/resources/" + kind.toLowerCase(Locale.ROOT) + "/" + name));
     TestingAccess.await(name, () -> status().contains("\"Ready\""));
+    return response.at("/items/0/warnings").valueStream().map(JsonNode::asText).toList();
   }
 
   private String status() {
@@ -114,32 +118,95 @@ class StatusValuesIT {
   void shouldNotKeepTheProblemOfANotebookThatPrecededItsTable() {
     setUp("earlynotebook");
     String stored = access.named("/api/v1/notebooks/#");
-    apply("Notebook", "#", "title: T, schedule: {cron: '0 7 1 1 *'}, " + cell("FROM #_late"));
-    assertThat(status()).doesNotContain("RunFailed");
+    String spec = "title: T, schedule: {cron: '0 7 1 1 *'}, " + cell("FROM #_late");
+    apply("Notebook", "#", spec);
+    assertThat(status()).contains("QueryInvalid").doesNotContain("RunFailed");
     assertThat(access.admin.get(stored).body()).contains("lastError");
 
     access.sql("CREATE TABLE #_late (id INT)");
-    access.runNotebook("#");
 
-    assertThat(status()).contains("Succeeded").doesNotContain("RunFailed", "lastError");
     assertThat(access.admin.get(stored).body()).doesNotContain("lastError");
+    apply("Notebook", "#", spec);
+    TestingAccess.await("the recovery", () -> !status().contains("lastError"));
+    assertThat(status()).doesNotContain("QueryInvalid", "RunFailed");
   }
 
   @Test
-  void shouldDegradeADashboardWhileItsColumnIsMissing() {
-    setUp("brokenchart");
-    String spec = "title: T, charts: [{name: c, type: Table, sql: 'SELECT n FROM #_t'}]";
+  void shouldReportEveryKindOfResourceWhileItsColumnIsMissing() {
+    setUp("lostcolumn");
     access.sql("CREATE TABLE #_t (id INT, n INT)");
-    apply("Dashboard", "#", spec);
-    assertThat(status()).doesNotContain("QueryInvalid");
+    String query = "SELECT n FROM #_t";
+    String bucket = "bucket: {prefix: reports/#}";
+    apply("Table", "#1", "dynamic: {targetLag: 1 day, query: '" + query + "'}");
+    apply("Model", "#", "title: T, table: #_t, columns: [{name: twice, expression: n * 2}]");
+    apply("Dashboard", "#", "title: T, charts: [{name: c, type: Table, sql: '" + query + "'}]");
+    apply("Notebook", "#", "title: T, " + cell(query));
+    apply(
+        "Report",
+        "#1",
+        "title: T, " + report("sql: '" + query + "'", bucket).replace("true", "false"));
+    apply(
+        "Report",
+        "#2",
+        "title: T, "
+            + report("dashboardRef: {name: #}, chart: c", bucket).replace("true", "false"));
+    assertThat(listInvalid()).isEmpty();
+    String revisions = "/api/v1/owners/DASHBOARD/revisions";
+    String before = access.admin.get(revisions).body();
+    access.sql("INSERT INTO #_t VALUES (1, 2)");
+    assertThat(ok(access.admin.get(revisions)).get(access.named("#")).asText())
+        .isSubstringOf(before);
 
     access.sql("ALTER TABLE #_t RENAME COLUMN n TO m");
-    apply("Dashboard", "#", spec);
-    TestingAccess.await("the failure", () -> status().contains("QueryInvalid"));
-    assertThat(status()).contains("spec.charts[0].sql");
+    TestingAccess.await("the failures", () -> listInvalid().equals(applied));
+    assertThat(status()).contains("spec.content.dashboardRef", "COLUMN_NOT_FOUND");
 
     access.sql("ALTER TABLE #_t RENAME COLUMN m TO n");
-    TestingAccess.await("the recovery", () -> !status().contains("QueryInvalid"));
+    TestingAccess.await("the recovery", () -> listInvalid().isEmpty());
+  }
+
+  @Test
+  void shouldNameTheContentThatAChangedResourceBreaks() {
+    setUp("warnedapply");
+    String table = "dynamic: {targetLag: 1 day, query: 'SELECT id, pay AS %s FROM #'}";
+    String model = "title: M, table: #_d, measures: [{name: %s, aggregate: Sum, field: n}]";
+    String chart = "title: %s, charts: [{name: c, type: Table, %s}]";
+    apply("Table", "#", "tableName: #_d, " + table.formatted("n"));
+    apply("Model", "#", model.formatted("total"));
+    apply("Dashboard", "#1", chart.formatted("Star", "sql: 'FROM #_d'"));
+    apply(
+        "Dashboard",
+        "#2",
+        chart.formatted("Total", "structuredQuery: {model: #, measures: [{measure: total}]}"));
+    apply(
+        "Report",
+        "#",
+        "title: R, " + report("dashboardRef: {name: #2}, chart: c", "bucket: {prefix: reports/#}"));
+    String total = "This change breaks the dashboard 'Total'.";
+    String sent = "This change breaks the report 'R'.";
+
+    String draft = access.resource("Model", "#", "\"table\": \"#_d\"");
+    assertThat(
+            ok(access.admin.post(access.named("/api/v1/models/#/warnings"), draft))
+                .path("warnings"))
+        .map(JsonNode::asText)
+        .containsExactly(total, sent);
+    assertThat(apply("Model", "#", model.formatted("total").replace("M,", "Money,"))).isEmpty();
+    assertThat(apply("Table", "#", "tableName: #_d, " + table.formatted("m")))
+        .hasSize(3)
+        .contains(total, sent)
+        .anyMatch(warning -> warning.contains("the model 'M"));
+  }
+
+  private List<String> listInvalid() {
+    return applied.stream()
+        .filter(
+            path ->
+                ok(access.admin.get(path))
+                    .path("status")
+                    .toString()
+                    .matches(".*(QueryInvalid|InvalidSpec).*"))
+        .toList();
   }
 
   @Test

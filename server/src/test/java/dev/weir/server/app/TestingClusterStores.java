@@ -167,6 +167,7 @@ final class TestingClusterStores implements AutoCloseable {
                       meta(),
                       caller -> catalog(),
                       metadata.history(),
+                      metadata::database,
                       EngineNode::start,
                       "127.0.0.1",
                       true),

@@ -142,7 +142,11 @@ public final class CatalogService {
   /** A relation visible to the caller, with its metadata. */
   record Loaded(VisibleRelation relation, RelationMetadata metadata) {}
 
-  private VisibleCatalog visible(Caller caller) {
+  Optional<RelationMetadata> findMetadata(VisibleRelation relation) {
+    return metadata.find(relation);
+  }
+
+  VisibleCatalog visible(Caller caller) {
     return VisibleCatalog.of(
         meta.call(
             stub ->

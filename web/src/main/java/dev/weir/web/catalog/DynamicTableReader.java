@@ -41,11 +41,16 @@ public final class DynamicTableReader {
     DynamicTableStatus status =
         find(caller, DynamicTableStatus.KIND, id, DynamicTableStatus.class)
             .orElse(DynamicTableStatus.NONE);
-    return find(caller, DynamicTableDefinition.KIND, id, DynamicTableDefinition.class)
+    return findDefinition(caller, id)
         .flatMap(
             definition ->
                 DynamicTableInfo.of(
                     name, relation.uuid(), definition, status, caller, Instant.now()));
+  }
+
+  /** Finds a definition without checking the caller's privileges. */
+  Optional<DynamicTableDefinition> findDefinition(Caller caller, String id) {
+    return find(caller, DynamicTableDefinition.KIND, id, DynamicTableDefinition.class);
   }
 
   private <T> Optional<T> find(Caller caller, String kind, String id, Class<T> type) {

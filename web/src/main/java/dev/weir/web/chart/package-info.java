@@ -1,4 +1,4 @@
-/** Validation of chart queries and the columns that charts reference. */
+/** Validation of the queries of charts, cells and reports. */
 @NullMarked
 package dev.weir.web.chart;
 

@@ -10,6 +10,8 @@ import dev.weir.content.ResourceDocument;
 import dev.weir.content.Slug;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.WeirResource;
@@ -71,6 +73,14 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
      * @throws WeirException if validation is currently impossible
      */
     ContentValidation validate(Caller caller, Slug slug, R resource);
+
+    /**
+     * Lists the problems that changes to tables and other content have caused in a stored resource.
+     * Runs no query, and fails like {@link #validate}.
+     */
+    default List<Problem> listQueryProblems(Caller caller, Slug slug, R resource) {
+      return validate(caller, slug, resource).problems();
+    }
   }
 
   /** The dependencies shared by the stores of all content kinds. */
@@ -169,6 +179,20 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
     R resource = parse(slug, json);
     ContentValidation validation = validator.validate(caller, slug, resource);
     dependencies.writer().check(caller, key(caller, slug), resource, validation);
+  }
+
+  /** Validates a stored resource against the current tables. */
+  public ContentValidation revalidate(Caller caller, StoredContent stored) {
+    return validator.validate(caller, Slug.parse(stored.key().slug()), resource(stored));
+  }
+
+  /** Calls {@link Validator#listQueryProblems}. */
+  public List<Problem> listQueryProblems(Caller caller, StoredContent stored) {
+    return validator.listQueryProblems(caller, Slug.parse(stored.key().slug()), resource(stored));
+  }
+
+  private R resource(StoredContent stored) {
+    return InternalJson.read(JsonMappers.LENIENT, stored.resource(), type);
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Dashboard;
+import dev.weir.crds.validation.Problem;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.StoredContent;
 import dev.weir.web.api.content.VersionResponse;
@@ -80,6 +81,11 @@ public final class DashboardService {
    */
   public void check(Caller caller, String slug, String json) {
     store.check(caller, Slug.parse(slug), json);
+  }
+
+  /** Lists the problems that changes to its tables have caused in a dashboard. Runs no query. */
+  public List<Problem> listQueryProblems(Caller caller, StoredContent stored) {
+    return store.listQueryProblems(caller, stored);
   }
 
   /**

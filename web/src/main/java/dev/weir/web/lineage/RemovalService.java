@@ -1,25 +1,24 @@
 package dev.weir.web.lineage;
 
+import dev.weir.content.dependency.DependencyFinder;
+import dev.weir.content.dependency.Dependent;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.Removal;
 import dev.weir.database.content.ContentRepository;
-import dev.weir.database.content.ContentSummary;
 import dev.weir.web.catalog.TableService;
-import dev.weir.web.lineage.DependencyFinder.Dependent;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drops tables and columns unless dashboards, notebooks or reports depend on them. SQL DROP
- * statements have no such check. Thread-safe.
+ * Drops tables and columns unless that breaks content. SQL statements only warn of it. Thread-safe.
  */
 public final class RemovalService {
-  /** Maximum number of dependents named in an error. The remainder is reported as a count. */
-  private static final int NAMES_MAX = 20;
+  private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(20);
 
   private final TableService tables;
   private final DependencyFinder dependents;
@@ -42,46 +41,26 @@ public final class RemovalService {
       Caller caller, String namespace, String name, @Nullable String column, boolean force) {
     TableService.Droppable target = tables.findDroppable(caller, namespace, name, column);
     if (!force) {
-      List<Dependent> users = dependents.list(caller, target.table(), target.column());
+      Removal removal =
+          new Removal(
+              List.of(target.table()),
+              target.column() == null ? Map.of() : Map.of(target.column(), Removal.DROPPED));
+      List<Dependent> users = dependents.list(caller.tenant(), removal, SEARCH_TIMEOUT);
+      if (users.isEmpty() && target.column() == null) {
+        // Content that is broken already can be repaired only while its table exists.
+        users = dependents.listReaders(caller.tenant(), target.table());
+      }
       if (!users.isEmpty()) {
         throw new WeirException(
             ErrorCode.IN_USE,
             (target.column() == null ? target.table() : "Column " + target.column())
                 + " is used by "
-                + names(caller, users)
+                + String.join(", ", Dependent.describe(users, content -> content.mayRead(caller)))
                 + ".",
             "Update the dependent objects first, or drop the table, view or column"
                 + " anyway with force=true.");
       }
     }
     tables.drop(caller, target);
-  }
-
-  private static String names(Caller caller, List<Dependent> users) {
-    List<String> names =
-        users.stream()
-            .filter(user -> user.content().mayRead(caller))
-            .map(RemovalService::name)
-            .collect(Collectors.toCollection(ArrayList::new));
-    int hidden = users.size() - names.size();
-    if (names.size() > NAMES_MAX) {
-      String more = (names.size() - NAMES_MAX) + " more";
-      names.subList(NAMES_MAX, names.size()).clear();
-      names.add(more);
-    }
-    if (hidden > 0) {
-      names.add(hidden + " that " + (hidden == 1 ? "is" : "are") + " not shared with you");
-    }
-    return String.join(", ", names);
-  }
-
-  private static String name(Dependent user) {
-    ContentSummary content = user.content();
-    return "the "
-        + content.key().kind().label()
-        + " '"
-        + content.title()
-        + "'"
-        + (user.certain() ? "" : " (possibly: some of its queries could not be analyzed)");
   }
 }

@@ -7,6 +7,8 @@ import dev.weir.content.ContentValidation;
 import dev.weir.content.Slug;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.SourceResolver;
+import dev.weir.content.dependency.DependencyFinder;
+import dev.weir.content.dependency.DependencyWarnings;
 import dev.weir.content.query.QuerySource;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -35,6 +37,7 @@ import dev.weir.web.content.ContentStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Lists, reads, stores and deletes models. Thread-safe. */
@@ -43,6 +46,7 @@ public final class ModelService {
   private final CatalogService catalog;
   private final String publicUrl;
   private final SourceResolver sources;
+  private final DependencyFinder dependents;
   private final ContentCache<LoadedDashboard> dashboards;
   private final ContentStore<Model, QuerySource> store;
 
@@ -57,7 +61,9 @@ public final class ModelService {
       String publicUrl,
       SourceResolver sources,
       ContentCache<LoadedDashboard> dashboards,
-      ContentStore.Dependencies dependencies) {
+      ContentStore.Dependencies dependencies,
+      DependencyFinder dependents) {
+    this.dependents = dependents;
     this.gateway = gateway;
     this.catalog = catalog;
     this.publicUrl = publicUrl;
@@ -159,6 +165,39 @@ public final class ModelService {
                 new ModelChecks(gateway, catalog, caller, QuerySource.parse(stored)).run(false))
         .filter(problems -> !problems.isEmpty())
         .ifPresent(problems -> markBroken(document, Problems.text(problems)));
+  }
+
+  /**
+   * Warns of the content that {@link #put} would break. Runs no query. An invalid model has no
+   * warnings, because it cannot be stored.
+   *
+   * @param visible selects the content to name; the remainder is counted
+   */
+  public List<String> listWarnings(
+      Caller caller, String slug, String json, Predicate<ContentSummary> visible) {
+    Slug name = Slug.parse(slug);
+    store.checkReader(caller, name);
+    ModelSpec spec = store.parse(name, json).getSpec();
+    StoredContent stored =
+        store.find(caller, name).filter(found -> found.summary().mayEdit(caller)).orElse(null);
+    if (stored == null || listDashboards(stored.key()).isEmpty()) {
+      return List.of();
+    }
+    return DependencyWarnings.list(
+        () -> {
+          // The search has more privileges than the caller, so it must not reveal other tables.
+          ModelChecks checks =
+              new ModelChecks(
+                  gateway, catalog, caller, QuerySource.ofModel(name.text(), spec, List.of()));
+          return checks.run(false).isEmpty()
+              ? dependents.list(
+                  stored.summary(),
+                  QuerySource.ofModel(name.text(), spec, checks.joins()),
+                  DependencyWarnings.RESOURCE_TIMEOUT)
+              : List.of();
+        },
+        visible,
+        DependencyWarnings.RESOURCE_TIMEOUT);
   }
 
   /** Lists a model's saved versions, newest first. */

@@ -131,21 +131,14 @@ final class NotebookRuns {
     return InternalJson.read(JSON, document, new TypeReference<List<CellRun>>() {});
   }
 
-  /**
-   * Adds the last and next run to a notebook's status.
-   *
-   * @param savedEpochMillis when the status was computed
-   */
-  void addTo(ContentKey key, long savedEpochMillis, ObjectNode resource) {
+  /** Adds the last and next run to a notebook's status. */
+  void addTo(ContentKey key, ObjectNode resource) {
     ObjectNode status = resource.withObject("/status");
     Optional<NotebookRun> last = runs.findWithoutResults(key.tenant(), key.slug());
     last.ifPresent(
         run -> {
           status.put("lastRunTime", text(Instant.ofEpochMilli(run.startedEpochMillis())));
           status.put("lastRunState", run.succeeded() ? "Succeeded" : "Failed");
-          if (run.succeeded() && hasOutdatedCellProblem(status, savedEpochMillis, run)) {
-            status.remove("lastError");
-          }
           if (run.failure() != null) {
             status.put(
                 "lastError",
@@ -167,13 +160,6 @@ final class NotebookRuns {
             "The notebook will not run because its schedule is invalid: " + e.getMessage());
       }
     }
-  }
-
-  /** A successful run disproves the problem that an earlier validation found in a cell. */
-  private static boolean hasOutdatedCellProblem(
-      JsonNode status, long savedEpochMillis, NotebookRun run) {
-    return run.startedEpochMillis() >= savedEpochMillis
-        && status.path("lastError").asText().startsWith("spec.cells[");
   }
 
   private static String text(Instant time) {

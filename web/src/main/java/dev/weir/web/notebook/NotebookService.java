@@ -9,6 +9,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.CellProgress;
 import dev.weir.crds.notebook.Notebook;
+import dev.weir.crds.validation.Problem;
 import dev.weir.crds.yaml.ResourceWriter;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.StoredContent;
@@ -32,9 +33,14 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Lists, reads, stores, deletes and runs notebooks. Thread-safe. */
 public final class NotebookService {
+  private static final Logger LOG = LoggerFactory.getLogger(NotebookService.class);
+  private static final String LAST_ERROR = "lastError";
+
   private final ContentStore<Notebook, StoredContent> store;
   private final NotebookRuns runs;
   private final InteractiveCellRunner cells;
@@ -84,15 +90,19 @@ public final class NotebookService {
    * @throws WeirException RESOURCE_NOT_FOUND
    */
   public NotebookResponse read(Caller caller, String slug) {
-    return toResponse(caller, store.read(caller, slug));
+    StoredContent stored = store.read(caller, slug);
+    return toResponse(caller, stored, withCurrentProblem(caller, stored));
   }
 
   /**
    * Like {@link #read}, but does not add the notebook to the caller's recent visits or to the audit
-   * log. Used by reconcilers.
+   * log. Used by reconcilers, for which {@code status.lastError} describes only the runs.
    */
   public NotebookResponse readWithoutVisit(Caller caller, String slug) {
-    return toResponse(caller, store.readWithoutVisit(caller, slug));
+    StoredContent stored = store.readWithoutVisit(caller, slug);
+    ObjectNode document = store.document(stored);
+    document.withObject("/status").remove(LAST_ERROR);
+    return toResponse(caller, stored, document);
   }
 
   /**
@@ -110,7 +120,7 @@ public final class NotebookService {
         store.find(caller, name).map(old -> renamed(old, next)).orElse(AdditionalWrite.NONE);
     StoredContent stored = store.put(caller, name, json, ContentChange.by(caller, version, beside));
     collaboration.notifyExternalChange(caller.tenant(), stored.key().slug());
-    return toResponse(caller, stored);
+    return toResponse(caller, stored, store.document(stored));
   }
 
   /**
@@ -121,6 +131,11 @@ public final class NotebookService {
    */
   public void check(Caller caller, String slug, String json) {
     store.check(caller, Slug.parse(slug), json);
+  }
+
+  /** Lists the problems that changes to its tables have caused in a notebook. Runs no query. */
+  public List<Problem> listQueryProblems(Caller caller, StoredContent stored) {
+    return store.listQueryProblems(caller, stored);
   }
 
   /**
@@ -262,10 +277,7 @@ public final class NotebookService {
    * read from another store.
    */
   public void addRuns(Caller caller, Slug slug, ObjectNode resource) {
-    runs.addTo(
-        new ContentKey(caller.tenant(), ContentKind.NOTEBOOK, slug.text()),
-        Long.MAX_VALUE,
-        resource);
+    runs.addTo(new ContentKey(caller.tenant(), ContentKind.NOTEBOOK, slug.text()), resource);
   }
 
   /**
@@ -278,10 +290,27 @@ public final class NotebookService {
             store.document(old).path("spec"), ResourceWriter.toTree(next).path("spec")));
   }
 
-  private NotebookResponse toResponse(Caller caller, StoredContent stored) {
-    String slug = stored.key().slug();
+  /** Validates a notebook again if it was saved with a problem, which may have been fixed since. */
+  private ObjectNode withCurrentProblem(Caller caller, StoredContent stored) {
     ObjectNode document = store.document(stored);
-    runs.addTo(stored.key(), stored.summary().updatedEpochMillis(), document);
+    ObjectNode status = document.withObject("/status");
+    if (status.has(LAST_ERROR)) {
+      try {
+        JsonNode current = store.revalidate(caller, stored).status();
+        status.remove(LAST_ERROR);
+        if (current.has(LAST_ERROR)) {
+          status.set(LAST_ERROR, current.get(LAST_ERROR));
+        }
+      } catch (WeirException e) {
+        LOG.debug("cannot validate a notebook: notebook={}", stored.key().slug(), e);
+      }
+    }
+    return document;
+  }
+
+  private NotebookResponse toResponse(Caller caller, StoredContent stored, ObjectNode document) {
+    String slug = stored.key().slug();
+    runs.addTo(stored.key(), document);
     return new NotebookResponse(
         slug,
         document,

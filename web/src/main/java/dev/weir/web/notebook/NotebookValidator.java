@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.ContentValidation;
 import dev.weir.content.Slug;
+import dev.weir.content.dashboard.EncodingChecks;
+import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.StatusText;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
@@ -16,8 +19,8 @@ import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.notebook.NotebookSpec;
 import dev.weir.crds.notebook.Parameter;
 import dev.weir.crds.validation.Problem;
-import dev.weir.web.chart.EncodingChecks;
 import dev.weir.web.chart.QueryChecks;
+import dev.weir.web.content.ContentStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +34,7 @@ import java.util.stream.Stream;
  * Validates a notebook. An invalid SQL statement is only reported in the notebook's status and does
  * not prevent saving, because a notebook may contain unfinished work. Thread-safe.
  */
-final class NotebookValidator {
+final class NotebookValidator implements ContentStore.Validator<Notebook> {
   private final Function<QueryRequest, StatementDescription> describer;
   private final String publicUrl;
 
@@ -46,7 +49,8 @@ final class NotebookValidator {
     this.publicUrl = publicUrl;
   }
 
-  ContentValidation validate(Caller caller, Slug slug, Notebook notebook) {
+  @Override
+  public ContentValidation validate(Caller caller, Slug slug, Notebook notebook) {
     NotebookSpec spec = notebook.getSpec();
     QueryChecks queries =
         new QueryChecks(
@@ -57,16 +61,7 @@ final class NotebookValidator {
             new Origin(Origin.Kind.NOTEBOOK, slug.label(), null));
     Map<String, Optional<StatementDescription>> rows =
         describe(spec, queries, CellStatement.tables(describer, caller, spec.namespace()));
-    for (int i = 0; i < spec.parameters().size(); i++) {
-      Parameter parameter = spec.parameters().get(i);
-      if (parameter.optionsSql() != null) {
-        var unused =
-            queries.describe(
-                "spec.parameters[" + i + "].optionsSql",
-                "parameter \"" + parameter.name() + "\"",
-                parameter.optionsSql());
-      }
-    }
+    describeOptions(spec, queries);
     List<Problem> problems = new ArrayList<>();
     for (int i = 0; i < spec.cells().size(); i++) {
       problems.addAll(encoding("spec.cells[" + i + "].chart", spec.cells().get(i), rows));
@@ -95,6 +90,60 @@ final class NotebookValidator {
         problems,
         status,
         ContentValidation.sharing(spec.visibility(), spec.grants()));
+  }
+
+  /** Stops at the first cell that writes, because it may create the tables of the later cells. */
+  @Override
+  public List<Problem> listQueryProblems(Caller caller, Slug slug, Notebook notebook) {
+    NotebookSpec spec = notebook.getSpec();
+    Predicate<String> tables = CellStatement.tables(describer, caller, spec.namespace());
+    Function<QueryRequest, StatementDescription> onCluster =
+        QueryChecks.onCluster(describer, spec.computeClusterRef());
+    Origin origin = new Origin(Origin.Kind.NOTEBOOK, slug.label(), null);
+    QueryChecks options =
+        new QueryChecks(describer, caller, spec.namespace(), spec.computeClusterRef(), origin);
+    describeOptions(spec, options);
+    List<Problem> problems = new ArrayList<>(options.problems());
+    Map<String, Optional<StatementDescription>> rows = new HashMap<>();
+    for (int i = 0; i < spec.cells().size(); i++) {
+      Cell cell = spec.cells().get(i);
+      String path = "spec.cells[" + i + "]";
+      problems.addAll(encoding(path + ".chart", cell, rows));
+      if (cell.sql() == null || cell.sql().isBlank()) {
+        continue;
+      }
+      CellStatement statement = CellStatement.of(spec, cell, tables);
+      try {
+        StatementDescription described =
+            onCluster.apply(statement.request(caller, spec, origin).withCluster(null));
+        if (described.effect().writes()) {
+          break;
+        }
+        rows.put(cell.name(), Optional.of(described).filter(found -> !found.columns().isEmpty()));
+      } catch (WeirException e) {
+        Problem problem = QueryChecks.toProblem(path + ".sql", "cell \"" + cell.name() + "\": ", e);
+        // Any other failure may be caused by the default value of a parameter.
+        if (statement.parameters().isEmpty()
+            || e.code() == ErrorCode.COLUMN_NOT_FOUND
+            || problem.code() == ErrorCode.TABLE_NOT_FOUND) {
+          problems.add(problem);
+        }
+      }
+    }
+    return problems;
+  }
+
+  private static void describeOptions(NotebookSpec spec, QueryChecks queries) {
+    for (int i = 0; i < spec.parameters().size(); i++) {
+      Parameter parameter = spec.parameters().get(i);
+      if (parameter.optionsSql() != null) {
+        var unused =
+            queries.describe(
+                "spec.parameters[" + i + "].optionsSql",
+                "parameter \"" + parameter.name() + "\"",
+                parameter.optionsSql());
+      }
+    }
   }
 
   private static Map<String, Optional<StatementDescription>> describe(

@@ -51,8 +51,7 @@ public final class Notebooks {
     Topics topics = coordination.topics();
     NotebookResultRepository results = new NotebookResultRepository(database);
     ContentStore<Notebook, StoredContent> store =
-        new ContentStore<>(
-            ContentKind.NOTEBOOK, Notebook.class, validator::validate, cache, dependencies);
+        new ContentStore<>(ContentKind.NOTEBOOK, Notebook.class, validator, cache, dependencies);
     NotebookService service =
         new NotebookService(
             store,

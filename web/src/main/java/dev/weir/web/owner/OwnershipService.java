@@ -15,6 +15,7 @@ import dev.weir.contracts.owner.MissingObject;
 import dev.weir.contracts.owner.Ownership;
 import dev.weir.contracts.owner.OwnershipStore;
 import dev.weir.contracts.query.Caller;
+import dev.weir.crds.validation.Problems;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.identity.ContentKey;
@@ -27,19 +28,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 /**
- * Gives reconcilers the ownership records and the state of their objects. It reads only meta and
- * the metadata DB, so it starts no compute node. Callers must be authorized already. Thread-safe.
+ * Gives reconcilers the ownership records and the state of their objects. It runs no query, so it
+ * starts no compute node. Callers must be authorized already. Thread-safe.
  */
 public final class OwnershipService {
   private final OwnershipStore owners;
   private final MetaServiceCalls meta;
   private final ContentRepository content;
   private final ManagedTrash trash;
+  private final QueryProblems problems;
 
   public OwnershipService(
-      OwnershipStore owners, MetaServiceCalls meta, ContentRepository content, ManagedTrash trash) {
+      OwnershipStore owners,
+      MetaServiceCalls meta,
+      ContentRepository content,
+      ManagedTrash trash,
+      QueryProblems problems) {
+    this.problems = problems;
     this.owners = owners;
     this.meta = meta;
     this.content = content;
@@ -91,17 +99,29 @@ public final class OwnershipService {
   }
 
   /**
-   * Returns a revision for each managed object, by folded name. It changes with the object and with
-   * its owner.
+   * Returns a revision for each managed object, by folded name. It changes with the object, with
+   * its owner, and with the definitions that its queries depend on.
    */
   public Map<String, String> listRevisions(Caller caller, ManagedKind kind) {
     Map<String, String> versions = listVersions(caller, kind);
     Map<String, String> revisions = new HashMap<>();
-    for (Ownership record : owners.list(caller.tenant(), kind)) {
+    List<Ownership> records = owners.list(caller.tenant(), kind);
+    UnaryOperator<String> dependencies =
+        records.isEmpty() ? object -> "" : problems.loadRevisions(caller, kind);
+    for (Ownership record : records) {
       String object = Ownership.fold(record.object());
-      revisions.put(object, record.version() + ":" + versions.getOrDefault(object, ""));
+      revisions.put(
+          object,
+          record.version() + ":" + versions.getOrDefault(object, "") + dependencies.apply(object));
     }
     return revisions;
+  }
+
+  /** Describes the queries of an object that no longer match their tables. */
+  public Optional<String> findProblems(Caller caller, ManagedKind kind, String object) {
+    return Optional.of(problems.list(caller, kind, object))
+        .filter(found -> !found.isEmpty())
+        .map(Problems::text);
   }
 
   private Map<String, String> listVersions(Caller caller, ManagedKind kind) {

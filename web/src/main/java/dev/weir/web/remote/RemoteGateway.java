@@ -9,8 +9,10 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.Removal;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TableUseLog;
+import dev.weir.contracts.query.v1.DescribeAfterRequest;
 import dev.weir.contracts.query.v1.HistoryRequest;
 import dev.weir.contracts.query.v1.QueryDocument;
 import dev.weir.contracts.query.v1.QueryDoorGrpc.QueryDoorBlockingV2Stub;
@@ -91,6 +93,20 @@ public final class RemoteGateway implements QueryGateway {
         gateway ->
             GatewayResponses.description(
                 gateway.describe(QueryRequestEncoder.encode(request)).getJson()));
+  }
+
+  @Override
+  public StatementDescription describeAfter(Removal removal, QueryRequest request) {
+    DescribeAfterRequest encoded =
+        DescribeAfterRequest.newBuilder()
+            .setStatement(QueryRequestEncoder.encode(request))
+            .addAllRelations(removal.relations())
+            .putAllColumns(removal.columns())
+            .build();
+    return failover.execute(
+        request.caller(),
+        true,
+        gateway -> GatewayResponses.description(gateway.describeAfter(encoded).getJson()));
   }
 
   /**

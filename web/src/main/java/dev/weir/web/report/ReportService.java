@@ -15,6 +15,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.schedule.CronSchedule;
 import dev.weir.crds.schedule.Schedule;
+import dev.weir.crds.validation.Problem;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;
@@ -152,6 +153,11 @@ public final class ReportService {
    */
   public void check(Caller caller, String slug, String json) {
     store.check(caller, Slug.parse(slug), json);
+  }
+
+  /** Lists the problems that changes to its tables have caused in a report. Runs no query. */
+  public List<Problem> listQueryProblems(Caller caller, StoredContent stored) {
+    return store.listQueryProblems(caller, stored);
   }
 
   /**

@@ -7,7 +7,9 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.contracts.query.StatementDescription;
 import dev.weir.crds.report.AlertCondition;
 import dev.weir.crds.report.BucketRecipient;
 import dev.weir.crds.report.MailRecipient;
@@ -29,14 +31,17 @@ import dev.weir.report.rows.ReportCharts;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.report.rows.ReportTarget;
 import dev.weir.web.chart.QueryChecks;
+import dev.weir.web.content.ContentStore;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Validates a report, including its queries, and reports all problems. Thread-safe. */
-final class ReportValidator {
+final class ReportValidator implements ContentStore.Validator<Report> {
   private static final Pattern ADDRESS = Pattern.compile("[^\\s@,;<>\"]+@[^\\s@,;<>\"]+");
 
   /** Restricts output to {@code reports/} because the rest of the object store holds table data. */
@@ -58,8 +63,60 @@ final class ReportValidator {
     this.subscribers = subscribers;
   }
 
-  ContentValidation validate(Caller caller, Slug slug, Report report) {
+  /** Includes the queries of the charts or cells that the report sends. */
+  @Override
+  public List<Problem> listQueryProblems(Caller caller, Slug slug, Report report) {
     ReportSpec spec = report.getSpec();
+    List<Problem> problems = new ArrayList<>(describeSql(caller, slug, spec).problems());
+    if (spec.content().sql() != null) {
+      return problems;
+    }
+    String path =
+        spec.content().dashboardRef() == null
+            ? "spec.content.notebookRef"
+            : "spec.content.dashboardRef";
+    try {
+      checkContent(
+          caller,
+          slug,
+          report,
+          problems,
+          charts -> describeCharts(path, charts, spec.content().chart(), problems));
+    } catch (WeirException e) {
+      problems.add(toProblem(path, "", e));
+    }
+    return problems;
+  }
+
+  private void describeCharts(
+      String path, ReportCharts charts, @Nullable String only, List<Problem> problems) {
+    (only == null ? charts : charts.only(only))
+        .queries()
+        .forEach(
+            (name, query) -> {
+              try {
+                var unused = describeCurrent(query);
+              } catch (WeirException e) {
+                problems.add(toProblem(path, "\"" + name + "\": ", e));
+              }
+            });
+  }
+
+  /** A run pins an instant, at which a table may have other columns or no snapshot. */
+  private StatementDescription describeCurrent(QueryRequest query) {
+    return gateway.describe(query.withAsOf(null));
+  }
+
+  /** Omits the message, because the query is not the report's and its error may quote rows. */
+  private static Problem toProblem(String path, String prefix, WeirException failure) {
+    Problem unused = QueryChecks.toProblem(path, prefix, failure);
+    return Problem.of(
+        path,
+        prefix + "a query fails with " + failure.code(),
+        "correct the dashboard or notebook, or its tables");
+  }
+
+  private QueryChecks describeSql(Caller caller, Slug slug, ReportSpec spec) {
     QueryChecks queries =
         new QueryChecks(
             gateway::describe,
@@ -73,9 +130,16 @@ final class ReportValidator {
     if (spec.condition() != null && spec.condition().sql() != null) {
       var unused = queries.describe("spec.condition.sql", "the condition", spec.condition().sql());
     }
+    return queries;
+  }
+
+  @Override
+  public ContentValidation validate(Caller caller, Slug slug, Report report) {
+    ReportSpec spec = report.getSpec();
+    QueryChecks queries = describeSql(caller, slug, spec);
     List<Problem> problems = new ArrayList<>(queries.problems());
     if (spec.content().sql() == null) {
-      checkContent(caller, slug, report, problems);
+      checkContent(caller, slug, report, problems, charts -> {});
     }
     checkUsers(caller, slug, spec, problems);
     for (int i = 0; i < spec.recipients().size(); i++) {
@@ -98,7 +162,12 @@ final class ReportValidator {
   }
 
   /** Checks the dashboard or notebook, and the filters, charts and column that the report names. */
-  private void checkContent(Caller caller, Slug slug, Report report, List<Problem> problems) {
+  private void checkContent(
+      Caller caller,
+      Slug slug,
+      Report report,
+      List<Problem> problems,
+      Consumer<ReportCharts> furtherCheck) {
     ReportContent content = report.getSpec().content();
     AlertCondition condition = report.getSpec().condition();
     ContentKey key = new ContentKey(caller.tenant(), ContentKind.REPORT, slug.text());
@@ -117,9 +186,10 @@ final class ReportValidator {
         path = "spec.content.chart";
         var unused = charts.query(content.chart());
       }
+      furtherCheck.accept(charts);
       if (condition != null && condition.chart() != null && condition.column() != null) {
         path = "spec.condition.chart";
-        List<ResultColumn> columns = gateway.describe(charts.query(condition.chart())).columns();
+        List<ResultColumn> columns = describeCurrent(charts.query(condition.chart())).columns();
         // The columns are unknown while the chart's Trino cluster is not running.
         if (!columns.isEmpty()) {
           path = "spec.condition.column";

@@ -67,8 +67,7 @@ public record Reports(
             config.contentRecheckMillis());
     ReportValidator validator = new ReportValidator(gateway, contents, reader, subscribers);
     ContentStore<Report, Report> store =
-        new ContentStore<>(
-            ContentKind.REPORT, Report.class, validator::validate, cache, dependencies);
+        new ContentStore<>(ContentKind.REPORT, Report.class, validator, cache, dependencies);
     return new Reports(
         new ReportService(
             store, cache, database, subscribers, ports.queue(), guard, reader, writer),

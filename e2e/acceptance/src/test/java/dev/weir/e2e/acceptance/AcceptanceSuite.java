@@ -514,6 +514,7 @@ abstract class AcceptanceSuite {
   @Order(133)
   void shouldChangeRestoreAndUndropATable() throws Exception {
     SchemaChanges.check(admin);
+    BrokenContent.check(target, admin, resource("shelves-dashboard.yaml"));
   }
 
   @Test

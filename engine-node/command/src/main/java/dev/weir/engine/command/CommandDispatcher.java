@@ -7,6 +7,7 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.owner.Ownership;
 import dev.weir.contracts.owner.OwnershipStore;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.RemovalWarnings;
 import dev.weir.contracts.query.StatementEffect;
 import dev.weir.engine.analyzer.command.AccessCommand;
 import dev.weir.engine.analyzer.command.Command;
@@ -60,6 +61,7 @@ public final class CommandDispatcher implements CommandRunner {
   private final ResubmittedWrites resubmitted;
   private final CatalogStatements catalog;
   private final ManagedObjectEdits managed;
+  private final BrokenContentWarnings brokenContent;
   private final ConflictRetries retries = new ConflictRetries();
   private final ShowStatements show;
   private final AccessStatements accessStatements;
@@ -75,6 +77,30 @@ public final class CommandDispatcher implements CommandRunner {
   /** The parts of the stream module that statements use. */
   public record StreamHandlers(
       Backlogs backlogs, StreamCommands streams, DynamicTableHandler dynamicTables) {}
+
+  /** Creates a dispatcher for a warehouse that stores no content. */
+  public CommandDispatcher(
+      WriteServices data,
+      CatalogProvider catalogs,
+      MetaServiceCalls meta,
+      SessionOpener sessions,
+      ClusterDirectory clusters,
+      UsageSource usage,
+      ConnectionStore connections,
+      ExternalDatabases databases,
+      StreamHandlers streaming) {
+    this(
+        data,
+        catalogs,
+        meta,
+        sessions,
+        clusters,
+        usage,
+        connections,
+        databases,
+        streaming,
+        (caller, removal) -> List.of());
+  }
 
   /**
    * Creates a dispatcher.
@@ -94,8 +120,10 @@ public final class CommandDispatcher implements CommandRunner {
       UsageSource usage,
       ConnectionStore connections,
       ExternalDatabases databases,
-      StreamHandlers streaming) {
+      StreamHandlers streaming,
+      RemovalWarnings removals) {
     this.access = new TableAccess(meta);
+    this.brokenContent = new BrokenContentWarnings(access, removals);
     QueryColumns queries = new QueryColumns(sessions);
     ViewStatements views = new ViewStatements(catalogs, access, queries);
     this.writes = data.scheduled();
@@ -181,7 +209,9 @@ public final class CommandDispatcher implements CommandRunner {
     TransactionStatements.requireAllowed(statement, context.caller());
     ScopeAudit.amend(statement, context, access, progress.usage());
     List<Ownership> edited = managed.list(statement.target(), context);
+    List<String> broken = brokenContent.list(command, context);
     CommandOutput output = execute(command, statement, context, progress);
+    broken.forEach(progress::warn);
     if (statement.target() instanceof Target.Table table && table.change().affectsPolicies()) {
       TableIdentifier name =
           table.change().creates() ? TableAccess.qualified(table.name(), context) : table.name();

@@ -146,7 +146,7 @@ final class DropStatements {
     return true;
   }
 
-  private static boolean contains(Namespace outer, Namespace inner) {
+  static boolean contains(Namespace outer, Namespace inner) {
     return inner.length() >= outer.length()
         && Arrays.equals(outer.levels(), Arrays.copyOf(inner.levels(), outer.length()));
   }

@@ -1,16 +1,22 @@
 package dev.weir.engine.gateway;
 
 import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.query.Removal;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.resolve.RemovalPreview;
+import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.execution.duckdb.SessionDescription;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.ResultSpool;
 import dev.weir.engine.result.SharedResultCache;
@@ -149,6 +155,24 @@ final class QueryExecution implements AutoCloseable {
             : selects.describe(context, query);
       }
     };
+  }
+
+  /** Implements {@link SqlGateway#describeAfter}. */
+  StatementDescription describeAfter(Removal removal, QueryContext context, ClusterLimits limits) {
+    if (parse(context.request().sql(), limits.isTrino())
+        instanceof StatementCache.QueryStatement(ParsedStatement query)) {
+      Resolution resolution = RemovalPreview.apply(removal, sessions.resolve(context, query));
+      // Trino reads the columns from the catalog itself.
+      if (!limits.isTrino()) {
+        try (DuckSession session = sessions.openEmpty(context, query, resolution)) {
+          return SessionDescription.describe(session, context.request().parameters());
+        }
+      }
+    }
+    throw new WeirException(
+        ErrorCode.STATEMENT_NOT_SUPPORTED,
+        "the effect of a change can be predicted only for a query on a DuckDB cluster",
+        "Make the change, and then describe the statement.");
   }
 
   private StatementDescription describeOnTrino(

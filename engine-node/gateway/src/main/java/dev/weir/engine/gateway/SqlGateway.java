@@ -9,6 +9,7 @@ import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.Removal;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TableUseLog;
 import dev.weir.contracts.task.PeriodicTask;
@@ -208,6 +209,12 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   public StatementDescription describe(QueryRequest request) {
     ClusterLimits limits = lifecycle.validate(request);
     return execution.describe(lifecycle.context(numbered(request), limits), limits);
+  }
+
+  @Override
+  public StatementDescription describeAfter(Removal removal, QueryRequest request) {
+    ClusterLimits limits = lifecycle.validate(request);
+    return execution.describeAfter(removal, lifecycle.context(numbered(request), limits), limits);
   }
 
   private static QueryRequest numbered(QueryRequest request) {

@@ -178,11 +178,10 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
       }
       String error = health == null ? null : health.error();
       T status = kind.status(resource, outcome.facts(), conditions.toList(), generation, error);
-      // No event reports that a table was repaired.
-      boolean brokenQuery = health instanceof QueryHealth && error != null;
+
       return new ApplyResult(
           status,
-          brokenQuery
+          (health != null && health.stale())
               || outcome.reason() == Reason.ALREADY_OWNED
               || outcome.reason() == Reason.TABLE_MISSING);
     } catch (WeirException e) {

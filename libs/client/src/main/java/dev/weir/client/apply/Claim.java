@@ -175,4 +175,14 @@ final class Claim {
   private String subject() {
     return record.kind().label() + " " + record.object();
   }
+
+  /** Returns the path of an operation on the object that a resource declares. */
+  static String path(WeirResource<?, ?> resource, String operation) {
+    return "%s/%s/%s?object=%s"
+        .formatted(
+            OWNERS,
+            ManagedKind.find(resource.getKind()).orElseThrow(),
+            operation,
+            RestClient.encode(Claimants.objectOf(resource)));
+  }
 }

@@ -1,5 +1,7 @@
 package dev.weir.client.apply;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -21,7 +23,9 @@ import dev.weir.crds.stream.Stream;
 import dev.weir.crds.stream.StreamStatus;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.table.TableStatus;
+import dev.weir.crds.yaml.ResourceWriter;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -104,6 +108,28 @@ public final class ContentAppliers {
       case Stream stream -> STREAMS.check(api, stream, lookup, now);
       default -> throw notContent(resource);
     };
+  }
+
+  /**
+   * Warns of the content that applying a changed Table or Model would break. Writes nothing, and
+   * returns no warnings if the warehouse is unreachable or runs an earlier release.
+   */
+  public List<String> listWarnings(WeirResource<?, ?> resource) {
+    if (!(resource instanceof Model
+        || (resource instanceof Table table && table.getSpec().dynamic() != null))) {
+      return List.of();
+    }
+    ObjectNode desired = ResourceWriter.toTree(resource);
+    desired.remove("status");
+    try {
+      return api.post(Claim.path(resource, "warnings"), desired)
+          .path("warnings")
+          .valueStream()
+          .map(JsonNode::asText)
+          .toList();
+    } catch (WeirException unavailable) {
+      return List.of();
+    }
   }
 
   /**

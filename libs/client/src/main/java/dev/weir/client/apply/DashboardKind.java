@@ -2,15 +2,11 @@ package dev.weir.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.RestClient;
-import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.condition.Condition;
-import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.dashboard.DashboardSpec;
 import dev.weir.crds.dashboard.DashboardStatus;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +23,7 @@ final class DashboardKind implements KindApplier<Dashboard, DashboardStatus> {
 
   @Override
   public ApplyOutcome<DashboardStatus> apply(RestClient api, Dashboard resource, Claim claim) {
-    WebContent.Stored stored = WebContent.store(api, COLLECTION, resource, claim);
-    JsonNode status = stored.status();
+    JsonNode status = WebContent.apply(api, COLLECTION, resource, claim);
     DashboardSpec spec = resource.getSpec();
     int inlineQueries =
         (int)
@@ -45,29 +40,7 @@ final class DashboardKind implements KindApplier<Dashboard, DashboardStatus> {
             null,
             WebContent.cost(status));
     return ApplyOutcome.asSpecified(facts, ApplyOutcome.count(spec.charts().size(), "chart"))
-        .with(new QueryHealth(stored.written() ? null : findProblem(api, resource)));
-  }
-
-  /**
-   * Validates an unchanged dashboard against the current tables, which runs no query. Returns the
-   * previous result if validation is impossible, for example while a Connection is unreachable.
-   */
-  private static @Nullable String findProblem(RestClient api, Dashboard resource) {
-    try {
-      WebContent.check(api, COLLECTION, resource);
-      return null;
-    } catch (WeirException e) {
-      if (e.code() == ErrorCode.INVALID_RESOURCE || e.code() == ErrorCode.TABLE_NOT_FOUND) {
-        return FailureClassifier.message(StatusFailures.ofValidation(e, resource));
-      }
-      return Stream.ofNullable(resource.getStatus())
-          .flatMap(status -> status.conditions().stream())
-          .filter(condition -> condition.type().equals(ConditionType.DEGRADED.text()))
-          .filter(condition -> condition.status().equals(Condition.TRUE))
-          .map(Condition::message)
-          .findFirst()
-          .orElse(null);
-    }
+        .with(QueryHealth.load(api, resource, null));
   }
 
   @Override

@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Finds the resources of one kind and warehouse whose objects or owners have changed. A poll is one
- * request, whatever the number of resources, and writes nothing. Not thread-safe.
+ * Finds the resources of one kind and warehouse whose objects or owners have changed, or the
+ * definitions that their queries depend on. A poll is one request, whatever the number of
+ * resources, and writes nothing. Not thread-safe.
  */
 public final class DriftDetector {
   /** The time between polls. Two of them fit into the 30 seconds in which drift is reverted. */

@@ -8,6 +8,11 @@ interface Health {
   /** Returns the failure; null if there is none. */
   @Nullable String error();
 
+  /** Returns whether the health could not be determined, so that the attempt must be repeated. */
+  default boolean stale() {
+    return false;
+  }
+
   /** Sets the {@code Ready} and {@code Degraded} conditions. */
   void addTo(Conditions conditions, String readyMessage);
 }

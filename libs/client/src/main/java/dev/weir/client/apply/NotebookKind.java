@@ -20,7 +20,7 @@ final class NotebookKind implements KindApplier<Notebook, NotebookStatus> {
   @Override
   public ApplyOutcome<NotebookStatus> apply(RestClient api, Notebook resource, Claim claim) {
     JsonNode status = WebContent.apply(api, COLLECTION, resource, claim);
-    // Without a failed run, lastError is a problem that validation found when the spec was stored.
+    // Without a failed run, an earlier release reports a validation problem as lastError.
     boolean failing = resource.getSpec().runsAutomatically() && LastRun.hasFailed(status);
     int cells = resource.getSpec().cells().size();
     return ApplyOutcome.asSpecified(
@@ -34,7 +34,7 @@ final class NotebookKind implements KindApplier<Notebook, NotebookStatus> {
                 status.path("nextRunTime").asText(null),
                 null),
             ApplyOutcome.count(cells, "cell"))
-        .with(LastRun.of(status, failing));
+        .with(QueryHealth.load(api, resource, LastRun.of(status, failing)));
   }
 
   @Override

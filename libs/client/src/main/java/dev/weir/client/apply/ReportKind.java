@@ -23,6 +23,7 @@ final class ReportKind implements KindApplier<Report, ReportStatus> {
   @Override
   public ApplyOutcome<ReportStatus> apply(RestClient api, Report resource, Claim claim) {
     JsonNode status = WebContent.apply(api, COLLECTION, resource, claim);
+    LastRun run = LastRun.of(status, !resource.getSpec().suspend());
     return ApplyOutcome.asSpecified(
             new ReportStatus(
                 List.of(),
@@ -37,7 +38,7 @@ final class ReportKind implements KindApplier<Report, ReportStatus> {
             resource.getSpec().suspend()
                 ? "the report is suspended and is not sent"
                 : recipients(resource.getSpec().recipients().size()))
-        .with(LastRun.of(status, !resource.getSpec().suspend()));
+        .with(resource.getSpec().suspend() ? run : QueryHealth.load(api, resource, run));
   }
 
   @Override

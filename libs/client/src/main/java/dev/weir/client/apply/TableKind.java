@@ -75,7 +75,7 @@ final class TableKind implements KindApplier<Table, TableStatus> {
     TableStatus facts = facts(resource, now);
     int toLoad = TableLoads.pending(resource.getSpec(), facts).size();
     return toLoad == 0
-        ? DynamicTablePlan.describe(counted(facts), now)
+        ? describe(api, resource, now)
         : new ApplyOutcome<>(facts, null, Reason.LOADING, toLoad + " files remain to be loaded");
   }
 
@@ -90,8 +90,18 @@ final class TableKind implements KindApplier<Table, TableStatus> {
 
   /** Returns the current row, byte and file counts of an applied table, without changing it. */
   static ApplyOutcome<TableStatus> count(RestClient api, Table resource) {
-    JsonNode stored = api.get(path(resource));
-    return DynamicTablePlan.describe(counted(facts(resource, stored)), stored);
+    return describe(api, resource, api.get(path(resource)));
+  }
+
+  private static ApplyOutcome<TableStatus> describe(
+      RestClient api, Table resource, JsonNode stored) {
+    ApplyOutcome<TableStatus> outcome =
+        DynamicTablePlan.describe(counted(facts(resource, stored)), stored);
+    // The refresh that would reveal an invalid query may be hours away.
+    return outcome.health() instanceof LastRun refresh
+            && !stored.at("/dynamic/suspended").asBoolean()
+        ? outcome.with(QueryHealth.load(api, resource, refresh))
+        : outcome;
   }
 
   private static ApplyOutcome<TableStatus> counted(TableStatus facts) {

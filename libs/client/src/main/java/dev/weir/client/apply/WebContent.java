@@ -33,18 +33,6 @@ final class WebContent {
    */
   static JsonNode apply(
       RestClient api, String collection, WeirResource<?, ?> resource, Claim claim) {
-    return store(api, collection, resource, claim).status();
-  }
-
-  /**
-   * The result of {@link #store}.
-   *
-   * @param written whether the resource was written, and thereby validated
-   */
-  record Stored(JsonNode status, boolean written) {}
-
-  /** Like {@link #apply}, but also reports whether the resource was written. */
-  static Stored store(RestClient api, String collection, WeirResource<?, ?> resource, Claim claim) {
     String path = path(collection, resource);
     JsonNode stored = find(api, path);
     boolean bound = stored != null && uid(stored).equals(claim.objectId());
@@ -63,8 +51,7 @@ final class WebContent {
       claim.restoreFromTrash();
       stored = find(api, path);
     }
-    boolean changed = stored == null || !isSame(stored, resource);
-    if (changed) {
+    if (stored == null || !isSame(stored, resource)) {
       ObjectNode body = body(resource);
       if (stored != null && (restores || isManualEdit(stored, resource, claim))) {
         // Confirms that this object is meant, even if it has become private.
@@ -73,7 +60,7 @@ final class WebContent {
       stored = api.put(path, body).path("resource");
     }
     claim.bind(uid(stored));
-    return new Stored(stored.path("status"), changed);
+    return stored.path("status");
   }
 
   private static boolean isManualEdit(JsonNode stored, WeirResource<?, ?> resource, Claim claim) {

@@ -54,9 +54,7 @@ class ContentAppliersTest extends AppliersFixture {
     // Then
     assertReady(first, "True", "AsSpecified");
     assertThat(firstCalls).containsExactly("GET " + path, "PUT " + path);
-    assertThat(server.takeCalls())
-        .filteredOn(call -> !call.endsWith("/check"))
-        .containsExactly("GET " + path);
+    assertThat(server.takeCalls()).containsExactly("GET " + path);
     assertThat(second).isEqualTo(first);
     assertThat(first.retry()).isFalse();
     assertThat(first.status().observedGeneration()).isEqualTo(1);
@@ -185,31 +183,31 @@ class ContentAppliersTest extends AppliersFixture {
 
     // Then
     assertReady(applied, "True", "AsSpecified");
-    assertThat(server.takeCalls())
-        .containsExactly("GET /api/v1/dashboards/on-time", "POST /api/v1/dashboards/on-time/check");
+    assertThat(server.takeCalls()).containsExactly("GET /api/v1/dashboards/on-time");
   }
 
-  @ParameterizedTest
-  @CsvSource({"INVALID_RESOURCE", "TABLE_NOT_FOUND"})
-  void shouldDegradeADashboardWhileItDoesNotMatchItsTables(ErrorCode code) throws IOException {
+  @Test
+  void shouldDegradeADashboardWhileItDoesNotMatchItsTables() throws IOException {
     // Given
     WeirResource<?, ?> dashboard = add("flights/dashboard.yaml").getFirst().resource();
     setStatus(dashboard, appliers.apply(dashboard, NOW));
 
     // When
-    server.refuse(new WeirException(code, "chart late: no delay"));
+    String problems = "/api/v1/owners/DASHBOARD/problems";
+    server.set(problems, "{\"message\": \"chart late: no delay\"}");
     ApplyResult broken = appliers.apply(dashboard, NOW);
     setStatus(dashboard, broken);
     server.refuse(new WeirException(ErrorCode.UNAVAILABLE, "the gateway is restarting"));
     ApplyResult unknown = appliers.apply(dashboard, LATER);
     server.refuse(null);
+    server.set(problems, "{}");
     ApplyResult repaired = appliers.apply(dashboard, LATER);
 
     // Then
     assertReady(broken, "True", "QueryInvalid");
     assertThat(condition(broken, "Degraded").message()).isEqualTo("chart late: no delay");
-    assertThat(broken.retry()).isTrue();
-    assertThat(unknown).isEqualTo(broken);
+    assertThat(broken.retry()).isFalse();
+    assertThat(unknown).isEqualTo(new ApplyResult(broken.status(), true));
     assertReady(repaired, "True", "AsSpecified");
     assertThat(condition(repaired, "Degraded").status()).isEqualTo("False");
     assertThat(((DashboardStatus) repaired.status()).lastError()).isNull();

@@ -82,6 +82,14 @@ final class TestingWeirServer implements AutoCloseable {
     String path = exchange.getRequestURI().getRawPath();
     String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     String method = exchange.getRequestMethod();
+    if (path.startsWith(Claim.OWNERS) && stored.containsKey(path)) {
+      if (refusal == null) {
+        respond(exchange, 200, stored.get(path));
+      } else {
+        respond(exchange, refusal);
+      }
+      return;
+    }
     if (path.startsWith(Claim.OWNERS)) {
       // Like a warehouse of a release that records no owners.
       respond(exchange, 404, null);

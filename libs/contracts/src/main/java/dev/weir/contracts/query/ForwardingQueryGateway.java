@@ -38,6 +38,11 @@ public abstract class ForwardingQueryGateway implements QueryGateway {
   }
 
   @Override
+  public StatementDescription describeAfter(Removal removal, QueryRequest request) {
+    return delegate.describeAfter(removal, request);
+  }
+
+  @Override
   public Optional<QueryHandle> find(String queryId, Caller caller) {
     return delegate.find(queryId, caller);
   }

@@ -59,6 +59,19 @@ public interface QueryGateway {
    */
   StatementDescription describe(QueryRequest request);
 
+  /**
+   * Describes a query as if a removal had taken effect. Changes nothing.
+   *
+   * @throws WeirException like {@link #describe}; STATEMENT_NOT_SUPPORTED if the effect on this
+   *     statement cannot be predicted
+   */
+  default StatementDescription describeAfter(Removal removal, QueryRequest request) {
+    throw new WeirException(
+        ErrorCode.STATEMENT_NOT_SUPPORTED,
+        "This gateway cannot predict the effect of a change.",
+        "Make the change, and then describe the statement.");
+  }
+
   /** Returns the query with this ID if {@code caller} owns it or is an administrator. */
   Optional<QueryHandle> find(String queryId, Caller caller);
 

@@ -7,7 +7,9 @@ import dev.weir.contracts.owner.MissingObject;
 import dev.weir.contracts.owner.Ownership;
 import dev.weir.contracts.query.Caller;
 import dev.weir.web.LibraryServices;
+import dev.weir.web.api.model.ChangeWarnings;
 import dev.weir.web.owner.OwnershipService;
+import dev.weir.web.owner.ResourceWarnings;
 import dev.weir.web.server.http.Callers;
 import dev.weir.web.user.Administrators;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -35,9 +37,11 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 public class OwnershipEndpoint {
   private final OwnershipService owners;
+  private final ResourceWarnings warnings;
 
   public OwnershipEndpoint(LibraryServices library) {
     this.owners = library.ownership();
+    this.warnings = library.resourceWarnings();
   }
 
   @GET
@@ -73,6 +77,32 @@ public class OwnershipEndpoint {
   public Map<String, String> listRevisions(
       @Context ContainerRequestContext request, @PathParam("kind") ManagedKind kind) {
     return owners.listRevisions(administrator(request), kind);
+  }
+
+  /** Responds with the field {@code message} if a query of the object is invalid. */
+  @GET
+  @Path("/{kind}/problems")
+  @Operation(hidden = true)
+  public Map<String, String> findProblems(
+      @Context ContainerRequestContext request,
+      @PathParam("kind") ManagedKind kind,
+      @QueryParam("object") @DefaultValue("") String object) {
+    return owners
+        .findProblems(administrator(request), kind, object)
+        .map(message -> Map.of("message", message))
+        .orElse(Map.of());
+  }
+
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Path("/{kind}/warnings")
+  @Operation(hidden = true)
+  public ChangeWarnings listWarnings(
+      @Context ContainerRequestContext request,
+      @PathParam("kind") ManagedKind kind,
+      @QueryParam("object") @DefaultValue("") String object,
+      String resource) {
+    return new ChangeWarnings(warnings.list(administrator(request), kind, object, resource));
   }
 
   @GET

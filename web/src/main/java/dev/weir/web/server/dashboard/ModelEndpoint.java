@@ -1,8 +1,10 @@
 package dev.weir.web.server.dashboard;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.query.Caller;
 import dev.weir.web.ContentServices;
 import dev.weir.web.api.content.VersionResponse;
+import dev.weir.web.api.model.ChangeWarnings;
 import dev.weir.web.api.model.ModelResponse;
 import dev.weir.web.api.model.ModelSummary;
 import dev.weir.web.api.model.SourceFields;
@@ -97,6 +99,26 @@ public class ModelEndpoint {
               content = @Content(schema = @Schema(ref = "#/components/schemas/Model")))
           String resource) {
     models.check(Callers.of(request), slug, resource);
+  }
+
+  /** Names the dashboards and reports that storing a model would break. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Path("/{slug}/warnings")
+  @Operation(
+      operationId = "listModelWarnings",
+      summary = "Names the dashboards and reports that storing a model would break")
+  public ChangeWarnings warnings(
+      @Context ContainerRequestContext request,
+      @PathParam("slug") String slug,
+      @RequestBody(
+              required = true,
+              description = "The Model resource",
+              content = @Content(schema = @Schema(ref = "#/components/schemas/Model")))
+          String resource) {
+    Caller caller = Callers.of(request);
+    return new ChangeWarnings(
+        models.listWarnings(caller, slug, resource, content -> content.mayRead(caller)));
   }
 
   /** Deletes a model; one that dashboards use requires force=true. */

@@ -12,10 +12,13 @@ import dev.weir.contracts.query.FileUpload;
 import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.Removal;
 import dev.weir.contracts.query.v1.CallerName;
 import dev.weir.contracts.query.v1.CancelResponse;
 import dev.weir.contracts.query.v1.Chunk;
+import dev.weir.contracts.query.v1.DescribeAfterRequest;
 import dev.weir.contracts.query.v1.DescriptionDocument;
 import dev.weir.contracts.query.v1.HistoryDocument;
 import dev.weir.contracts.query.v1.HistoryRequest;
@@ -106,6 +109,20 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
             DescriptionDocument.newBuilder()
                 .setJson(json(gateway.describe(QueryRequestDecoder.request(request))))
                 .build());
+  }
+
+  @Override
+  public void describeAfter(
+      DescribeAfterRequest request, StreamObserver<DescriptionDocument> client) {
+    accept(
+        client,
+        () -> {
+          Removal removal = new Removal(request.getRelationsList(), request.getColumnsMap());
+          QueryRequest query = QueryRequestDecoder.request(request.getStatement());
+          return DescriptionDocument.newBuilder()
+              .setJson(json(gateway.describeAfter(removal, query)))
+              .build();
+        });
   }
 
   @Override

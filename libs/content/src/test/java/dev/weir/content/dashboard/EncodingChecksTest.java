@@ -1,4 +1,4 @@
-package dev.weir.web.chart;
+package dev.weir.content.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

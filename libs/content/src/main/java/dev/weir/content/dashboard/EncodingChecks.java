@@ -1,4 +1,4 @@
-package dev.weir.web.chart;
+package dev.weir.content.dashboard;
 
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.crds.chart.ChartAxis;

@@ -1,0 +1,64 @@
+package dev.weir.engine.analyzer.resolve;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Removal;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.types.Types.NestedField;
+
+/** Applies a planned {@link Removal} to a resolution, which is then only described. Stateless. */
+public final class RemovalPreview {
+  private RemovalPreview() {}
+
+  /**
+   * Returns the resolution that the statement would have after the removal.
+   *
+   * @throws WeirException TABLE_NOT_FOUND if the statement reads a relation that is removed
+   */
+  public static Resolution apply(Removal removal, Resolution resolution) {
+    Map<RelationKey, ResolvedRelation> relations = new LinkedHashMap<>(resolution.relations());
+    relations.replaceAll(
+        (key, relation) ->
+            removal.relations().contains(relation.name().toString())
+                ? apply(removal, relation)
+                : relation);
+    return new Resolution(
+        relations,
+        resolution.defaultPin(),
+        resolution.spellings(),
+        resolution.sources(),
+        resolution.temporary(),
+        resolution.scoped());
+  }
+
+  private static ResolvedRelation apply(Removal removal, ResolvedRelation relation) {
+    if (removal.columns().isEmpty()) {
+      throw new WeirException(
+          ErrorCode.TABLE_NOT_FOUND,
+          "table or view " + relation.name() + " would not exist",
+          "Change the query first.");
+    }
+    // An earlier snapshot retains its columns.
+    if (!(relation instanceof ResolvedTable table) || !table.pin().equals(Pin.NOW)) {
+      return relation;
+    }
+    List<NestedField> columns =
+        table.schema().columns().stream()
+            .flatMap(
+                column ->
+                    removal.findNewName(column.name()).stream()
+                        .map(name -> NestedField.from(column).withName(name).build()))
+            .toList();
+    return new ResolvedTable(
+        table.name(),
+        table.policy(),
+        table.pin(),
+        table.metadata(),
+        new Schema(columns),
+        table.snapshot());
+  }
+}

@@ -1,0 +1,283 @@
+package dev.weir.content.dependency;
+
+import dev.weir.content.dashboard.SourceResolver;
+import dev.weir.content.dependency.ContentStatements.Statement;
+import dev.weir.content.query.ModelStatements;
+import dev.weir.content.query.QuerySource;
+import dev.weir.content.query.TableName;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.Removal;
+import dev.weir.contracts.query.StatementDescription;
+import dev.weir.crds.report.Report;
+import dev.weir.database.content.ContentReferences;
+import dev.weir.database.content.ContentRepository;
+import dev.weir.database.content.ContentSummary;
+import dev.weir.database.content.StoredContent;
+import dev.weir.database.identity.ContentKey;
+import dev.weir.database.identity.ContentKind;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the models, dashboards, notebooks and reports that a planned change breaks: those with a
+ * query that is valid now and invalid afterwards. Queries are described, never run. The result
+ * includes content that the author of the change may not view. Thread-safe.
+ */
+public final class DependencyFinder {
+  private static final List<ContentKind> KINDS =
+      List.of(ContentKind.MODEL, ContentKind.DASHBOARD, ContentKind.NOTEBOOK, ContentKind.REPORT);
+
+  private final ContentRepository content;
+  private final QueryGateway gateway;
+
+  public DependencyFinder(ContentRepository content, QueryGateway gateway) {
+    this.content = content;
+    this.gateway = gateway;
+  }
+
+  private enum Effect {
+    NONE,
+    POSSIBLE,
+    CERTAIN
+  }
+
+  /**
+   * Lists the content that dropping or renaming tables, views or columns breaks.
+   *
+   * @param timeout after this time, the remaining candidates are assumed to possibly break
+   */
+  public List<Dependent> list(String tenant, Removal removal, Duration timeout) {
+    List<ContentSummary> all = listAll(tenant).toList();
+    if (all.isEmpty()) {
+      return List.of();
+    }
+    Search search = new Search(tenant, removal, source -> source, timeout);
+    Set<String> tables = search.listBaseTables(removal);
+    // Models come first, and may have gained a table since a dashboard on them was stored.
+    Set<String> models = new HashSet<>();
+    for (ContentSummary summary : all) {
+      ContentKind kind = summary.key().kind();
+      boolean reads =
+          tables.isEmpty()
+              || !Collections.disjoint(summary.relations(), tables)
+              || !Collections.disjoint(summary.identity().references().values(), models);
+      if (reads && kind == ContentKind.MODEL) {
+        models.add(summary.id());
+      }
+      // The recorded relations omit those of filters, and of cells that were invalid or have
+      // parameters.
+      if (reads || kind != ContentKind.MODEL) {
+        content
+            .find(summary.key())
+            .filter(stored -> reads || mentions(stored.resource(), removal.relations()))
+            .ifPresent(search::inspect);
+      }
+    }
+    return search.finish();
+  }
+
+  /** Lists the content that replacing a stored model with {@code next} breaks. */
+  public List<Dependent> list(ContentSummary model, QuerySource next, Duration timeout) {
+    Search search =
+        new Search(
+            model.key().tenant(),
+            null,
+            source -> model.key().slug().equals(source.model()) ? next : source,
+            timeout);
+    new ContentReferences(content)
+        .listReferrers(ContentKind.DASHBOARD, model)
+        .forEach(dashboard -> content.find(dashboard.key()).ifPresent(search::inspect));
+    return search.finish();
+  }
+
+  /** Lists the content that read a table when it was stored, even if it is broken by now. */
+  public List<Dependent> listReaders(String tenant, String table) {
+    return listAll(tenant)
+        .filter(summary -> summary.relations().contains(table))
+        .map(summary -> new Dependent(summary, true))
+        .toList();
+  }
+
+  private Stream<ContentSummary> listAll(String tenant) {
+    return KINDS.stream().flatMap(kind -> content.list(tenant, kind).stream());
+  }
+
+  /** Returns whether the text contains one of the names, without its qualifier, as a word. */
+  private static boolean mentions(String text, Collection<String> names) {
+    return names.stream()
+        .map(name -> Pattern.quote(name.substring(name.lastIndexOf('.') + 1)))
+        // In a stored resource, a line break or tab before the name is escaped.
+        .map(name -> Pattern.compile("(?iu)(?:(?<!\\w)|(?<=\\\\[nrt]))" + name + "(?!\\w)"))
+        .anyMatch(word -> word.matcher(text).find());
+  }
+
+  private final class Search {
+    private final String tenant;
+    private final @Nullable Removal removal;
+    private final ContentStatements before;
+    private final ContentStatements after;
+    private final long deadlineNanos;
+    private final Map<ContentKey, Dependent> found = new LinkedHashMap<>();
+
+    /** The broken charts and cells of each dependent. */
+    private final Map<ContentKey, Set<String>> parts = new HashMap<>();
+
+    Search(
+        String tenant,
+        @Nullable Removal removal,
+        UnaryOperator<QuerySource> models,
+        Duration timeout) {
+      // The built-in administrator can analyze the queries of every user.
+      Caller service = new Caller(tenant, "admin", "Weir", List.of(), true);
+      SourceResolver sources = SourceResolver.current(content);
+      this.tenant = tenant;
+      this.removal = removal;
+      this.before = new ContentStatements(service, sources, gateway::describe, source -> source);
+      this.after = new ContentStatements(service, sources, gateway::describe, models);
+      this.deadlineNanos = System.nanoTime() + timeout.toNanos();
+    }
+
+    /**
+     * Returns the tables that a reader of the removed relations has recorded: for a view, its base
+     * tables. Empty for a view without any.
+     */
+    Set<String> listBaseTables(Removal removed) {
+      // Only tables lose columns, and the readers of a namespace name its views or read its tables.
+      Set<String> tables = new HashSet<>(removed.relations());
+      if (removed.relations().size() > 1 || !removed.columns().isEmpty()) {
+        return tables;
+      }
+      try {
+        TableName name = TableName.of(removed.relations().getFirst(), "");
+        return Set.copyOf(
+            gateway
+                .describe(before.request(ModelStatements.columnsOf(name), name.namespace(), null))
+                .tables());
+      } catch (WeirException invalidView) {
+        return tables;
+      }
+    }
+
+    void inspect(StoredContent stored) {
+      List<Statement> current = before.of(stored);
+      List<Statement> changed = after.of(stored);
+      for (int i = 0; i < current.size(); i++) {
+        Effect effect =
+            System.nanoTime() - deadlineNanos > 0
+                ? Effect.POSSIBLE
+                : predict(current.get(i), changed.get(i));
+        if (effect != Effect.NONE) {
+          add(stored.summary(), effect == Effect.CERTAIN);
+          Set<String> broken = parts.computeIfAbsent(stored.key(), key -> new HashSet<>());
+          Optional.ofNullable(current.get(i).part()).ifPresent(broken::add);
+          current.get(i).charts().forEach(chart -> broken.add(chart.name()));
+        }
+      }
+    }
+
+    private void add(ContentSummary summary, boolean certain) {
+      found.merge(
+          summary.key(),
+          new Dependent(summary, certain),
+          (first, second) -> first.certain() ? first : second);
+    }
+
+    private Effect predict(Statement current, Statement changed) {
+      boolean predicted = true;
+      try {
+        QueryRequest request = changed.request().get();
+        if (changed.accepts(
+            removal == null
+                ? gateway.describe(request)
+                : gateway.describeAfter(removal, request))) {
+          return Effect.NONE;
+        }
+      } catch (WeirException e) {
+        predicted = !isInconclusive(e);
+      }
+      try {
+        QueryRequest request = current.request().get();
+        StatementDescription description = gateway.describe(request);
+        if (!current.accepts(description)) {
+          return Effect.NONE;
+        }
+        if (predicted) {
+          return Effect.CERTAIN;
+        }
+        return mayUse(request.sql(), description) ? Effect.POSSIBLE : Effect.NONE;
+      } catch (WeirException e) {
+        // A query that is invalid already is not broken by this change.
+        return e.code().httpStatus() >= 500 ? Effect.POSSIBLE : Effect.NONE;
+      }
+    }
+
+    private static boolean isInconclusive(WeirException failure) {
+      return failure.code().httpStatus() >= 500
+          || failure.code() == ErrorCode.STATEMENT_NOT_SUPPORTED;
+    }
+
+    /** Falls back on lineage for a write, a Trino query, or a gateway of an earlier release. */
+    private boolean mayUse(String sql, StatementDescription description) {
+      if (removal == null) {
+        return true;
+      }
+      if (Collections.disjoint(description.tables(), removal.relations())
+          && !mentions(sql, removal.relations())) {
+        return false;
+      }
+      Map<String, List<String>> columns = description.tableColumns();
+      return removal.columns().isEmpty()
+          || (columns == null
+              ? mentions(sql, removal.columns().keySet())
+              : removal.relations().stream()
+                  .flatMap(table -> columns.getOrDefault(table, List.of()).stream())
+                  .anyMatch(column -> !removal.findNewName(column).equals(Optional.of(column))));
+    }
+
+    /** Adds the reports that send a broken chart or cell, and returns all dependents. */
+    List<Dependent> finish() {
+      if (!found.isEmpty()) {
+        Map<String, Dependent> byId = new HashMap<>();
+        found.values().forEach(dependent -> byId.put(dependent.content().id(), dependent));
+        for (ContentSummary report : content.list(tenant, ContentKind.REPORT)) {
+          report.identity().references().values().stream()
+              .map(byId::get)
+              .filter(sent -> sent != null && sendsBrokenPart(report, sent))
+              .forEach(sent -> add(report, sent.certain()));
+        }
+      }
+      return List.copyOf(found.values());
+    }
+
+    private boolean sendsBrokenPart(ContentSummary report, Dependent sent) {
+      Set<String> broken = parts.get(sent.content().key());
+      return content
+          .find(report.key())
+          .map(stored -> ContentStatements.read(Report.class, stored).getSpec())
+          .filter(
+              spec ->
+                  spec.content().chart() == null
+                      ? !broken.isEmpty()
+                      : broken.contains(spec.content().chart())
+                          || (spec.condition() != null
+                              && broken.contains(spec.condition().chart())))
+          .isPresent();
+    }
+  }
+}

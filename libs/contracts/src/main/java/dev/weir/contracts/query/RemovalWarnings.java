@@ -1,0 +1,13 @@
+package dev.weir.contracts.query;
+
+import java.util.List;
+
+/** Predicts which models, dashboards, notebooks and reports a removal breaks. Thread-safe. */
+@FunctionalInterface
+public interface RemovalWarnings {
+  /**
+   * Returns warnings that name the content that the caller may see. Never fails, and never waits
+   * long.
+   */
+  List<String> list(Caller caller, Removal removal);
+}

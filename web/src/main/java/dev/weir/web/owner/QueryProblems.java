@@ -1,0 +1,182 @@
+package dev.weir.web.owner;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.contracts.dynamic.DynamicTableDefinition;
+import dev.weir.contracts.error.StatusText;
+import dev.weir.contracts.owner.ManagedKind;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.crds.reference.ObjectRef;
+import dev.weir.crds.validation.Problem;
+import dev.weir.database.content.ContentRepository;
+import dev.weir.database.content.ContentSummary;
+import dev.weir.database.content.StoredContent;
+import dev.weir.database.identity.ContentKey;
+import dev.weir.database.identity.ContentKind;
+import dev.weir.web.catalog.CatalogDefinitions;
+import dev.weir.web.chart.QueryChecks;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Finds the queries of managed objects that no longer match their tables. It runs no query, and
+ * reuses a result until the object or a definition changes. Callers must be administrators.
+ * Thread-safe.
+ */
+public final class QueryProblems {
+  private static final long OBJECTS_MAX = 10_000;
+
+  /** Limits the age of a result that depends on more than definitions, such as a Trino cluster. */
+  private static final Duration RETENTION = Duration.ofHours(1);
+
+  private final QueryGateway gateway;
+  private final CatalogDefinitions definitions;
+  private final ContentRepository contents;
+  private final Map<ContentKind, BiFunction<Caller, StoredContent, List<Problem>>> checks;
+  private final long recheckMillis;
+  private final InstantSource clock;
+  private final Cache<List<Object>, Result> results =
+      Caffeine.newBuilder().maximumSize(OBJECTS_MAX).expireAfterWrite(RETENTION).build();
+
+  /**
+   * The result of a check.
+   *
+   * @param sinceMillis when the revision was first checked
+   * @param settled whether the content caches that the check reads had seen the revision
+   */
+  private record Result(
+      String revision, long sinceMillis, boolean settled, List<Problem> problems) {}
+
+  /**
+   * Creates the service.
+   *
+   * @param checks the check of each kind of content
+   * @param recheckMillis how long the checks may read outdated content from a cache
+   */
+  public QueryProblems(
+      QueryGateway gateway,
+      CatalogDefinitions definitions,
+      ContentRepository contents,
+      Map<ContentKind, BiFunction<Caller, StoredContent, List<Problem>>> checks,
+      long recheckMillis,
+      InstantSource clock) {
+    this.gateway = gateway;
+    this.definitions = definitions;
+    this.contents = contents;
+    this.checks = checks;
+    this.recheckMillis = recheckMillis;
+    this.clock = clock;
+  }
+
+  /**
+   * Returns a function from the folded name of an object to a revision of the definitions that its
+   * queries may depend on. The revision is empty for an object without queries.
+   */
+  UnaryOperator<String> loadRevisions(Caller admin, ManagedKind kind) {
+    if (kind == ManagedKind.TABLE) {
+      Set<String> dynamic = definitions.listDynamicTables(admin);
+      String revision = loadRevision(admin, kind);
+      return table -> dynamic.contains(table) ? revision : "";
+    }
+    String revision = kind.isWebContent() ? loadRevision(admin, kind) : "";
+    return object -> revision;
+  }
+
+  /**
+   * Covers every table and view, because the relations that are recorded for an object omit views,
+   * and the tables that did not exist when it was stored.
+   */
+  private String loadRevision(Caller admin, ManagedKind kind) {
+    Stream<ContentKind> referenced =
+        switch (kind) {
+          case DASHBOARD -> Stream.of(ContentKind.MODEL);
+          case REPORT -> Stream.of(ContentKind.MODEL, ContentKind.DASHBOARD, ContentKind.NOTEBOOK);
+          default -> Stream.of();
+        };
+    return CatalogDefinitions.digest(
+        Stream.concat(
+            Stream.of(definitions.loadDigest(admin)),
+            referenced
+                .flatMap(each -> contents.list(admin.tenant(), each).stream())
+                .map(QueryProblems::version)));
+  }
+
+  private static String version(ContentSummary content) {
+    return content.id() + ":" + content.version();
+  }
+
+  /**
+   * Lists the problems of an object's queries; none if the object does not exist.
+   *
+   * @throws WeirException if the queries cannot be checked at present
+   */
+  public List<Problem> list(Caller admin, ManagedKind kind, String object) {
+    if (kind == ManagedKind.TABLE) {
+      return definitions
+          .findDynamicTable(admin, object)
+          .map(table -> checkIfChanged(admin, kind, object, table.id(), () -> check(admin, table)))
+          .orElse(List.of());
+    }
+    if (!kind.isWebContent() || !checks.containsKey(ContentKind.valueOf(kind.name()))) {
+      return List.of();
+    }
+    ContentKey key = new ContentKey(admin.tenant(), ContentKind.valueOf(kind.name()), object);
+    return contents
+        .find(key)
+        .map(
+            stored ->
+                checkIfChanged(
+                    admin,
+                    kind,
+                    object,
+                    version(stored.summary()),
+                    () -> checks.get(key.kind()).apply(admin, stored)))
+        .orElse(List.of());
+  }
+
+  private List<Problem> checkIfChanged(
+      Caller admin,
+      ManagedKind kind,
+      String object,
+      String version,
+      Supplier<List<Problem>> check) {
+    List<Object> key = List.of(admin.tenant(), admin.id(), kind, object);
+    String revision = version + ":" + loadRevision(admin, kind);
+    Result known = results.getIfPresent(key);
+    boolean same = known != null && known.revision().equals(revision);
+    if (same && known.settled()) {
+      return known.problems();
+    }
+    long now = clock.millis();
+    long since = same ? known.sinceMillis() : now;
+    List<Problem> problems = List.copyOf(check.get());
+    results.put(key, new Result(revision, since, now - since >= recheckMillis, problems));
+    return problems;
+  }
+
+  private List<Problem> check(Caller admin, DynamicTableDefinition table) {
+    String path = "spec.dynamic.query";
+    String cluster = table.schedule().cluster();
+    QueryChecks queries =
+        new QueryChecks(
+            gateway::describe,
+            admin,
+            table.query().defaultNamespace(),
+            cluster == null ? null : new ObjectRef(cluster),
+            Origin.of(Origin.Kind.SYSTEM));
+    var unused = queries.describe(path, "the query", table.query().sql());
+    return !queries.problems().isEmpty() && StatusText.mayPivot(table.query().sql())
+        ? List.of(
+            Problem.of(path, "the query is invalid; " + StatusText.omitted("running it"), null))
+        : queries.problems();
+  }
+}

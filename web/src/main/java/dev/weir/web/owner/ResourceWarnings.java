@@ -1,0 +1,107 @@
+package dev.weir.web.owner;
+
+import dev.weir.content.dependency.DependencyFinder;
+import dev.weir.content.dependency.DependencyWarnings;
+import dev.weir.content.query.TableName;
+import dev.weir.contracts.owner.ManagedKind;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.Removal;
+import dev.weir.contracts.query.ResultColumn;
+import dev.weir.crds.ApiGroup;
+import dev.weir.crds.table.DynamicSpec;
+import dev.weir.crds.table.Table;
+import dev.weir.crds.yaml.ResourceParser;
+import dev.weir.database.content.ContentSummary;
+import dev.weir.database.content.Sharing;
+import dev.weir.database.identity.ContentKind;
+import dev.weir.web.api.catalog.CatalogColumn;
+import dev.weir.web.catalog.CatalogService;
+import dev.weir.web.chart.QueryChecks;
+import dev.weir.web.model.ModelService;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Warns of the content that applying a changed Table or Model would break. It runs no query.
+ * Callers must be administrators. Thread-safe.
+ */
+public record ResourceWarnings(
+    QueryGateway gateway,
+    CatalogService catalog,
+    ModelService models,
+    DependencyFinder dependents) {
+  /**
+   * Lists the warnings.
+   *
+   * @param object the name of the resource's object
+   * @param json the resource
+   */
+  public List<String> list(Caller admin, ManagedKind kind, String object, String json) {
+    return switch (kind) {
+      case MODEL -> models.listWarnings(admin, object, json, ResourceWarnings::isVisible);
+      case TABLE -> {
+        DynamicSpec dynamic =
+            ResourceParser.parseOne(Table.class, "request", json).getSpec().dynamic();
+        // An ordinary Table never loses a column.
+        yield dynamic == null
+            ? List.of()
+            : DependencyWarnings.list(
+                () ->
+                    findRemoval(admin, object, dynamic)
+                        .map(
+                            removal ->
+                                dependents.list(
+                                    admin.tenant(), removal, DependencyWarnings.RESOURCE_TIMEOUT))
+                        .orElse(List.of()),
+                ResourceWarnings::isVisible,
+                DependencyWarnings.RESOURCE_TIMEOUT);
+      }
+      default -> List.of();
+    };
+  }
+
+  /** The warnings reach the author of the resource, who need not be a user of the warehouse. */
+  private static boolean isVisible(ContentSummary content) {
+    return content.identity().declared()
+        || (content.key().kind() != ContentKind.REPORT
+            && content.sharing().audience() == Sharing.Audience.EVERYONE);
+  }
+
+  /** Compares the columns of a dynamic table with those of its new query. */
+  private Optional<Removal> findRemoval(Caller admin, String object, DynamicSpec dynamic) {
+    TableName table = TableName.of(object, "");
+    List<String> current =
+        catalog.findColumns(admin, table.namespace(), table.name()).orElse(List.of()).stream()
+            .map(CatalogColumn::name)
+            .toList();
+    List<String> next = current.isEmpty() ? List.of() : describe(admin, dynamic);
+    List<String> lost = current.stream().filter(name -> !next.contains(name)).toList();
+    if (next.isEmpty() || lost.isEmpty()) {
+      return Optional.empty();
+    }
+    // Treating the new columns as renamed ones retains the width of SELECT *.
+    Iterator<String> added = next.stream().filter(name -> !current.contains(name)).iterator();
+    Map<String, String> columns = new HashMap<>();
+    lost.forEach(name -> columns.put(name, added.hasNext() ? added.next() : Removal.DROPPED));
+    return Optional.of(
+        new Removal(List.of(catalog.findName(admin, table.namespace(), table.name())), columns));
+  }
+
+  /** Returns no columns for an invalid query, which leaves the table unchanged. */
+  private List<String> describe(Caller admin, DynamicSpec dynamic) {
+    return new QueryChecks(
+            gateway::describe,
+            admin,
+            ApiGroup.DEFAULT_NAMESPACE,
+            dynamic.computeClusterRef(),
+            Origin.of(Origin.Kind.SYSTEM))
+        .describe("spec.dynamic.query", "the query", dynamic.query())
+        .map(description -> description.columns().stream().map(ResultColumn::name).toList())
+        .orElse(List.of());
+  }
+}
