@@ -49,5 +49,7 @@ export const modelApi = {
   save: (slug: string, body: ModelResource, version?: number) =>
     call('PUT /models/{slug}', { path: { slug }, body, version }),
   check: (slug: string, body: ModelResource) => call('POST /models/{slug}/check', { path: { slug }, body }),
+  warnings: (slug: string, body: ModelResource) =>
+    call('POST /models/{slug}/warnings', { path: { slug }, body }),
   fields: (slug: string) => call('GET /models/{slug}/fields', { path: { slug } }),
 };

@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { loadCatalog } from '../../api/index.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
+import { Warnings } from '../../ui/Warnings.tsx';
 import { patched } from '../structured-query/patch.ts';
 import { findRelation, relationsOf } from '../structured-query/tables.ts';
 import { ColumnsSection } from './ColumnsSection.tsx';
@@ -29,6 +30,7 @@ export function ModelForm({ draft, keepsTable }: { draft: ModelDraft; keepsTable
         </p>
       )}
       <Problems problems={problems} place="" />
+      <Warnings warnings={draft.warnings} />
       <Section title="Base table" hint="A model has one row for each row of this table.">
         <div className="model-fields">
           <TableSelect

@@ -54,6 +54,16 @@ export function useModelDraft(initial: ModelSpec, opened: ModelResponse | undefi
     retry: false,
   });
 
+  // The warnings are advice, so a failure to load them is not shown and does not prevent saving.
+  const impact = useQuery({
+    queryKey: ['model-warnings', settled],
+    queryFn: () => modelApi.warnings(slug, JSON.parse(settled)),
+    enabled: stored !== undefined && dirty && spec.table !== '' && settled === text,
+    placeholderData: (old) => old,
+    gcTime: 0,
+    retry: false,
+  });
+
   const adopt = (response: ModelResponse) => {
     setStored(response);
     setSpec(response.resource.spec);
@@ -92,6 +102,8 @@ export function useModelDraft(initial: ModelSpec, opened: ModelResponse | undefi
     isEdited,
     editable: stored?.editable ?? true,
     problems: parseProblems((dirty ? checked.data : stored.problems) ?? []),
+    /** Name the content that saving the draft would break. */
+    warnings: (dirty ? impact.data?.warnings : undefined) ?? [],
     isChecking: dirty && (settled !== text || checked.isFetching),
     error: (hasConflict ? null : save.error) ?? (dirty ? checked.error : null),
     hasConflict,
