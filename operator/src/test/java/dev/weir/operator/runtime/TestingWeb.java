@@ -151,7 +151,10 @@ public final class TestingWeb implements AutoCloseable {
       return;
     }
     switch (method) {
-      case "POST" -> respond(exchange, path.endsWith("/check") ? 204 : 404, null);
+      case "POST" -> {
+        JsonNode preset = stored.get(path);
+        respond(exchange, path.endsWith("/check") ? 204 : preset == null ? 404 : 200, preset);
+      }
       case "PUT" -> {
         writes.add("PUT " + path);
         JsonNode tree = JSON.readTree(body);

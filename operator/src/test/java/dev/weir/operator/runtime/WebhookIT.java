@@ -3,10 +3,12 @@ package dev.weir.operator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.backup.Backup;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.dashboard.Dashboard;
+import dev.weir.crds.model.Model;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.config.WebhookConfig;
@@ -191,6 +193,25 @@ class WebhookIT {
     assertThat(web.writes()).isEmpty();
     assertThat(operator.admissions("Dashboard", "allowed")).isPositive();
 
+    // A change that breaks other content is admitted with a warning
+    String broken = "This change breaks the dashboard 'Sales'.";
+    String preset = "/api/v1/owners/MODEL/warnings";
+    web.set(preset, "", "warnings", JsonNodeFactory.instance.arrayNode().add(broken));
+    Model model =
+        Serialization.unmarshal(
+            """
+            apiVersion: weir.dev/v1alpha1
+            kind: Model
+            metadata: { name: orders }
+            spec: { warehouseRef: { name: local }, title: Orders, table: orders }
+            """,
+            Model.class);
+    Eventually.holds(
+        () -> {
+          client.resource(model).inNamespace(namespace).dryRun().serverSideApply();
+          assertThat(warnings.take()).anyMatch(warning -> warning.contains(broken));
+        });
+
     // When the webhook is down
     operator.close();
     startOperator(null);
@@ -204,7 +225,7 @@ class WebhookIT {
           assertThat(accepted.status()).isEqualTo("False");
           assertThat(accepted.message()).isEqualTo(denied);
         });
-    assertThat(web.stored()).isEmpty();
+    assertThat(web.stored()).containsOnlyKeys(preset);
 
     // When the webhook is back
     operator.close();
