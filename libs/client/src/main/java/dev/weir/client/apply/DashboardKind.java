@@ -39,7 +39,8 @@ final class DashboardKind implements KindApplier<Dashboard, DashboardStatus> {
             status.path("url").asText(null),
             null,
             WebContent.cost(status));
-    return ApplyOutcome.asSpecified(facts, ApplyOutcome.count(spec.charts().size(), "chart"));
+    return ApplyOutcome.asSpecified(facts, ApplyOutcome.count(spec.charts().size(), "chart"))
+        .with(QueryHealth.load(api, resource, null));
   }
 
   @Override

@@ -187,6 +187,34 @@ class ContentAppliersTest extends AppliersFixture {
   }
 
   @Test
+  void shouldDegradeADashboardWhileItDoesNotMatchItsTables() throws IOException {
+    // Given
+    WeirResource<?, ?> dashboard = add("flights/dashboard.yaml").getFirst().resource();
+    setStatus(dashboard, appliers.apply(dashboard, NOW));
+
+    // When
+    String problems = "/api/v1/owners/DASHBOARD/problems";
+    server.set(problems, "{\"message\": \"chart late: no delay\"}");
+    ApplyResult broken = appliers.apply(dashboard, NOW);
+    setStatus(dashboard, broken);
+    server.refuse(new WeirException(ErrorCode.UNAVAILABLE, "the gateway is restarting"));
+    ApplyResult unknown = appliers.apply(dashboard, LATER);
+    server.refuse(null);
+    server.set(problems, "{}");
+    ApplyResult repaired = appliers.apply(dashboard, LATER);
+
+    // Then
+    assertReady(broken, "True", "QueryInvalid");
+    assertThat(condition(broken, "Degraded").message()).isEqualTo("chart late: no delay");
+    assertThat(broken.retry()).isFalse();
+    assertThat(unknown).isEqualTo(new ApplyResult(broken.status(), true));
+    assertReady(repaired, "True", "AsSpecified");
+    assertThat(condition(repaired, "Degraded").status()).isEqualTo("False");
+    assertThat(((DashboardStatus) repaired.status()).lastError()).isNull();
+    assertThat(repaired.retry()).isFalse();
+  }
+
+  @Test
   void shouldMarkStoredObjectsAsManaged() throws IOException {
     // Given an object stored by a version that did not mark it as managed
     Dashboard dashboard = (Dashboard) add("flights/dashboard.yaml").getFirst().resource();
