@@ -1,7 +1,6 @@
 package dev.weir.worker.schedule;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryGateway;
@@ -37,6 +36,9 @@ final class RunAnnouncer {
 
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(15);
 
+  /** Further runs wait for the next tick, so that a slow gateway does not delay the due jobs. */
+  private static final long TICK_NANOS_MAX = Duration.ofSeconds(1).toNanos();
+
   /** The state that determines the results of a run. */
   private record Inputs(@Nullable String cluster, String resource, List<Long> snapshots) {}
 
@@ -48,14 +50,17 @@ final class RunAnnouncer {
   private final Map<String, Integer> lastInputs = new HashMap<>();
   private final Map<String, Instant> nextChecks = new HashMap<>();
 
+  private long tickNanos;
+
   RunAnnouncer(ContentRepository contents, SnapshotWatch snapshots, QueryGateway gateway) {
     this.contents = contents;
     this.snapshots = snapshots;
     this.gateway = gateway;
   }
 
-  /** Forgets all objects but those with the given IDs. */
-  void retain(Set<String> ids) {
+  /** Starts a tick, and forgets all objects but those with the given IDs. */
+  void beginTick(Set<String> ids) {
+    tickNanos = 0;
     lastInputs.keySet().retainAll(ids);
     nextChecks.keySet().retainAll(ids);
   }
@@ -64,6 +69,9 @@ final class RunAnnouncer {
   void beforeRun(SchedulePlan plan, Instant due, Instant now) {
     Duration delay = Duration.between(now, due);
     if (delay.compareTo(NOTICE) > 0 || now.isBefore(nextChecks.getOrDefault(plan.id(), now))) {
+      return;
+    }
+    if (tickNanos > TICK_NANOS_MAX) {
       return;
     }
     nextChecks.put(plan.id(), now.plus(CHECK_INTERVAL));
@@ -78,10 +86,14 @@ final class RunAnnouncer {
 
   /** Records the inputs of a run that was just submitted. */
   void afterSubmit(SchedulePlan plan) {
-    attempt(plan, inputs -> lastInputs.put(plan.id(), inputs.hashCode()));
+    lastInputs.remove(plan.id());
+    if (tickNanos <= TICK_NANOS_MAX) {
+      attempt(plan, inputs -> lastInputs.put(plan.id(), inputs.hashCode()));
+    }
   }
 
   private void attempt(SchedulePlan plan, Consumer<Inputs> action) {
+    long start = System.nanoTime();
     try {
       contents
           .find(plan.key())
@@ -89,9 +101,12 @@ final class RunAnnouncer {
           .map(source -> inputsOf(plan, source))
           .filter(inputs -> !inputs.snapshots().isEmpty())
           .ifPresent(action);
-    } catch (WeirException e) {
-      // The run reports the same failure, or resumes the cluster itself.
-      LOG.debug("cannot announce a scheduled run: object={} code={}", plan.label(), e.code());
+    } catch (RuntimeException e) {
+      // The run reports the same failure, or resumes the cluster itself. A failure that escaped
+      // would end the tick for all schedules.
+      LOG.debug("cannot announce a scheduled run: object={}", plan.label(), e);
+    } finally {
+      tickNanos += System.nanoTime() - start;
     }
   }
 

@@ -65,7 +65,7 @@ final class ScheduleTicker {
     cachedStates
         .keySet()
         .retainAll(current.stream().map(SchedulePlan::id).collect(Collectors.toSet()));
-    announcer.retain(cachedStates.keySet());
+    announcer.beginTick(cachedStates.keySet());
     for (SchedulePlan plan : current) {
       try {
         tick(plan, now, checkTables);

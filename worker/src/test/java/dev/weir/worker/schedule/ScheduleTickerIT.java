@@ -67,6 +67,7 @@ class ScheduleTickerIT {
   /** Records the expected queries, and supports no other call. */
   private static final class TestingGateway extends ForwardingQueryGateway {
     private final List<String> expected = new ArrayList<>();
+    private boolean failing;
 
     TestingGateway() {
       super(null);
@@ -75,6 +76,9 @@ class ScheduleTickerIT {
     @Override
     public void expectQuery(@Nullable String cluster, Duration delay) {
       expected.add(cluster + " in " + delay.toSeconds());
+      if (failing) {
+        throw new IllegalStateException("the gateway failed");
+      }
     }
   }
 
@@ -353,6 +357,11 @@ class ScheduleTickerIT {
       meta.snapshot++;
       ticker.tick(minute(119).plusSeconds(30), false);
       assertThat(gateway.expected).containsExactly("etl in 60", "etl in 30");
+
+      // When an announcement fails, the tick completes
+      gateway.failing = true;
+      ticker.tick(minute(119).plusSeconds(50), false);
+      assertThat(gateway.expected).endsWith("etl in 10");
     } finally {
       channel.shutdownNow();
       server.shutdownNow();

@@ -94,8 +94,7 @@ public final class RemoteClusters implements Clusters {
     this.allocator = allocator;
     EngineConfig.Admission limits = config.admission();
     this.commands = new AdmissionController(limits.runningMax(), limits.queuedMax());
-    // A separate queue, because a pool discards a connection whose check waits behind long
-    // commands.
+    // A separate queue, because a pool discards a connection whose check waits behind commands.
     this.healthChecks = new AdmissionController(limits.runningMax(), limits.queuedMax());
     // Register the default cluster before its first query, so that the autoscaler sees zero demand
     // for it.

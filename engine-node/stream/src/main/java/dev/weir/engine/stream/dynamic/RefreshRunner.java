@@ -142,6 +142,11 @@ final class RefreshRunner {
 
   /** Resumes a table's cluster in time for a refresh that starts after a delay. */
   void expect(DynamicTableDefinition definition, Duration delay) {
-    writes.expectRefresh(definition.schedule().cluster(), delay);
+    try {
+      writes.expectRefresh(definition.schedule().cluster(), delay);
+    } catch (WeirException e) {
+      // No refresh has failed yet. If the cause persists, the refresh reports it.
+      LOG.debug("cannot announce a refresh: code={}", e.code());
+    }
   }
 }
