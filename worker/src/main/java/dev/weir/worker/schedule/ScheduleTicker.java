@@ -73,8 +73,8 @@ final class ScheduleTicker {
       cachedStates
           .keySet()
           .retainAll(current.stream().map(SchedulePlan::id).collect(Collectors.toSet()));
-      announcer.retain(cachedStates.keySet());
     }
+    announcer.beginTick(cachedStates.keySet());
     lastPlans = current;
     lastTick = now;
     if (checkTables) {
