@@ -136,12 +136,15 @@ class ClusterLifecycleIT {
 
     // Then
     assertThat(held.status().state()).isEqualTo(QueryState.QUEUED);
+    assertThat(held.status().warnings())
+        .containsExactly("The query is waiting for a compute node of cluster default.");
     assertThat(demand()).isEqualTo(new DemandSnapshot("default", 1, 0, 1, 0));
     assertThat(cluster.metrics().getSampleValue("weir_cluster_queries_held", name(), value()))
         .isEqualTo(1);
     node("a");
     assertThat(held.await().state()).isEqualTo(QueryState.SUCCEEDED);
     assertThat(json(held)).isEqualTo("[[10,9]]");
+    assertThat(held.status().warnings()).isEmpty();
     assertThat(held.status().stats().queuedMicros()).isPositive();
     assertThat(json(cluster.run("SELECT count(*), max(id) FROM t"))).isEqualTo("[[14,14]]");
     assertThat(demand()).isEqualTo(new DemandSnapshot("default", 0, 0, 0, 1));

@@ -322,6 +322,7 @@ class ClusterLimitsIT {
     TestingCluster.await(() -> mode.state("small").running() == 1);
     QueryHandle queued = gateway.submit(on("small", create + "SELECT 1"));
     TestingCluster.await(() -> mode.state("small").queued() == 1);
+    assertThat(queued.status().warnings()).singleElement().asString().contains("a free slot");
     assertFails(
         () -> gateway.run(on("small", create + "SELECT 2")), ErrorCode.QUEUE_FULL, "queueMax");
     running.cancel();

@@ -5,6 +5,7 @@ import dev.weir.contracts.engine.v1.Failure;
 import dev.weir.contracts.engine.v1.Task;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.tracing.TraceSpan;
 import dev.weir.contracts.tracing.Tracing;
 import dev.weir.engine.task.AdmissionController;
@@ -75,11 +76,12 @@ final class NodeTasks implements AutoCloseable {
    */
   <E> void start(
       Task task,
+      Origin.Kind origin,
       QueryCanceller canceller,
       EventStream<E> events,
       Function<Failure, E> failureEvent,
       Work<E> work) {
-    Run<E> run = new Run<>(task, canceller, events, failureEvent);
+    Run<E> run = new Run<>(task, origin, canceller, events, failureEvent);
     runs.add(run);
     // Check only after registering the task. A concurrent drain then either waits for this task or
     // has already cleared the flag.
@@ -147,6 +149,7 @@ final class NodeTasks implements AutoCloseable {
   /** The life cycle of one task on this node. */
   private final class Run<E> {
     private final Task task;
+    private final Origin.Kind origin;
     private final QueryCanceller canceller;
     private final EventStream<E> events;
     private final Function<Failure, E> failureEvent;
@@ -154,10 +157,12 @@ final class NodeTasks implements AutoCloseable {
 
     Run(
         Task task,
+        Origin.Kind origin,
         QueryCanceller canceller,
         EventStream<E> events,
         Function<Failure, E> failureEvent) {
       this.task = task;
+      this.origin = origin;
       this.canceller = canceller;
       this.events = events;
       this.failureEvent = failureEvent;
@@ -195,7 +200,9 @@ final class NodeTasks implements AutoCloseable {
       try {
         canceller.enterWait();
         return admission.acquire(
-            task.getCaller().getPrincipal(), null, () -> deadline - System.nanoTime());
+            new AdmissionController.Request(task.getCaller().getPrincipal(), origin, null),
+            () -> deadline - System.nanoTime(),
+            reason -> {});
       } catch (InterruptedException e) {
         throw new WeirException(ErrorCode.CANCELLED, "the query was interrupted", null, e);
       } finally {

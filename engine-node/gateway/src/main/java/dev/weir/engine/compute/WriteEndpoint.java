@@ -54,6 +54,7 @@ final class WriteEndpoint extends WriteServiceGrpc.WriteServiceImplBase {
       if (input.hasStart()) {
         tasks.start(
             input.getStart().getTask(),
+            WriteMessages.origin(input.getStart()),
             canceller,
             events,
             failure -> WriteEvent.newBuilder().setFailure(failure).build(),

@@ -126,9 +126,9 @@ public final class ClusterWriteScheduler implements WriteScheduler {
     progress.queued();
     AdmissionController.Permit permit =
         admission.acquire(
-            context.caller().principal(),
-            null,
-            () -> Duration.between(Instant.now(), deadline).toNanos());
+            AdmissionController.Request.of(context, null),
+            () -> Duration.between(Instant.now(), deadline).toNanos(),
+            progress::waiting);
     progress.admitted();
     return permit;
   }

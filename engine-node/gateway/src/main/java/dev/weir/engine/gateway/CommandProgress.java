@@ -4,7 +4,9 @@ import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.lineage.StatementUsage;
+import dev.weir.engine.session.QueueWait;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Records the progress reports of a command in its status and statistics. */
 final class CommandProgress implements CommandRunner.Progress {
@@ -52,7 +54,13 @@ final class CommandProgress implements CommandRunner.Progress {
   }
 
   @Override
+  public void waiting(Supplier<QueueWait> reason) {
+    query.waitFor(reason);
+  }
+
+  @Override
   public void admitted() {
+    query.endWait();
     stopWaiting();
     query.moveTo(QueryState.RUNNING);
   }

@@ -3,6 +3,7 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.session.QueueWait;
 import dev.weir.engine.task.NodeLostException;
 import dev.weir.engine.task.PlanTotals;
 import dev.weir.engine.task.StatementRunner;
@@ -12,6 +13,12 @@ import java.util.function.DoubleSupplier;
 
 /** One attempt to run a query, which records its statistics. Used once, by one thread. */
 final class QueryAttempt extends MeteringWatcher {
+  /** A node reports nothing until it has planned the query, so either cause may apply. */
+  private static final QueueWait ON_NODE =
+      new QueueWait(
+          "its compute node, which needs a free slot and the query's data files",
+          "Try again when the cluster is less busy, read less data, or increase the statement timeout.");
+
   private final TrackedQuery query;
   private final StatementRunner runner;
   private final StatementTask task;
@@ -56,7 +63,13 @@ final class QueryAttempt extends MeteringWatcher {
   }
 
   @Override
+  public void dispatched() {
+    query.waitFor(() -> ON_NODE);
+  }
+
+  @Override
   public void planned(PlanTotals totals, DoubleSupplier percent) {
+    query.endWait();
     query.meter().plan(totals);
     totals.warnings().forEach(query::warn);
     query.meter().planned(System.nanoTime() - planStart);

@@ -3,6 +3,7 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryState;
+import dev.weir.engine.session.QueueWait;
 import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.QueryCanceller;
 import java.time.Duration;
@@ -33,10 +34,13 @@ final class QueryWaits {
     Instant deadline = query.context().deadline();
     try {
       query.canceller().enterWait();
-      return admission.acquire(
-          query.context().caller().principal(),
-          resultKey,
-          () -> Duration.between(Instant.now(), deadline).toNanos());
+      AdmissionController.Permit permit =
+          admission.acquire(
+              AdmissionController.Request.of(query.context(), resultKey),
+              () -> Duration.between(Instant.now(), deadline).toNanos(),
+              query::waitFor);
+      query.endWait();
+      return permit;
     } catch (InterruptedException e) {
       throw interrupted(query.canceller());
     } finally {
@@ -60,15 +64,18 @@ final class QueryWaits {
   ScheduledFuture<?> armDeadline(TrackedQuery query) {
     long millis = Duration.between(Instant.now(), query.context().deadline()).toMillis();
     return deadlines.schedule(
-        () ->
-            query
-                .canceller()
-                .stop(
-                    new WeirException(
-                        ErrorCode.DEADLINE_EXCEEDED,
-                        "the query exceeded its deadline",
-                        "Read less data, or increase the statement timeout.")),
+        () -> query.canceller().stop(deadlineExceeded(query)),
         Math.max(0, millis),
         TimeUnit.MILLISECONDS);
+  }
+
+  private static WeirException deadlineExceeded(TrackedQuery query) {
+    QueueWait wait = query.currentWait();
+    return wait != null
+        ? wait.deadlineExceeded()
+        : new WeirException(
+            ErrorCode.DEADLINE_EXCEEDED,
+            "the query exceeded its deadline",
+            "Read less data, or increase the statement timeout.");
   }
 }

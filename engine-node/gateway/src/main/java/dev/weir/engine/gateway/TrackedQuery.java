@@ -14,16 +14,19 @@ import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.result.StoredResult;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.QueueWait;
 import dev.weir.engine.task.ClusterLimits;
 import dev.weir.engine.task.QueryCanceller;
 import dev.weir.types.ArrowTypeMapping;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a query from submission until its result expires. Thread-safe. */
@@ -58,10 +61,12 @@ final class TrackedQuery implements QueryHandle {
   private volatile List<ResultColumn> columns = List.of();
   private volatile @Nullable WeirException failure;
   private volatile @Nullable StoredResult result;
+  private volatile @Nullable Supplier<QueueWait> waitReason;
 
   /** The progress last published, and when. Accessed only by the thread that publishes progress. */
   private @Nullable Progress published;
 
+  private @Nullable QueueWait publishedWait;
   private long publishedNanos = System.nanoTime();
 
   /**
@@ -133,6 +138,24 @@ final class TrackedQuery implements QueryHandle {
   void moveTo(QueryState next) {
     state = next;
     notifyListeners();
+  }
+
+  /**
+   * Records that the query waits. Does not block. A wait that fails is not ended, so that the
+   * deadline timer reports the same reason as the waiting thread.
+   */
+  void waitFor(Supplier<QueueWait> reason) {
+    waitReason = reason;
+  }
+
+  void endWait() {
+    waitReason = null;
+  }
+
+  /** Returns the reason for which the query waits; null if it does not. */
+  @Nullable QueueWait currentWait() {
+    Supplier<QueueWait> reason = waitReason;
+    return reason == null ? null : reason.get();
   }
 
   /** Records that the client reads the result only once. */
@@ -228,8 +251,8 @@ final class TrackedQuery implements QueryHandle {
 
   /**
    * Notifies subscribers if a running query has progressed or a heartbeat is due. Queued queries
-   * only send heartbeats, so hundreds can wait cheaply while a cluster starts. Must be called by a
-   * single thread.
+   * only send heartbeats and new reasons for their wait, so hundreds can wait cheaply while a
+   * cluster starts. Must be called by a single thread.
    */
   void publishProgress() {
     if (listeners.isEmpty() || state.isFinal()) {
@@ -238,7 +261,11 @@ final class TrackedQuery implements QueryHandle {
     long now = System.nanoTime();
     Progress progress = Progress.of(meter.stats());
     boolean progressed = state == QueryState.RUNNING && !progress.equals(published);
-    if (progressed || now - publishedNanos > HEARTBEAT_NANOS) {
+    QueueWait wait = currentWait();
+    if (progressed
+        || !Objects.equals(wait, publishedWait)
+        || now - publishedNanos > HEARTBEAT_NANOS) {
+      publishedWait = wait;
       published = progress;
       publishedNanos = now;
       notifyListeners();
@@ -271,8 +298,13 @@ final class TrackedQuery implements QueryHandle {
         rowCountsHidden ? stats.withoutRowCounts() : stats,
         error,
         context.submitted().toEpochMilli(),
-        now == QueryState.SUCCEEDED ? warnings : List.of(),
+        now == QueryState.SUCCEEDED ? warnings : waitNotice(now),
         access);
+  }
+
+  private List<String> waitNotice(QueryState now) {
+    QueueWait wait = now == QueryState.QUEUED ? currentWait() : null;
+    return wait == null ? List.of() : List.of(wait.notice());
   }
 
   @Override

@@ -3,32 +3,42 @@ package dev.weir.engine.task;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Origin;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.QueueWait;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admission control: limits the number of running and queued queries. Queued queries are admitted
- * round-robin by principal, so a user who submits a hundred queries does not block a user who
- * submits one. A query waits for an identical running query even if a slot is free, because it can
- * then use the cached result. Thread-safe.
+ * Admission control: limits the number of running and queued queries. A freed slot goes to an
+ * interactive query before background work, and then to the principal that holds the fewest slots,
+ * round-robin among equals. A query waits for an identical running query even if a slot is free,
+ * because it can then use the cached result. Thread-safe.
  */
 public final class AdmissionController {
+  /** The number of interactive queries in a row that may be admitted ahead of background work. */
+  private static final int OVERTAKES_MAX = 3;
+
   private final Supplier<ClusterLimits> limits;
   private final IntSupplier nodes;
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<String, Deque<Waiter>> waiting = new LinkedHashMap<>();
   private final Set<Object> runningKeys = new HashSet<>();
+  private final Map<String, Integer> slotsHeld = new HashMap<>();
+  private int overtakes;
   private int running;
   private int queued;
   private long idleSinceNanos = System.nanoTime();
@@ -40,14 +50,34 @@ public final class AdmissionController {
     void close();
   }
 
+  /**
+   * A request for a slot.
+   *
+   * @param origin decides whether the statement is background work
+   * @param resultKey key shared by identical queries, so that only one of them runs at a time; null
+   *     for none
+   */
+  public record Request(String principal, Origin.Kind origin, @Nullable Object resultKey) {
+    public static Request of(QueryContext context, @Nullable Object resultKey) {
+      return new Request(context.caller().principal(), context.origin().kind(), resultKey);
+    }
+
+    private boolean isBackground() {
+      return switch (origin) {
+        case JOB, REPORT, SYSTEM -> true;
+        case DASHBOARD, NOTEBOOK, CONSOLE, CLI, REST, FLIGHT_SQL -> false;
+      };
+    }
+  }
+
   private static final class Waiter {
     private final Condition admitted;
-    private final @Nullable Object resultKey;
+    private final Request request;
     private @Nullable Permit permit;
 
-    Waiter(Condition admitted, @Nullable Object resultKey) {
+    Waiter(Condition admitted, Request request) {
       this.admitted = admitted;
-      this.resultKey = resultKey;
+      this.request = request;
     }
   }
 
@@ -87,17 +117,24 @@ public final class AdmissionController {
     }
   }
 
+  /** Waits for a slot for an interactive query whose wait is not reported. */
+  public Permit acquire(String principal, @Nullable Object resultKey, LongSupplier nanosLeft)
+      throws InterruptedException {
+    return acquire(new Request(principal, Origin.Kind.REST, resultKey), nanosLeft, reason -> {});
+  }
+
   /**
    * Waits for a slot.
    *
-   * @param resultKey key shared by identical queries, so that only one of them runs at a time; null
-   *     for none
    * @param nanosLeft supplies the remaining wait time, and is read again after every wake-up; zero
    *     or less ends the wait
+   * @param onQueued if the query has to wait, receives a thread-safe supplier of the current
+   *     reason; called under the lock, so it must not block
    * @throws WeirException QUEUE_FULL with the queue length, or DEADLINE_EXCEEDED
    * @throws InterruptedException if the query was cancelled
    */
-  public Permit acquire(String principal, @Nullable Object resultKey, LongSupplier nanosLeft)
+  public Permit acquire(
+      Request request, LongSupplier nanosLeft, Consumer<Supplier<QueueWait>> onQueued)
       throws InterruptedException {
     lock.lockInterruptibly();
     try {
@@ -106,8 +143,8 @@ public final class AdmissionController {
       boolean full = queued >= cluster.queueMax();
       // Admitting immediately does not jump the queue: while a slot is free, queries are queued
       // only to wait for an identical running query.
-      if (running < runningMax() && (full || !isDuplicateRunning(resultKey))) {
-        return admit(resultKey);
+      if (running < runningMax() && (full || !isDuplicateRunning(request))) {
+        return admit(request);
       }
       if (full) {
         throw new WeirException(
@@ -117,32 +154,35 @@ public final class AdmissionController {
                 + (cluster.definition() == null ? "" : " set by " + cluster.field("queueMax")),
             "Try again later, or add nodes to the cluster.");
       }
-      return await(principal, new Waiter(lock.newCondition(), resultKey), nanosLeft);
+      onQueued.accept(() -> explain(request));
+      return await(new Waiter(lock.newCondition(), request), nanosLeft);
     } finally {
       lock.unlock();
     }
   }
 
-  private boolean isDuplicateRunning(@Nullable Object resultKey) {
-    return resultKey != null && runningKeys.contains(resultKey);
+  private boolean isDuplicateRunning(Request request) {
+    return request.resultKey() != null && runningKeys.contains(request.resultKey());
   }
 
   /** Counts a query as running and returns its permit. The caller must hold the lock. */
-  private Permit admit(@Nullable Object resultKey) {
+  private Permit admit(Request request) {
     running++;
+    slotsHeld.merge(request.principal(), 1, Integer::sum);
+    Object resultKey = request.resultKey();
     boolean first = resultKey != null && runningKeys.add(resultKey);
-    return new SlotPermit(first ? resultKey : null);
+    return new SlotPermit(request.principal(), first ? resultKey : null);
   }
 
-  private Permit await(String principal, Waiter waiter, LongSupplier nanosLeft)
-      throws InterruptedException {
+  private Permit await(Waiter waiter, LongSupplier nanosLeft) throws InterruptedException {
+    String principal = waiter.request.principal();
     waiting.computeIfAbsent(principal, key -> new ArrayDeque<>()).add(waiter);
     queued++;
     try {
       while (waiter.permit == null) {
         long nanos = nanosLeft.getAsLong();
         if (nanos <= 0) {
-          throw deadlineExceeded();
+          throw explain(waiter.request).deadlineExceeded();
         }
         long ignored = waiter.admitted.awaitNanos(nanos);
       }
@@ -171,25 +211,31 @@ public final class AdmissionController {
     }
   }
 
-  private WeirException deadlineExceeded() {
-    int slots = runningMax();
-    ClusterLimits cluster = limits.get();
-    return slots == 0
-        ? new WeirException(
-            ErrorCode.DEADLINE_EXCEEDED,
-            "the deadline passed while the query waited for a compute node of cluster "
-                + cluster.name(),
+  private QueueWait explain(Request request) {
+    lock.lock();
+    try {
+      int slots = runningMax();
+      ClusterLimits cluster = limits.get();
+      if (slots == 0) {
+        return new QueueWait(
+            "a compute node of cluster " + cluster.name(),
             "The cluster has no node that accepts queries. Check its status, or "
-                + "increase the statement timeout.")
-        : new WeirException(
-            ErrorCode.DEADLINE_EXCEEDED,
-            "the deadline passed while the query waited for a free slot; the cluster's "
-                + "concurrency limit is "
-                + slots,
-            "Try again when the cluster is less busy, or "
-                + (cluster.definition() == null
-                    ? "increase the statement timeout."
-                    : "raise " + cluster.field("concurrentQueriesMax") + "."));
+                + "increase the statement timeout.");
+      }
+      if (isDuplicateRunning(request)) {
+        return new QueueWait(
+            "the result of an identical running query",
+            "Try again when that query has finished, or increase the statement timeout.");
+      }
+      return new QueueWait(
+          "a free slot; the cluster's concurrency limit is " + slots,
+          "Try again when the cluster is less busy, or "
+              + (cluster.definition() == null
+                  ? "increase the statement timeout."
+                  : "raise " + cluster.field("concurrentQueriesMax") + "."));
+    } finally {
+      lock.unlock();
+    }
   }
 
   private void removeWaiter(String principal, Waiter waiter) {
@@ -199,35 +245,48 @@ public final class AdmissionController {
     }
   }
 
-  /**
-   * Assigns free slots to eligible queued queries, round-robin by principal. The caller must hold
-   * the lock.
-   */
+  /** Assigns free slots to eligible queued queries. The caller must hold the lock. */
   private void admitWaiting() {
-    while (running < runningMax()) {
-      Map.Entry<String, Waiter> next = next();
-      if (next == null) {
+    while (queued > 0 && running < runningMax()) {
+      Waiter interactive = next(false);
+      Waiter background = next(true);
+      boolean overtake = interactive != null && background != null && overtakes < OVERTAKES_MAX;
+      Waiter waiter = overtake || background == null ? interactive : background;
+      if (waiter == null) {
         return;
       }
-      String principal = next.getKey();
-      Waiter waiter = next.getValue();
+      overtakes = overtake ? overtakes + 1 : 0;
+      String principal = waiter.request.principal();
       Deque<Waiter> principalQueue = waiting.remove(principal);
       principalQueue.remove(waiter);
       if (!principalQueue.isEmpty()) {
         waiting.put(principal, principalQueue);
       }
       queued--;
-      waiter.permit = admit(waiter.resultKey);
+      waiter.permit = admit(waiter.request);
       waiter.admitted.signal();
     }
   }
 
-  private Map.@Nullable Entry<String, Waiter> next() {
+  /** Returns the oldest eligible query of the first principal that holds the fewest slots. */
+  private @Nullable Waiter next(boolean background) {
+    Waiter next = null;
+    int fewest = Integer.MAX_VALUE;
     for (Map.Entry<String, Deque<Waiter>> principalQueue : waiting.entrySet()) {
-      for (Waiter waiter : principalQueue.getValue()) {
-        if (!isDuplicateRunning(waiter.resultKey)) {
-          return Map.entry(principalQueue.getKey(), waiter);
-        }
+      int held = slotsHeld.getOrDefault(principalQueue.getKey(), 0);
+      Waiter oldest = held < fewest ? oldestEligible(principalQueue.getValue(), background) : null;
+      if (oldest != null) {
+        next = oldest;
+        fewest = held;
+      }
+    }
+    return next;
+  }
+
+  private @Nullable Waiter oldestEligible(Deque<Waiter> principalQueue, boolean background) {
+    for (Waiter waiter : principalQueue) {
+      if (waiter.request.isBackground() == background && !isDuplicateRunning(waiter.request)) {
+        return waiter;
       }
     }
     return null;
@@ -276,10 +335,12 @@ public final class AdmissionController {
   }
 
   private final class SlotPermit implements Permit {
+    private final String principal;
     private final @Nullable Object resultKey;
     private boolean closed;
 
-    SlotPermit(@Nullable Object resultKey) {
+    SlotPermit(String principal, @Nullable Object resultKey) {
+      this.principal = principal;
       this.resultKey = resultKey;
     }
 
@@ -290,6 +351,7 @@ public final class AdmissionController {
         if (!closed) {
           closed = true;
           running--;
+          slotsHeld.computeIfPresent(principal, (key, held) -> held == 1 ? null : held - 1);
           if (resultKey != null) {
             runningKeys.remove(resultKey);
           }

@@ -23,6 +23,9 @@ public interface StatementRunner extends AutoCloseable {
     /** Returns the handle with which any thread can stop the execution. */
     QueryCanceller canceller();
 
+    /** Called when the query is sent to a compute node, whose slots all gateways share. */
+    default void dispatched() {}
+
     /**
      * Called when planning is complete and execution begins.
      *

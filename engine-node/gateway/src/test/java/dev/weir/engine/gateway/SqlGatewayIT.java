@@ -533,6 +533,8 @@ class SqlGatewayIT {
     QueryHandle running = first.status().state() == QueryState.RUNNING ? first : second;
     QueryHandle waiting = running == first ? second : first;
     assertThat(waiting.status().state()).isNotEqualTo(QueryState.RUNNING);
+    assertThatThrownBy(() -> node.run(request(ENDLESS).withTimeoutMillis(1_000)))
+        .hasMessageEndingWith("waited for the result of an identical running query");
     running.cancel();
     assertThat(running.await().state()).isEqualTo(QueryState.CANCELLED);
     while (waiting.status().state() != QueryState.RUNNING) {

@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Origin;
+import dev.weir.engine.task.AdmissionController.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +58,51 @@ class AdmissionControllerTest {
     assertThat(admitted).containsExactly("ada", "bob", "ada", "ada");
     assertThat(admission.running()).isZero();
     assertThat(admission.queued()).isZero();
+  }
+
+  @Test
+  void shouldGiveAFreedSlotToThePrincipalThatHoldsTheFewest() throws Exception {
+    AdmissionController admission = new AdmissionController(2, 10);
+    try (AdmissionController.Permit kept = admission.acquire("ada", null, () -> LONG_NANOS)) {
+      Request ada = new Request("ada", Origin.Kind.CONSOLE, null);
+      Request bob = new Request("bob", Origin.Kind.CONSOLE, null);
+
+      assertThat(admissionOrder(admission, ada, bob, bob)).containsExactly(bob, bob, ada);
+    }
+  }
+
+  @Test
+  void shouldPreferInteractiveQueriesWithoutStarvingBackgroundWork() throws Exception {
+    Request job = new Request("ada", Origin.Kind.JOB, null);
+    Request refresh = new Request("ada", Origin.Kind.SYSTEM, null);
+    Request chart = new Request("ada", Origin.Kind.DASHBOARD, null);
+
+    assertThat(
+            admissionOrder(
+                new AdmissionController(1, 10), job, refresh, chart, chart, chart, chart))
+        .containsExactly(chart, chart, chart, job, chart, refresh);
+  }
+
+  /** Queues the requests behind the last free slot, and then frees that slot. */
+  private static List<Request> admissionOrder(AdmissionController admission, Request... requests)
+      throws InterruptedException {
+    BlockingQueue<Request> admitted = new LinkedBlockingQueue<>();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        AdmissionController.Permit last = admission.acquire("eve", null, () -> LONG_NANOS)) {
+      for (Request request : requests) {
+        CountDownLatch queued = new CountDownLatch(1);
+        var unused =
+            threads.submit(
+                () -> {
+                  try (AdmissionController.Permit permit =
+                      admission.acquire(request, () -> LONG_NANOS, reason -> queued.countDown())) {
+                    return admitted.add(request);
+                  }
+                });
+        queued.await();
+      }
+    }
+    return List.copyOf(admitted);
   }
 
   @Test

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param stats the statistics so far
  * @param error null unless the state is FAILED or CANCELLED
  * @param submittedEpochMillis when the query was submitted
- * @param warnings user-facing warnings of a successful statement; usually empty
+ * @param warnings user-facing warnings of a successful statement, or the reason for which a queued
+ *     statement waits; usually empty
  * @param access the permissions with which its rows and error were produced; null if an earlier
  *     version stored the status. Not part of the REST API
  */

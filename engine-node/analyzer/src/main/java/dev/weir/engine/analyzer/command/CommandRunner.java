@@ -5,9 +5,11 @@ import dev.weir.contracts.query.Derivation;
 import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.QueueWait;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Parses and runs every statement that is not a query. Thread-safe.
@@ -124,6 +126,9 @@ public interface CommandRunner {
 
     /** Reports that a write has begun to wait for a slot. A retry waits again. */
     default void queued() {}
+
+    /** Reports that a write has found no slot, with the current reason. Must not block. */
+    default void waiting(Supplier<QueueWait> reason) {}
 
     /** Reports that a write has received its slot. */
     default void admitted() {}

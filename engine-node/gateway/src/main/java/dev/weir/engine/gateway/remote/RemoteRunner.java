@@ -189,6 +189,7 @@ final class RemoteRunner implements StatementRunner {
     Context before = call.attach();
     try {
       watcher.canceller().enterSession(() -> call.cancel(null));
+      watcher.dispatched();
       Iterator<RunEvent> events =
           assignment
               .stub()
