@@ -95,6 +95,7 @@ public final class ComputeNode implements AutoCloseable {
               queries::parse,
               components.sessions(),
               components.newRunner(),
+              components.newNodeOverflow(),
               writes,
               components::readFile,
               components::cacheUsage,

@@ -30,6 +30,7 @@ import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.gateway.LocalRunner;
 import dev.weir.engine.planner.FilePlanner;
+import dev.weir.engine.result.OverflowStore;
 import dev.weir.engine.result.ResultStore;
 import dev.weir.engine.result.ResultStoreConfig;
 import dev.weir.engine.task.EngineMetrics;
@@ -181,6 +182,20 @@ final class EngineComponents implements AutoCloseable {
     } catch (IOException e) {
       throw ScratchDirectory.unusable(config.resultFolder(), e);
     }
+  }
+
+  /**
+   * Creates a compute node's space for stalled streams. It shares a volume with the caches, spill
+   * files and writes, so it gets an eighth of the size of the file cache.
+   */
+  OverflowStore newNodeOverflow() {
+    long bytesMax = config.caches().fileBytesMax() / 8;
+    long bytesPerPrincipalMax = Math.min(config.result().bytesMax(), bytesMax / 2);
+    return new OverflowStore(
+        new OverflowStore.Config(
+            config.resultFolder(), bytesMax, bytesPerPrincipalMax, DISK_RESERVE_BYTES),
+        allocator,
+        bytes -> {});
   }
 
   /** Creates a runner that executes queries on this node. The caller must close it. */

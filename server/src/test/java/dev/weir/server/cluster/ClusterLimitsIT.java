@@ -20,9 +20,11 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.engine.ComputeNode;
+import dev.weir.engine.GatewayNode;
 import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.server.testing.TestingQueryRunner;
+import io.prometheus.client.CollectorRegistry;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +53,9 @@ class ClusterLimitsIT {
 
   /** A query that needs about 60 MB and cannot spill. */
   private static final String LIST = "SELECT len(list(range)) FROM range(4000000)";
+
+  /** A result that exceeds the buffers between a node and a gateway. */
+  private static final String WIDE = "SELECT range, repeat('x', 100) FROM range(400000)";
 
   @TempDir static Path root;
   private static TestingCluster cluster;
@@ -163,6 +168,28 @@ class ClusterLimitsIT {
               assertThat(e.getMessage() + " " + e.hint()).contains(texts);
               assertThat(e.code()).isEqualTo(code);
             });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldFreeTheSlotOfAStalledReader(Mode mode) throws Exception {
+    limit(small -> small.setConcurrentQueriesMax(1));
+    try (TestingStalledStream stream =
+        new TestingStalledStream(mode.gateway(), on("small", WIDE))) {
+      assertThat(json(mode.gateway().run(on("small", "SELECT 7")))).isEqualTo("[[7]]");
+      assertThat(stream.readAll()).isEqualTo(400_000);
+    }
+  }
+
+  @Test
+  void shouldFreeTheSlotOfANodeForTheQueryOfAnotherGateway() throws Exception {
+    limit(small -> small.setConcurrentQueriesMax(1));
+    try (GatewayNode other = cluster.newGateway("other-gateway", new CollectorRegistry());
+        TestingStalledStream stream =
+            new TestingStalledStream(other.gateway(), on("small", WIDE))) {
+      assertThat(json(Mode.CLUSTER.gateway().run(on("small", "SELECT 7")))).isEqualTo("[[7]]");
+      assertThat(stream.readAll()).isEqualTo(400_000);
+    }
   }
 
   @ParameterizedTest

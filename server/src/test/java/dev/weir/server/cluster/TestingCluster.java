@@ -129,13 +129,16 @@ final class TestingCluster implements TestingQueryRunner, AutoCloseable {
             .intercept(GrpcTracing.CLIENT)
             .build();
     register(channel::shutdownNow);
-    gateway =
-        register(
-            GatewayNode.start(
-                config("gateway"),
-                surroundings("gateway", metrics),
-                NodeAccess.plaintext(ComponentToken.of(TOKEN)),
-                name -> name.equals("other")));
+    gateway = register(newGateway("gateway", metrics));
+  }
+
+  /** Starts another gateway, which the caller must close. */
+  GatewayNode newGateway(String name, CollectorRegistry registry) {
+    return GatewayNode.start(
+        config(name),
+        surroundings(name, registry),
+        NodeAccess.plaintext(ComponentToken.of(TOKEN)),
+        cluster -> cluster.equals("other"));
   }
 
   private ObjectStore hooked(ObjectStore plain) {

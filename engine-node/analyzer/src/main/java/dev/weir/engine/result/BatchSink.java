@@ -18,6 +18,19 @@ public interface BatchSink {
   void batch(VectorSchemaRoot batch) throws IOException;
 
   /**
+   * Like {@link #batch} for the rows from index {@code from}, but returns early if the client
+   * accepts nothing for {@code waitNanos}. A sink that can block on a client overrides this, so
+   * that its query can give up its slot.
+   *
+   * @param from 0, or the value that the previous call returned for this batch
+   * @return the index of the first row that was not accepted
+   */
+  default int offer(VectorSchemaRoot batch, int from, long waitNanos) throws IOException {
+    batch(batch);
+    return batch.getRowCount();
+  }
+
+  /**
    * Signals that there are no more batches. The query's statistics may not be final yet, so that a
    * client waiting for rows does not also wait for them.
    */

@@ -1,5 +1,6 @@
 package dev.weir.engine.result;
 
+import java.util.function.BooleanSupplier;
 import org.apache.arrow.vector.BaseVariableWidthVector;
 import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
@@ -23,18 +24,36 @@ public final class BatchSlices {
    */
   public static <E extends Exception> void send(
       VectorSchemaRoot batch, long messageBytes, Sender<E> sender) throws E {
+    int unused = offer(batch, 0, messageBytes, () -> true, sender);
+  }
+
+  /**
+   * Like {@link #send} for the rows from index {@code from}, but only while the receiver is ready.
+   *
+   * @param ready called before each slice; may block
+   * @return the index of the first row that was not sent
+   */
+  public static <E extends Exception> int offer(
+      VectorSchemaRoot batch, int from, long messageBytes, BooleanSupplier ready, Sender<E> sender)
+      throws E {
     int rows = batch.getRowCount();
-    if (rows <= 1 || bytes(batch, 0, rows) <= messageBytes) {
-      sender.send(batch);
-      return;
-    }
-    for (int from = 0; from < rows; ) {
-      int to = sliceEnd(batch, from, messageBytes);
-      try (VectorSchemaRoot slice = batch.slice(from, to - from)) {
-        sender.send(slice);
+    int next = from;
+    while (ready.getAsBoolean()) {
+      boolean fits = rows - next <= 1 || bytes(batch, next, rows) <= messageBytes;
+      int to = fits ? rows : sliceEnd(batch, next, messageBytes);
+      if (to - next == rows) {
+        sender.send(batch);
+      } else {
+        try (VectorSchemaRoot slice = batch.slice(next, to - next)) {
+          sender.send(slice);
+        }
       }
-      from = to;
+      next = to;
+      if (next == rows) {
+        break;
+      }
     }
+    return next;
   }
 
   private static int sliceEnd(VectorSchemaRoot batch, int from, long messageBytes) {
@@ -51,7 +70,7 @@ public final class BatchSlices {
     return low;
   }
 
-  private static long bytes(VectorSchemaRoot batch, int from, int to) {
+  static long bytes(VectorSchemaRoot batch, int from, int to) {
     return bytes(batch.getFieldVectors(), from, to);
   }
 

@@ -11,6 +11,9 @@ public interface ResultSpool {
    */
   ResultWriter open(String queryId, long bytesMax);
 
+  /** Returns the space for the unsent rows of streamed results. */
+  OverflowStore overflow();
+
   /** Receives the batches of one result. Not thread-safe. */
   interface ResultWriter extends BatchSink, AutoCloseable {
 

@@ -33,12 +33,23 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
   private final AtomicLong fileNumbers = new AtomicLong();
   private final SweepTrigger sweepTrigger;
   private final PeriodicTask sweeper;
+  private final OverflowStore overflow;
 
   private ResultStore(ResultStoreConfig config, BufferAllocator parent, InstantSource clock) {
     this.config = config;
     this.clock = clock;
     this.sweepTrigger = new SweepTrigger(config);
     this.allocator = parent.newChildAllocator("results", 0, Long.MAX_VALUE);
+    // Stalled streams may take half of the disk limit, and stored results expire to make room.
+    this.overflow =
+        new OverflowStore(
+            new OverflowStore.Config(
+                config.directory(),
+                config.diskBytesTotal() / 2,
+                config.resultBytesMax(),
+                config.diskReserveBytes()),
+            parent,
+            this::recordOverflow);
     long everyMillis = Math.max(1, config.lifetimeMillis() / SWEEPS_PER_LIFETIME);
     this.sweeper =
         PeriodicTask.every("result-sweeper", Duration.ofMillis(everyMillis), this::sweep);
@@ -68,6 +79,17 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
         config.columnsMax());
   }
 
+  @Override
+  public OverflowStore overflow() {
+    return overflow;
+  }
+
+  private void recordOverflow(long bytes) {
+    if (sweepTrigger.added(0, bytes)) {
+      sweep();
+    }
+  }
+
   /**
    * Expires results that exceed the age, size or count limits. Called periodically, and whenever
    * the results added since the last call reach a fraction of a limit.
@@ -77,7 +99,10 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
     long oldest = millis() - config.lifetimeMillis();
     results.stream().filter(r -> r.lastUsedMillis() < oldest).forEach(SpooledResult::expire);
     moveOutOfMemory();
-    shrink(r -> r.diskBytes() > 0, SpooledResult::diskBytes, config.diskBytesTotal());
+    shrink(
+        r -> r.diskBytes() > 0,
+        SpooledResult::diskBytes,
+        config.diskBytesTotal() - overflow.bytes());
     shrink(r -> true, r -> 1, config.resultsMax());
   }
 

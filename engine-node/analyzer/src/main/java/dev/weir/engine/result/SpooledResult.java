@@ -7,16 +7,10 @@ import dev.weir.types.ArrowTypeMapping;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.util.List;
-import org.apache.arrow.flatbuf.Message;
-import org.apache.arrow.memory.ArrowBuf;
 import org.apache.arrow.memory.BufferAllocator;
-import org.apache.arrow.vector.VectorLoader;
 import org.apache.arrow.vector.VectorSchemaRoot;
-import org.apache.arrow.vector.ipc.message.ArrowRecordBatch;
-import org.apache.arrow.vector.ipc.message.MessageSerializer;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class SpooledResult implements StoredResult {
   /** Results up to this size cache their JSON encoding, because charts request it repeatedly. */
   private static final long CACHED_JSON_BYTES_MAX = 256 * 1024;
-
-  /** Size of the continuation marker and length that precede an IPC message's metadata. */
-  private static final int MESSAGE_PREFIX_BYTES = 8;
 
   private final ResultStore store;
   private final BufferAllocator allocator;
@@ -153,7 +144,7 @@ final class SpooledResult implements StoredResult {
     try (VectorSchemaRoot root = VectorSchemaRoot.create(schema, allocator)) {
       sink.start(schema);
       for (ResultBlock block : blocks) {
-        load(from, block, root);
+        block.load(from, root, allocator);
         sink.batch(root);
         root.clear();
       }
@@ -213,7 +204,7 @@ final class SpooledResult implements StoredResult {
         if (block.firstRow() >= end) {
           break;
         }
-        load(from, block, root);
+        block.load(from, root, allocator);
         int first = (int) Math.max(0, offset - block.firstRow());
         int last = (int) Math.min(block.rows(), end - block.firstRow());
         json.write(root, first, last);
@@ -233,22 +224,10 @@ final class SpooledResult implements StoredResult {
         i++) {
       ResultBlock block = blocks.get(i);
       if (block.rows() == 1 && block.bodyBytes() > SpoolWriter.BLOCK_BYTES) {
-        load(from, block, root);
+        block.load(from, root, allocator);
         JsonRowLimit.check(root, block.firstRow() + 1);
         root.clear();
       }
-    }
-  }
-
-  private void load(StoredBytes from, ResultBlock block, VectorSchemaRoot root) throws IOException {
-    ByteBuffer metadata =
-        from.read(
-            block.offset() + MESSAGE_PREFIX_BYTES, block.metadataBytes() - MESSAGE_PREFIX_BYTES);
-    ArrowBuf body =
-        from.buffer(block.offset() + block.metadataBytes(), block.bodyBytes(), allocator);
-    try (ArrowRecordBatch batch =
-        MessageSerializer.deserializeRecordBatch(Message.getRootAsMessage(metadata), body)) {
-      new VectorLoader(root).load(batch);
     }
   }
 

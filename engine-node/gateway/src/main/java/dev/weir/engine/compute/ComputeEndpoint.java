@@ -16,13 +16,16 @@ import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.PinnedRelations;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.result.OverflowStore;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.NodeLostException;
 import dev.weir.engine.task.PlanTotals;
 import dev.weir.engine.task.QueryCanceller;
 import dev.weir.engine.task.RunTotals;
 import dev.weir.engine.task.StatementRunner;
 import dev.weir.engine.task.StatementTask;
+import dev.weir.engine.task.YieldingSink;
 import dev.weir.engine.task.wire.TaskMessages;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -57,6 +60,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
   private final Function<FileRange, byte @Nullable []> files;
   private final Semaphore peerReads = new Semaphore(PEER_READS_MAX);
   private final NodeTasks tasks;
+  private final OverflowStore overflow;
 
   /**
    * Creates the endpoint.
@@ -71,12 +75,14 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
       Function<String, ParsedStatement> parser,
       DuckSessions sessions,
       StatementRunner runner,
+      OverflowStore overflow,
       Function<FileRange, byte @Nullable []> files) {
     this.parser = parser;
     this.sessions = sessions;
     this.runner = runner;
     this.files = files;
     this.tasks = tasks;
+    this.overflow = overflow;
   }
 
   @Override
@@ -159,9 +165,11 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
           .build();
     }
 
-    RunEvent execute() throws IOException, NodeLostException {
+    RunEvent execute(AdmissionController.Permit slot) throws IOException, NodeLostException {
       QueryContext context = TaskMessages.context(task);
-      try {
+      EventSink gateway = new EventSink(events, task.getAcceptsBatchPieces());
+      // A gateway does not know that the queries of other gateways wait for this node.
+      try (YieldingSink sink = new YieldingSink(gateway, slot, canceller, overflow)) {
         ParsedStatement statement = parser.apply(task.getSql());
         String schemaRows = task.hasSchemaRows() ? task.getSchemaRows() : null;
         Resolution resolution =
@@ -175,12 +183,19 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
                 task.getExplainThreads(),
                 task.hasCluster() ? task.getCluster() : null),
             this,
-            new EventSink(events, task.getAcceptsBatchPieces()));
+            sink);
+        stopReporting();
+        sink.finish();
         return RunEvent.newBuilder().setDone(done()).build();
       } finally {
-        if (progressReporter != null) {
-          progressReporter.close();
-        }
+        stopReporting();
+      }
+    }
+
+    private void stopReporting() {
+      if (progressReporter != null) {
+        progressReporter.close();
+        progressReporter = null;
       }
     }
 
@@ -202,10 +217,8 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
                       .setRowsTotal(plan.rowsTotal())
                       .addAllWarnings(plan.warnings()))
               .build());
-      if (progressReporter != null) {
-        // Each attempt of the query is planned.
-        progressReporter.close();
-      }
+      // Each attempt of the query is planned.
+      stopReporting();
       progressReporter =
           PeriodicTask.every("task-progress", PROGRESS_INTERVAL, () -> reportProgress(percent))
               .on(tasks.timer())

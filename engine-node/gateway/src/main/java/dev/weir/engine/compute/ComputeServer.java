@@ -14,6 +14,7 @@ import dev.weir.contracts.query.CacheUsage;
 import dev.weir.contracts.tracing.GrpcTracing;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.result.OverflowStore;
 import dev.weir.engine.task.StatementRunner;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
@@ -77,13 +78,15 @@ public final class ComputeServer implements AutoCloseable {
       Function<String, ParsedStatement> parser,
       DuckSessions sessions,
       StatementRunner runner,
+      OverflowStore overflow,
       NodeWrites writes,
       Function<FileRange, byte @Nullable []> files,
       Supplier<CacheUsage> caches,
       MetaServiceBlockingStub meta,
       ComponentToken token) {
     NodeTasks tasks = new NodeTasks(engine);
-    ComputeEndpoint endpoint = new ComputeEndpoint(tasks, parser, sessions, runner, files);
+    ComputeEndpoint endpoint =
+        new ComputeEndpoint(tasks, parser, sessions, runner, overflow, files);
     try {
       Server server =
           NettyServerBuilder.forAddress(

@@ -32,7 +32,13 @@ final class EventSink implements BatchSink {
 
   @Override
   public void batch(VectorSchemaRoot batch) throws IOException {
-    BatchSlices.send(batch, MESSAGE_BYTES, this::send);
+    int unused = offer(batch, 0, Long.MAX_VALUE);
+  }
+
+  @Override
+  public int offer(VectorSchemaRoot batch, int from, long waitNanos) throws IOException {
+    return BatchSlices.offer(
+        batch, from, MESSAGE_BYTES, () -> events.awaitReady(waitNanos), this::send);
   }
 
   private void send(VectorSchemaRoot batch) throws IOException {

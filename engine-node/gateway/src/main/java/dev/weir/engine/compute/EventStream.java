@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Streams the events of one task to the gateway with flow control. Sending blocks until the gateway
@@ -48,9 +49,24 @@ final class EventStream<E> {
    * @throws WeirException CANCELLED if the gateway has cancelled the call or disconnected
    */
   synchronized void send(E event) {
+    boolean unused = awaitReady(Long.MAX_VALUE);
+    observer.onNext(event);
+  }
+
+  /**
+   * Waits until the gateway is ready to receive an event, and returns false on timeout.
+   *
+   * @throws WeirException CANCELLED if the gateway has cancelled the call or disconnected
+   */
+  synchronized boolean awaitReady(long waitNanos) {
+    long start = System.nanoTime();
     try {
       while (!cancelled && !observer.isReady()) {
-        wait();
+        long left = waitNanos - (System.nanoTime() - start);
+        if (left <= 0) {
+          return false;
+        }
+        TimeUnit.NANOSECONDS.timedWait(this, left);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -60,12 +76,12 @@ final class EventStream<E> {
       throw new WeirException(
           ErrorCode.CANCELLED, "the gateway cancelled the query or disconnected");
     }
-    observer.onNext(event);
+    return true;
   }
 
   /**
-   * Sends an event without flow control, unless the call has ended. Only for events of which a task
-   * has few outstanding.
+   * Sends an event without flow control, unless the call has ended. Only after {@link #awaitReady},
+   * or for events of which a task has few outstanding.
    */
   synchronized void post(E event) {
     if (!cancelled && !ended) {

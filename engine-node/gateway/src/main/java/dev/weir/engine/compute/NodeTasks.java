@@ -48,7 +48,7 @@ final class NodeTasks implements AutoCloseable {
   @FunctionalInterface
   interface Work<E> {
     /** Executes the task once it is admitted, and returns its final event. */
-    E execute() throws Exception;
+    E execute(AdmissionController.Permit slot) throws Exception;
   }
 
   NodeTasks(EngineConfig config) {
@@ -191,7 +191,7 @@ final class NodeTasks implements AutoCloseable {
 
     private E execute(Work<E> work) throws Exception {
       try (AdmissionController.Permit permit = admit()) {
-        return work.execute();
+        return work.execute(permit);
       }
     }
 

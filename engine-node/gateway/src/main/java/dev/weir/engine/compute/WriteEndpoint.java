@@ -58,7 +58,7 @@ final class WriteEndpoint extends WriteServiceGrpc.WriteServiceImplBase {
             canceller,
             events,
             failure -> WriteEvent.newBuilder().setFailure(failure).build(),
-            () -> execute(input.getStart()));
+            slot -> execute(input.getStart()));
       } else if (input.hasResponse()) {
         link.receive(input.getResponse());
       }

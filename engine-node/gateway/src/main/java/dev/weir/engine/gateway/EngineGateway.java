@@ -45,8 +45,8 @@ public interface EngineGateway extends QueryGateway {
 
   /**
    * Runs a statement on the calling thread and passes its batches to the sink as they are produced.
-   * Nothing is spooled, so memory use is constant for any result size; a blocking sink applies
-   * backpressure to the query.
+   * Memory use is constant for any result size: a blocking sink applies backpressure to the query,
+   * and rows are spooled only while the sink is stalled and another query waits for the slot.
    *
    * @param started receives the query before execution begins, so that it can be cancelled
    * @return the final status, SUCCEEDED

@@ -35,6 +35,12 @@ final class RestartableSink implements BatchSink {
   }
 
   @Override
+  public int offer(VectorSchemaRoot batch, int from, long waitNanos) throws IOException {
+    hasOutput = true;
+    return sink.offer(batch, from, waitNanos);
+  }
+
+  @Override
   public void end() throws IOException {
     hasOutput = true;
     sink.end();

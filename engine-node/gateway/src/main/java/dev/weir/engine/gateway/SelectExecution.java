@@ -19,6 +19,7 @@ import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.ClusterLimits;
 import dev.weir.engine.task.NodeLostException;
 import dev.weir.engine.task.StatementTask;
+import dev.weir.engine.task.YieldingSink;
 import java.io.IOException;
 import java.util.concurrent.ScheduledFuture;
 import org.jspecify.annotations.Nullable;
@@ -129,19 +130,41 @@ final class SelectExecution {
         QueryWaits.admit(query, cluster.admission(), sink == null ? key : null)) {
       ResultCache.Entry cachedMeanwhile = key == null ? null : cache.find(key);
       if (cachedMeanwhile != null) {
+        permit.close();
         serveFromCache(query, cachedMeanwhile, sink);
         return;
       }
-      StoredResult stored = run(query, cluster, task, sink, rowsMax, key != null);
-      if (key != null && stored != null) {
-        cache.put(key, stored, query.meter().stats());
+      if (sink == null) {
+        query.succeed(runAndCache(query, cluster, task, null, rowsMax, key));
+        return;
       }
-      if (sink != null && stored != null) {
-        stored.close();
-        stored = null;
+      try (YieldingSink yielding =
+          new YieldingSink(sink, permit, query.canceller(), spool.overflow())) {
+        StoredResult copy = runAndCache(query, cluster, task, yielding, rowsMax, key);
+        if (copy != null) {
+          copy.close();
+        }
+        yielding.finish();
+      } catch (IOException e) {
+        throw SinkFailures.of(e, true);
       }
-      query.succeed(stored);
+      query.succeed(null);
     }
+  }
+
+  private @Nullable StoredResult runAndCache(
+      TrackedQuery query,
+      Cluster cluster,
+      StatementTask task,
+      @Nullable BatchSink sink,
+      long rowsMax,
+      @Nullable ResultKey key)
+      throws NodeLostException {
+    StoredResult stored = run(query, cluster, task, sink, rowsMax, key != null);
+    if (key != null && stored != null) {
+      cache.put(key, stored, query.meter().stats());
+    }
+    return stored;
   }
 
   /**

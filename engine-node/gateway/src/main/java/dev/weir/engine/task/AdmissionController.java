@@ -46,6 +46,12 @@ public final class AdmissionController {
 
   /** A slot for one running query, released on close. */
   public interface Permit extends AutoCloseable {
+    String principal();
+
+    /** Returns whether the slot is still held while a queued query waits for a free slot. */
+    boolean isContended();
+
+    /** Releases the slot. Later calls have no effect. */
     @Override
     void close();
   }
@@ -342,6 +348,21 @@ public final class AdmissionController {
     SlotPermit(String principal, @Nullable Object resultKey) {
       this.principal = principal;
       this.resultKey = resultKey;
+    }
+
+    @Override
+    public String principal() {
+      return principal;
+    }
+
+    @Override
+    public boolean isContended() {
+      lock.lock();
+      try {
+        return !closed && (next(false) != null || next(true) != null);
+      } finally {
+        lock.unlock();
+      }
     }
 
     @Override

@@ -112,6 +112,11 @@ final class DeferredSink implements BatchSink, AutoCloseable {
   }
 
   @Override
+  public int offer(VectorSchemaRoot batch, int from, long waitNanos) {
+    return await().offer(batch, from, waitNanos);
+  }
+
+  @Override
   public void end() {
     await().end();
   }

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.BatchSlices;
+import java.util.concurrent.TimeUnit;
 import org.apache.arrow.flight.BackpressureStrategy.CallbackBackpressureStrategy;
 import org.apache.arrow.flight.BackpressureStrategy.WaitResult;
 import org.apache.arrow.flight.FlightProducer.ServerStreamListener;
@@ -31,6 +32,8 @@ final class StreamSink implements BatchSink, AutoCloseable {
   private @Nullable VectorSchemaRoot root;
   private @Nullable VectorLoader loader;
   private boolean ended;
+  private boolean waiting;
+  private long waitingSinceNanos;
 
   /**
    * Creates the sink.
@@ -69,7 +72,12 @@ final class StreamSink implements BatchSink, AutoCloseable {
 
   @Override
   public void batch(VectorSchemaRoot batch) {
-    BatchSlices.send(batch, MESSAGE_BYTES, this::send);
+    int unused = offer(batch, 0, Long.MAX_VALUE);
+  }
+
+  @Override
+  public int offer(VectorSchemaRoot batch, int from, long waitNanos) {
+    return BatchSlices.offer(batch, from, MESSAGE_BYTES, () -> awaitClient(waitNanos), this::send);
   }
 
   /** Completes the stream. */
@@ -104,7 +112,6 @@ final class StreamSink implements BatchSink, AutoCloseable {
     if (to == null || into == null) {
       throw new IllegalStateException("Received a batch before the schema");
     }
-    awaitClient();
     try (ArrowRecordBatch buffers = new VectorUnloader(batch).getRecordBatch()) {
       into.load(buffers);
     }
@@ -114,15 +121,28 @@ final class StreamSink implements BatchSink, AutoCloseable {
     to.clear();
   }
 
-  private void awaitClient() {
-    WaitResult result = backpressure.waitForListener(stalledMillisMax);
+  /** Returns false if the client is not ready in time. The stall limit spans successive calls. */
+  private boolean awaitClient(long waitNanos) {
+    if (!waiting) {
+      waiting = true;
+      waitingSinceNanos = System.nanoTime();
+    }
+    long leftMillis =
+        stalledMillisMax - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - waitingSinceNanos);
+    long waitMillis = TimeUnit.NANOSECONDS.toMillis(waitNanos);
+    // A timeout of zero would wait forever.
+    WaitResult result = backpressure.waitForListener(Math.max(1, Math.min(waitMillis, leftMillis)));
     if (run.isCancelled()) {
       throw new WeirException(ErrorCode.CANCELLED, "The query was cancelled.");
     }
     if (result == WaitResult.READY) {
-      return;
+      waiting = false;
+      return true;
     }
     if (result == WaitResult.TIMEOUT) {
+      if (waitMillis < leftMillis) {
+        return false;
+      }
       throw new WeirException(
           ErrorCode.DEADLINE_EXCEEDED,
           "The client has not read from the result for " + stalledMillisMax + " ms.",

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.Iterables;
 import dev.weir.contracts.config.FlightConfig;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryHandle;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.gateway.SqlGateway;
@@ -29,6 +30,16 @@ import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.apache.arrow.flight.CallOption;
+import org.apache.arrow.flight.FlightClient;
+import org.apache.arrow.flight.FlightInfo;
+import org.apache.arrow.flight.FlightStream;
+import org.apache.arrow.flight.Location;
+import org.apache.arrow.flight.auth2.BearerCredentialWriter;
+import org.apache.arrow.flight.grpc.CredentialCallOption;
+import org.apache.arrow.flight.sql.FlightSqlClient;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.memory.RootAllocator;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.AfterAll;
@@ -42,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FlightSqlEngineIT {
   private static final long METADATA_BYTES = 1 << 20;
   private static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
+  private static final CallOption TOKEN = new CredentialCallOption(new BearerCredentialWriter("x"));
 
   @TempDir static Path folder;
   private static TestingNode node;
@@ -119,6 +131,38 @@ class FlightSqlEngineIT {
 
       // Then
       assertThatThrownBy(query::get).hasMessageContaining("UNAVAILABLE: the node is shutting down");
+    }
+  }
+
+  @Test
+  void shouldFreeTheSlotsOfStalledStreamsAndStillReturnAllRows() throws Exception {
+    List<FlightStream> streams = new ArrayList<>();
+    try (BufferAllocator allocator = new RootAllocator();
+        FlightSqlClient client = connect(allocator)) {
+      // Given an unread stream in each slot
+      for (int i = 0; i < 4; i++) {
+        FlightInfo info =
+            client.execute("SELECT range, repeat('" + i + "', 100) FROM range(500000)", TOKEN);
+        streams.add(client.getStream(info.getEndpoints().getFirst().getTicket(), TOKEN));
+        assertThat(streams.getLast().getSchema().getFields()).hasSize(2);
+      }
+
+      // When
+      QueryHandle other = node.run("SELECT count(*) FROM range(77)");
+
+      // Then
+      assertThat(TestingNode.json(other)).isEqualTo("[[77]]");
+      assertThat(((SqlGateway) node.gateway()).running()).isEqualTo(4);
+      for (FlightStream stream : streams) {
+        try (stream) {
+          long count = 0;
+          while (stream.next()) {
+            assertThat(stream.getRoot().getVector(0).getObject(0)).isEqualTo(count);
+            count += stream.getRoot().getRowCount();
+          }
+          assertThat(count).isEqualTo(500_000);
+        }
+      }
     }
   }
 
@@ -376,6 +420,11 @@ class FlightSqlEngineIT {
             .catalog()
             .loadTable(TableIdentifier.of("default", table))
             .snapshots());
+  }
+
+  private static FlightSqlClient connect(BufferAllocator allocator) {
+    Location location = Location.forGrpcInsecure("127.0.0.1", server.port());
+    return new FlightSqlClient(FlightClient.builder(allocator, location).build());
   }
 
   private static Connection connect() throws SQLException {

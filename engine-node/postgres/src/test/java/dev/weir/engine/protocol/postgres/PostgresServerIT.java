@@ -283,6 +283,55 @@ class PostgresServerIT {
   }
 
   @Test
+  void shouldFreeTheSlotsOfIdleCursorsAndStillReturnAllRows() throws Exception {
+    try (Connection connection = server.connect();
+        TestingPgClient bob = TestingPgClient.signIn(server.port(), TestingPostgresServer.BOB)) {
+      // Given an idle cursor in each slot
+      connection.setAutoCommit(false);
+      List<ResultSet> cursors = new ArrayList<>();
+      for (int i = 0; i < 4; i++) {
+        Statement statement = connection.createStatement();
+        statement.setFetchSize(200);
+        cursors.add(statement.executeQuery("SELECT range, " + i + " FROM range(150000)"));
+      }
+
+      // When / Then
+      assertThat(bob.query("SELECT count(*) FROM range(77)")).contains("D 77");
+      for (ResultSet rows : cursors) {
+        rows.setFetchSize(50_000);
+        long count = 0;
+        while (rows.next() && rows.getLong(1) == count) {
+          count++;
+        }
+        assertThat(count).isEqualTo(150_000);
+        assertThat(rows.isAfterLast()).isTrue();
+      }
+    }
+  }
+
+  @Test
+  void shouldFreeTheSlotOfAClientThatStopsReading() throws Exception {
+    List<TestingPgClient> clients = new ArrayList<>();
+    try {
+      for (int i = 0; i < 4; i++) {
+        clients.add(signIn(server));
+        clients.getLast().send('Q', "SELECT repeat('" + i + "', 4000) FROM range(5000)").flush();
+        assertThat(clients.getLast().next()).startsWith("T");
+      }
+
+      assertThat(bystander.query("SELECT count(*) FROM range(78)")).contains("D 78");
+
+      for (TestingPgClient client : clients) {
+        assertThat(client.untilReady()).hasSize(5_002).endsWith("C SELECT 5000", "Z I");
+      }
+    } finally {
+      for (TestingPgClient client : clients) {
+        client.close();
+      }
+    }
+  }
+
+  @Test
   void shouldCancelThroughAnyGatewayButOnlyWithTheSecret() throws Exception {
     try (TestingPostgresServer other = start(PostgresConfig.defaults(0));
         TestingPgClient client = signIn(server)) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The query of a portal that returns its rows in parts. It runs on a thread of its own, at most
  * {@link #CHUNKS_MAX} chunks ahead of the client. A small result therefore frees its slot in the
- * cluster at once, while a large one holds it until the client has fetched nearly all rows.
+ * cluster at once, and the gateway spools a large one if another query waits for the slot.
  * Thread-safe.
  */
 final class Cursor {
@@ -37,6 +37,8 @@ final class Cursor {
   private @Nullable RuntimeException failure;
   private boolean finished;
   private boolean closed;
+  private boolean waiting;
+  private long waitingSinceNanos;
 
   Cursor(ClientChannel client) {
     this.client = client;
@@ -48,7 +50,7 @@ final class Cursor {
     try {
       MessageBuffer rows = new MessageBuffer();
       producer.run(rows, cancellation);
-      offer(rows);
+      boolean unused = offer(rows, Long.MAX_VALUE);
     } catch (RuntimeException e) {
       error = e;
     } catch (IOException | Error e) {
@@ -61,26 +63,40 @@ final class Cursor {
     }
   }
 
-  /** Moves a buffer's rows to the cursor. Waits while the client is too far behind. */
-  synchronized void offer(MessageBuffer rows) {
+  /**
+   * Moves a buffer's rows to the cursor. Waits while the client is too far behind, and returns
+   * false after {@code waitNanos}. The stall limit spans successive calls.
+   */
+  synchronized boolean offer(MessageBuffer rows, long waitNanos) {
     int length = rows.size();
-    rows.truncate(0);
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(client.stalledMillisMax());
+    long start = System.nanoTime();
+    if (!waiting) {
+      waiting = true;
+      waitingSinceNanos = start;
+    }
+    long deadline = waitingSinceNanos + TimeUnit.MILLISECONDS.toNanos(client.stalledMillisMax());
     while (length > 0) {
       cancellation.check();
       if (reserve(length)) {
         chunks.add(ByteBuffer.wrap(Arrays.copyOf(rows.array(), length)));
+        rows.truncate(0);
         notifyAll();
-        return;
+        break;
       }
-      if (deadline - System.nanoTime() <= 0) {
+      long now = System.nanoTime();
+      if (deadline - now <= 0) {
         throw new PgException(
             SqlState.QUERY_CANCELED,
             "the query was cancelled, because the client stopped fetching its rows",
             "Run it again, and fetch the rows without long pauses.");
       }
-      await(deadline - System.nanoTime());
+      if (now - start >= waitNanos) {
+        return false;
+      }
+      await(Math.min(deadline - now, waitNanos - (now - start)));
     }
+    waiting = false;
+    return true;
   }
 
   private boolean reserve(int length) {

@@ -181,7 +181,7 @@ final class PortalRunner {
       while (rows < wanted && cursor.awaitRows()) {
         rows += cursor.transfer(wanted - rows, out);
         if (out.size() >= MessageBuffer.CHUNK_BYTES) {
-          drain(out);
+          boolean unusedReady = drain(out, Long.MAX_VALUE);
         }
       }
     }
@@ -196,9 +196,9 @@ final class PortalRunner {
     }
   }
 
-  private void drain(MessageBuffer full) throws IOException {
+  private boolean drain(MessageBuffer full, long waitNanos) throws IOException {
     client.send(full);
-    client.awaitWritable(true);
+    return client.awaitWritable(waitNanos);
   }
 
   private void complete(String tag) {

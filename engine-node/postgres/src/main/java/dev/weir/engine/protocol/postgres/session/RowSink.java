@@ -21,7 +21,11 @@ final class RowSink implements BatchSink {
   /** Empties the buffer. Blocking here applies backpressure to the query. */
   @FunctionalInterface
   interface Drain {
-    void drain(MessageBuffer full) throws IOException;
+    /**
+     * Returns false if the client accepts nothing for {@code waitNanos}. The call must then be
+     * repeated before more rows are written.
+     */
+    boolean drain(MessageBuffer full, long waitNanos) throws IOException;
   }
 
   /** Receives the result's columns, and returns the factory of each batch's row encoder. */
@@ -35,6 +39,7 @@ final class RowSink implements BatchSink {
   private final Layout layout;
   private @Nullable Function<VectorSchemaRoot, Encoder> encoders;
   private long rows;
+  private boolean drainPending;
 
   RowSink(MessageBuffer out, Drain drain, Layout layout) {
     this.out = out;
@@ -60,19 +65,31 @@ final class RowSink implements BatchSink {
 
   @Override
   public void batch(VectorSchemaRoot batch) throws IOException {
-    int complete = out.size();
+    int unused = offer(batch, 0, Long.MAX_VALUE);
+  }
+
+  @Override
+  public int offer(VectorSchemaRoot batch, int from, long waitNanos) throws IOException {
+    int complete = 0;
     try {
+      drainPending = drainPending && !drain.drain(out, waitNanos);
+      complete = out.size();
+      if (drainPending) {
+        return from;
+      }
       Encoder encoder = Objects.requireNonNull(encoders).apply(batch);
       int count = batch.getRowCount();
-      for (int row = 0; row < count; row++) {
-        encoder.write(row, out);
-        complete = out.size();
-        if (complete >= MessageBuffer.CHUNK_BYTES) {
+      int row = from;
+      while (row < count && !drainPending) {
+        encoder.write(row++, out);
+        if (out.size() >= MessageBuffer.CHUNK_BYTES) {
           complete = 0;
-          drain.drain(out);
+          drainPending = !drain.drain(out, waitNanos);
         }
+        complete = out.size();
       }
-      rows += count;
+      rows += row - from;
+      return row;
     } catch (PgException failure) {
       throw forGateway(failure);
     } finally {

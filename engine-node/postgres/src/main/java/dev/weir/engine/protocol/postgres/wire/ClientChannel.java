@@ -32,6 +32,7 @@ public final class ClientChannel {
   private boolean signalled;
   private boolean awaitingClient = true;
   private volatile boolean closed;
+  private volatile long sentNanos = System.nanoTime();
   private volatile Cancellation cancellation = new Cancellation();
 
   /**
@@ -120,7 +121,7 @@ public final class ClientChannel {
    * @throws PgException QUERY_CANCELED
    */
   public synchronized Frame take() throws IOException {
-    await(() -> !inbox.isEmpty(), true);
+    boolean unused = await(() -> !inbox.isEmpty(), true, System.nanoTime(), Long.MAX_VALUE);
     Frame frame = poll();
     if (frame == null) {
       throw disconnected();
@@ -133,6 +134,7 @@ public final class ClientChannel {
     if (out.size() > 0) {
       ByteBuf bytes = channel.alloc().ioBuffer(out.size()).writeBytes(out.array(), 0, out.size());
       out.truncate(0);
+      sentNanos = System.nanoTime();
       var unused = channel.writeAndFlush(bytes, channel.voidPromise());
     }
   }
@@ -144,26 +146,41 @@ public final class ClientChannel {
    * @throws IOException if the client disconnects or stalls
    */
   public synchronized void awaitWritable(boolean cancellable) throws IOException {
-    await(channel::isWritable, cancellable);
+    boolean unused = await(channel::isWritable, cancellable, System.nanoTime(), Long.MAX_VALUE);
   }
 
-  private void await(BooleanSupplier condition, boolean cancellable) throws IOException {
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(stalledMillisMax);
+  /**
+   * Like a cancellable {@link #awaitWritable(boolean)}, but returns false after {@code waitNanos}.
+   * The stall limit counts from the last output, so it spans successive calls.
+   */
+  public synchronized boolean awaitWritable(long waitNanos) throws IOException {
+    return await(channel::isWritable, true, sentNanos, waitNanos);
+  }
+
+  private boolean await(
+      BooleanSupplier condition, boolean cancellable, long stalledSinceNanos, long waitNanos)
+      throws IOException {
+    long start = System.nanoTime();
+    long deadline = stalledSinceNanos + TimeUnit.MILLISECONDS.toNanos(stalledMillisMax);
     while (!closed) {
       if (cancellable) {
         cancellation.check();
       }
       if (condition.getAsBoolean()) {
-        return;
+        return true;
       }
-      long left = deadline - System.nanoTime();
+      long now = System.nanoTime();
+      long left = deadline - now;
       if (left <= 0) {
         onStall.run();
         close();
         break;
       }
+      if (now - start >= waitNanos) {
+        return false;
+      }
       try {
-        TimeUnit.NANOSECONDS.timedWait(this, left);
+        TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, waitNanos - (now - start)));
       } catch (InterruptedException interrupted) {
         // The gateway interrupts a query that is cancelled or past its deadline.
         Thread.currentThread().interrupt();
