@@ -9,6 +9,7 @@ import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.FileUpload;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
@@ -43,6 +44,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -298,6 +300,31 @@ class RemoteGatewayIT {
     assertThatThrownBy(() -> rows(query))
         .isInstanceOfSatisfying(
             WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.CANCELLED));
+  }
+
+  @Test
+  void shouldCancelAnAwaitedQueryWhenItsClientDisconnects() {
+    String sql = LONG + " WHERE hash(a.range) = 1";
+    CompletableFuture<Boolean> disconnected = new CompletableFuture<>();
+    Future<QueryHandle> request =
+        thread.submit(
+            () ->
+                ClientDisconnect.during(
+                    disconnected, () -> remote.runForJson(TestingQueryRunner.request(sql))));
+    awaitState(sql, QueryState.RUNNING);
+
+    disconnected.complete(true);
+
+    assertThatThrownBy(request::get).hasMessageContaining("the client disconnected");
+    awaitState(sql, QueryState.CANCELLED);
+  }
+
+  private void awaitState(String sql, QueryState state) {
+    TestingAccess.await(
+        state.name(),
+        () ->
+            near.history(TestingQueryRunner.ADMIN, 20).stream()
+                .anyMatch(query -> query.sql().equals(sql) && query.state() == state));
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
@@ -17,6 +18,7 @@ import dev.weir.contracts.query.v1.QueryDoorGrpc.QueryDoorBlockingV2Stub;
 import dev.weir.contracts.query.v1.QueryName;
 import dev.weir.contracts.query.v1.StatementRequest;
 import dev.weir.contracts.query.v1.UsesRequest;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import java.time.Duration;
@@ -75,7 +77,25 @@ public final class RemoteGateway implements QueryGateway {
     return failover.execute(
         caller,
         GatewayFailures.isReadOnly(request.getSql()),
-        gateway -> handle(gateway, caller, gateway.run(request)));
+        gateway -> handle(gateway, caller, runUntilDisconnect(gateway, request)));
+  }
+
+  private static QueryDocument runUntilDisconnect(
+      QueryDoorBlockingV2Stub gateway, StatementRequest request) throws StatusException {
+    try (Context.CancellableContext call = Context.current().withCancellation()) {
+      ClientDisconnect.onDisconnect(call::close);
+      Context before = call.attach();
+      try {
+        return gateway.run(request);
+      } catch (StatusException e) {
+        if (call.isCancelled()) {
+          throw new WeirException(ErrorCode.CANCELLED, "the client disconnected", null, e);
+        }
+        throw e;
+      } finally {
+        call.detach(before);
+      }
+    }
   }
 
   private static QueryHandle handle(

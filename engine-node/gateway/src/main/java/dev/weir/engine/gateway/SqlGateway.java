@@ -4,6 +4,7 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.QueryHandle;
@@ -139,15 +140,18 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
 
   @Override
   public QueryHandle run(QueryRequest request) {
-    TrackedQuery query = lifecycle.track(request);
-    lifecycle.execute(query, null);
-    return requireSuccess(query);
+    return await(lifecycle.track(request));
   }
 
   @Override
   public QueryHandle runForJson(QueryRequest request) {
     TrackedQuery query = lifecycle.track(request);
     query.expectSingleRead();
+    return await(query);
+  }
+
+  private QueryHandle await(TrackedQuery query) {
+    ClientDisconnect.onDisconnect(query::cancel);
     lifecycle.execute(query, null);
     return requireSuccess(query);
   }

@@ -5,6 +5,7 @@ import dev.weir.contracts.config.FlightConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
@@ -19,6 +20,7 @@ import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.load.upload.CopyStatement;
 import dev.weir.engine.protocol.driver.UpdateCount;
 import dev.weir.engine.protocol.flight.PreparedStatementRegistry.PreparedStatement;
+import dev.weir.engine.result.BatchSink;
 import dev.weir.sql.SqlText;
 import dev.weir.types.ArrowTypeMapping;
 import java.util.List;
@@ -360,8 +362,14 @@ final class StatementCalls {
 
   private long update(QueryRequest request) {
     UpdateCount count = new UpdateCount();
-    gateway.stream(request, count, query -> {});
+    QueryStatus unused = runInCall(request, count);
     return count.rows();
+  }
+
+  /** Runs a statement within the current call, and cancels it if the client disconnects. */
+  private QueryStatus runInCall(QueryRequest request, BatchSink sink) {
+    return ClientDisconnect.duringGrpcCall(
+        () -> gateway.stream(request, sink, query -> ClientDisconnect.onDisconnect(query::cancel)));
   }
 
   /**
@@ -381,7 +389,7 @@ final class StatementCalls {
     }
     scope.beforeUpdate(parsed, sql);
     InlineResult result = new InlineResult();
-    List<ResultColumn> columns = gateway.stream(request.get(), result, query -> {}).columns();
+    List<ResultColumn> columns = runInCall(request.get(), result).columns();
     return info(result.toTicket(scope.session()), ArrowTypeMapping.schemaOf(columns), descriptor);
   }
 

@@ -9,10 +9,13 @@ import com.google.common.collect.Iterables;
 import dev.weir.contracts.config.FlightConfig;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.query.QueryStatus;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.gateway.SqlGateway;
 import dev.weir.engine.testing.TestingNode;
+import io.grpc.Context;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -27,6 +30,7 @@ import java.sql.Timestamp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -47,6 +51,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the Flight SQL server with the real gateway and catalog tables. */
 @Timeout(120)
@@ -163,6 +169,30 @@ class FlightSqlEngineIT {
           assertThat(count).isEqualTo(500_000);
         }
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldCancelTheUpdateOfAClientThatLeaves(boolean sentAsQuery) throws Exception {
+    String sql = "CREATE TABLE abandoned AS SELECT count(*) AS n FROM range(1000000000000000)";
+    try (BufferAllocator allocator = new RootAllocator();
+        FlightSqlClient client = connect(allocator);
+        ExecutorService thread = Executors.newSingleThreadExecutor();
+        Context.CancellableContext call = Context.current().withCancellation()) {
+      Callable<Object> update =
+          () -> sentAsQuery ? client.execute(sql, TOKEN) : client.executeUpdate(sql, TOKEN);
+      var unused = thread.submit(call.wrap(update));
+      QueryStatus running;
+      do {
+        Thread.sleep(5);
+        running = Iterables.getFirst(node.gateway().history(ADMIN, 1), null);
+      } while (running == null || !running.sql().equals(sql) || running.state().isFinal());
+
+      call.cancel(null);
+
+      assertThat(node.gateway().find(running.id(), ADMIN).orElseThrow().await().state())
+          .isEqualTo(QueryState.CANCELLED);
     }
   }
 

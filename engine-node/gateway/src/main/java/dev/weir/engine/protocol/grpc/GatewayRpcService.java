@@ -8,6 +8,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.MetaErrors;
+import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.FileUpload;
 import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryGateway;
@@ -83,12 +84,13 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
 
   @Override
   public void run(StatementRequest request, StreamObserver<QueryDocument> client) {
-    accept(
-        client,
-        () ->
-            request.getReadOnceAsJson()
-                ? documentWithRows(gateway.runForJson(QueryRequestDecoder.request(request)))
-                : document(gateway.run(QueryRequestDecoder.request(request)).status()));
+    accept(client, () -> ClientDisconnect.duringGrpcCall(() -> run(request)));
+  }
+
+  private QueryDocument run(StatementRequest request) {
+    return request.getReadOnceAsJson()
+        ? documentWithRows(gateway.runForJson(QueryRequestDecoder.request(request)))
+        : document(gateway.run(QueryRequestDecoder.request(request)).status());
   }
 
   private static QueryDocument documentWithRows(QueryHandle query) {
