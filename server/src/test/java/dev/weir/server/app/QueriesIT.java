@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryState;
+import dev.weir.server.testing.TestingQueryRunner;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,6 +69,36 @@ class QueriesIT {
     assertThat(last.at("/stats/percent").asDouble()).isEqualTo(100);
     assertThat(last.at("/columns/0/type").asText()).isEqualTo("UBIGINT");
     assertThat(last.path("error").isNull()).isTrue();
+  }
+
+  @Test
+  void shouldCancelTheChartQueryOfAClientThatDisconnects() throws IOException {
+    admin.follow(admin.submit("CREATE VIEW endless_chart (n) AS " + ENDLESS), event -> true);
+    String body =
+        "{\"query\": {\"table\": \"endless_chart\", \"dimensions\": [{\"field\": \"n\"}]}}";
+    String request =
+        "POST /api/v1/structured-queries/data HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s";
+    try (Socket client = new Socket(base.getHost(), base.getPort())) {
+      client
+          .getOutputStream()
+          .write(
+              request
+                  .formatted(node.adminToken(), body.length(), body)
+                  .getBytes(StandardCharsets.UTF_8));
+      awaitChartQuery(QueryState.RUNNING);
+    }
+    awaitChartQuery(QueryState.CANCELLED);
+    admin.follow(admin.submit("DROP VIEW endless_chart"), event -> true);
+  }
+
+  private void awaitChartQuery(QueryState state) {
+    TestingAccess.await(
+        state.name(),
+        () ->
+            node.gateway().history(TestingQueryRunner.ADMIN, 20).stream()
+                .filter(query -> query.origin().equals(Origin.PREVIEW))
+                .anyMatch(
+                    query -> query.sql().contains("endless_chart") && query.state() == state));
   }
 
   @Test

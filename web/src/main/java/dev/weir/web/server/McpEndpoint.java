@@ -10,6 +10,7 @@ import dev.weir.web.mcp.McpRequest;
 import dev.weir.web.mcp.McpResponse;
 import dev.weir.web.mcp.McpService;
 import dev.weir.web.server.http.Callers;
+import dev.weir.web.server.http.Disconnects;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
@@ -24,8 +25,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
@@ -61,25 +60,11 @@ public class McpEndpoint {
       throws IOException {
     McpResponse response =
         mcp.handle(
-            new McpRequest(Callers.of(request), request::getHeaderString, disconnection(routing)),
+            new McpRequest(Callers.of(request), request::getHeaderString, Disconnects.of(routing)),
             body);
     return Response.status(response.status())
         .header(HttpHeaders.CACHE_CONTROL, "no-store")
         .entity(response.json())
         .build();
-  }
-
-  private static CompletionStage<?> disconnection(RoutingContext routing) {
-    CompletableFuture<Boolean> disconnected = new CompletableFuture<>();
-    routing.addEndHandler(
-        end -> {
-          if (end.failed()) {
-            disconnected.complete(true);
-          }
-        });
-    if (routing.response().closed()) {
-      disconnected.complete(true);
-    }
-    return disconnected;
   }
 }

@@ -17,8 +17,10 @@ import dev.weir.web.lineage.LineageService;
 import dev.weir.web.lineage.RemovalService;
 import dev.weir.web.lineage.TableReaderService;
 import dev.weir.web.server.http.Callers;
+import dev.weir.web.server.http.Disconnects;
 import dev.weir.web.server.http.RowsResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -189,10 +191,13 @@ public class CatalogEndpoint {
       content = @Content(schema = @Schema(implementation = RowsResponse.class)))
   public Response readSample(
       @Context ContainerRequestContext request,
+      @Context RoutingContext routing,
       @PathParam("namespace") String namespace,
       @PathParam("table") String table,
       @QueryParam("limit") @DefaultValue("100") int limit) {
-    return RowsResponses.of(tables.sample(Callers.of(request), namespace, table, limit));
+    return RowsResponses.of(
+        Disconnects.cancelling(
+            routing, () -> tables.sample(Callers.of(request), namespace, table, limit)));
   }
 
   /** Returns the upstream and downstream lineage of a table. */

@@ -19,11 +19,13 @@ import dev.weir.web.dashboard.FilterOptionService;
 import dev.weir.web.dashboard.ThumbnailService;
 import dev.weir.web.embed.GuestService;
 import dev.weir.web.server.http.Callers;
+import dev.weir.web.server.http.Disconnects;
 import dev.weir.web.server.http.HistoryCallers;
 import dev.weir.web.server.http.IfMatch;
 import dev.weir.web.server.http.RowsResponses;
 import dev.weir.web.usage.ContentCosts;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -267,10 +269,13 @@ public class DashboardEndpoint {
       content = @Content(schema = @Schema(implementation = RowsResponse.class)))
   public Response chartData(
       @Context ContainerRequestContext request,
+      @Context RoutingContext routing,
       @PathParam("slug") String slug,
       @PathParam("chart") String chart,
       @Nullable ChartDataRequest body) {
-    return RowsResponses.of(charts.read(HistoryCallers.of(request, body), slug, chart, body));
+    return RowsResponses.of(
+        Disconnects.cancelling(
+            routing, () -> charts.read(HistoryCallers.of(request, body), slug, chart, body)));
   }
 
   /** Returns the rows of a chart in an unsaved dashboard. */
@@ -286,6 +291,7 @@ public class DashboardEndpoint {
       content = @Content(schema = @Schema(implementation = RowsResponse.class)))
   public Response preview(
       @Context ContainerRequestContext request,
+      @Context RoutingContext routing,
       @PathParam("slug") String slug,
       @PathParam("chart") String chart,
       @RequestBody(
@@ -293,7 +299,9 @@ public class DashboardEndpoint {
               description = "The Dashboard resource",
               content = @Content(schema = @Schema(ref = "#/components/schemas/Dashboard")))
           String resource) {
-    return RowsResponses.of(charts.preview(Callers.of(request), slug, resource, chart));
+    return RowsResponses.of(
+        Disconnects.cancelling(
+            routing, () -> charts.preview(Callers.of(request), slug, resource, chart)));
   }
 
   /** Returns the selectable values or range of a filter. */
@@ -304,10 +312,12 @@ public class DashboardEndpoint {
       summary = "Returns the selectable values or range of a filter")
   public FilterOptions filterOptions(
       @Context ContainerRequestContext request,
+      @Context RoutingContext routing,
       @PathParam("slug") String slug,
       @PathParam("filter") String filter,
       @QueryParam("q") @DefaultValue("") String text,
       @QueryParam("limit") @DefaultValue("100") int limit) {
-    return options.read(Callers.of(request), slug, filter, text, limit);
+    return Disconnects.cancelling(
+        routing, () -> options.read(Callers.of(request), slug, filter, text, limit));
   }
 }

@@ -7,8 +7,10 @@ import dev.weir.web.api.dashboard.RowsResponse;
 import dev.weir.web.api.model.SourceFields;
 import dev.weir.web.dashboard.DrillService;
 import dev.weir.web.server.http.Callers;
+import dev.weir.web.server.http.Disconnects;
 import dev.weir.web.server.http.RowsResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -77,9 +79,11 @@ public class DrillEndpoint {
       content = @Content(schema = @Schema(implementation = RowsResponse.class)))
   public Response data(
       @Context ContainerRequestContext request,
+      @Context RoutingContext routing,
       @PathParam("slug") String slug,
       @PathParam("chart") String chart,
       @Nullable DrillRequest body) {
-    return RowsResponses.of(drills.read(Callers.of(request), slug, chart, body));
+    return RowsResponses.of(
+        Disconnects.cancelling(routing, () -> drills.read(Callers.of(request), slug, chart, body)));
   }
 }

@@ -9,8 +9,10 @@ import dev.weir.web.api.dashboard.StructuredQueryRequest;
 import dev.weir.web.api.model.SourceFields;
 import dev.weir.web.dashboard.StructuredQueryService;
 import dev.weir.web.server.http.Callers;
+import dev.weir.web.server.http.Disconnects;
 import dev.weir.web.server.http.RowsResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -53,8 +55,10 @@ public class StructuredQueryEndpoint {
       content = @Content(schema = @Schema(implementation = RowsResponse.class)))
   public Response data(
       @Context ContainerRequestContext request,
+      @Context RoutingContext routing,
       @RequestBody(required = true) StructuredQueryRequest body) {
-    return RowsResponses.of(queries.run(Callers.of(request), body));
+    return RowsResponses.of(
+        Disconnects.cancelling(routing, () -> queries.run(Callers.of(request), body)));
   }
 
   /** Returns the SQL of a structured query. */
