@@ -1,4 +1,4 @@
-/** The warnings of a statement that succeeded. Results stored by earlier versions have none. */
+/** The warnings of a statement that is queued or succeeded. Results stored by earlier versions have none. */
 export function Warnings({ warnings = [] }: { warnings: readonly string[] | undefined }) {
   if (warnings.length === 0) return null;
   return (

@@ -37,6 +37,11 @@ describe('progress', () => {
     expect(progressLabels(status({ state: 'QUEUED' }), 900)[0]).toBe('Queued');
   });
 
+  it('should name the wait of a queued query', () => {
+    const queued = status({ state: 'QUEUED', warnings: ['The query is waiting for a free slot.'] });
+    expect(progressLabels(queued, 900)[0]).toBe('Waiting for a free slot');
+  });
+
   it('should not estimate the remaining time without progress', () => {
     const unknown = status({ stats: { ...status({}).stats, percent: -1, rowsTotal: 0, bytesReturned: 0 } });
     expect(progressLabels(unknown, 2000)).toEqual(['Running', '2.00 s elapsed']);

@@ -1,4 +1,5 @@
 import type { QueryStatus } from '../../api/types.ts';
+import { waitReason } from './progress.ts';
 
 const LABELS: Record<QueryStatus['state'], string> = {
   QUEUED: 'queued',
@@ -19,5 +20,9 @@ const TONES: Record<QueryStatus['state'], string> = {
 
 /** Shows the state of a query as a colored tag. */
 export function StateTag({ query }: { query: QueryStatus }) {
-  return <span className={`tag ${TONES[query.state]}`}>{LABELS[query.state]}</span>;
+  return (
+    <span className={`tag ${TONES[query.state]}`} title={waitReason(query)}>
+      {LABELS[query.state]}
+    </span>
+  );
 }

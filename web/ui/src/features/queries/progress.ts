@@ -4,9 +4,16 @@ import { bytes, duration, exact } from '../../ui/format.ts';
 /** Below this progress, the remaining time is not estimated. */
 const ESTIMATE_FROM_PERCENT = 5;
 
+/** Returns what a queued query waits for, such as `Waiting for a free slot`; undefined if unknown. */
+export function waitReason({ state, warnings }: QueryStatus): string | undefined {
+  if (state !== 'QUEUED') return undefined;
+  return warnings?.[0]?.replace(/^The query is waiting/, 'Waiting').replace(/\.$/, '');
+}
+
 /** Describes the progress of a query: percentage, rows, bytes and elapsed time. */
-export function progressLabels({ state, stats }: QueryStatus, elapsedMillis: number): string[] {
-  if (state === 'QUEUED') return ['Queued', `${duration(elapsedMillis)} elapsed`];
+export function progressLabels(query: QueryStatus, elapsedMillis: number): string[] {
+  const { state, stats } = query;
+  if (state === 'QUEUED') return [waitReason(query) ?? 'Queued', `${duration(elapsedMillis)} elapsed`];
   if (state === 'PLANNING') return ['Planning', `${duration(elapsedMillis)} elapsed`];
   const known = stats.percent >= 0;
   const canEstimate = stats.percent >= ESTIMATE_FROM_PERCENT && stats.percent < 100;

@@ -9,6 +9,7 @@ import dev.weir.bench.measurement.BucketBenchmark;
 import dev.weir.bench.measurement.ChartsBenchmark;
 import dev.weir.bench.measurement.CloneBenchmark;
 import dev.weir.bench.measurement.ExternalJoinBenchmark;
+import dev.weir.bench.measurement.FairnessBenchmark;
 import dev.weir.bench.measurement.IngestBenchmark;
 import dev.weir.bench.measurement.LoadBenchmark;
 import dev.weir.bench.measurement.LookupBenchmark;
@@ -76,6 +77,7 @@ public final class WeirBench implements Callable<Integer> {
           new ExternalJoinBenchmark(),
           new BucketBenchmark(),
           new SmallCacheBenchmark(),
+          new FairnessBenchmark(),
           new TrinoBenchmark(),
           new CloneBenchmark(false),
           new CloneBenchmark(true));
@@ -89,7 +91,7 @@ public final class WeirBench implements Callable<Integer> {
       description = {
         "Benchmarks to run. Default: charts, page, load, stream, restart, tpch, lookup, postgres.",
         "On request: writes, ingest, ingest-sustained, tpcds, planning, peers, outside, bucket, "
-            + "small-cache, trino, clone, clone-empty."
+            + "small-cache, fairness, trino, clone, clone-empty."
       })
   List<String> only = List.of();
 

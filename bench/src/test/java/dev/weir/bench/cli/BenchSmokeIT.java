@@ -77,6 +77,13 @@ class BenchSmokeIT {
   }
 
   @Test
+  void shouldRunFairnessBenchmark() throws Exception {
+    assertThat(measure("fairness").lines())
+        .extracting(BenchResult::description)
+        .anyMatch(what -> what.startsWith("small query beside"));
+  }
+
+  @Test
   void shouldCompareTpchWithThePeersThatReturnTheSameValues() throws Exception {
     // ClickHouse computes the bounds of query 6 in floating point, and returns another sum.
     assertThat(measure("peers").lines())

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.server.testing.TestingQueryRunner;
 import io.quarkus.test.common.WithTestResource;
@@ -15,6 +14,7 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -72,33 +72,53 @@ class QueriesIT {
   }
 
   @Test
-  void shouldCancelTheChartQueryOfAClientThatDisconnects() throws IOException {
+  void shouldCancelTheChartOrDownloadOfAClientThatDisconnects() throws IOException {
     admin.follow(admin.submit("CREATE VIEW endless_chart (n) AS " + ENDLESS), event -> true);
-    String body =
-        "{\"query\": {\"table\": \"endless_chart\", \"dimensions\": [{\"field\": \"n\"}]}}";
+    String dashboard =
+        """
+        {"apiVersion": "weir.dev/v1alpha1", "kind": "Dashboard", "metadata": {"name": "endless"},
+         "spec": {"warehouseRef": {"name": "local"}, "title": "Endless",
+           "charts": [{"name": "all", "type": "Table", "sql": "SELECT n FROM endless_chart"}]}}
+        """;
+    HttpResponse<String> applied =
+        TestingApi.send(
+            admin
+                .request("/api/v1/dashboards/endless")
+                .header("Content-Type", "application/json")
+                .PUT(BodyPublishers.ofString(dashboard)));
+    assertThat(applied.statusCode()).as(applied.body()).isLessThan(300);
+
+    disconnectFrom(
+        "structured-queries/data",
+        "{\"query\": {\"table\": \"endless_chart\", \"dimensions\": [{\"field\": \"n\"}]}}");
+    disconnectFrom("dashboards/endless/charts/all/csv", "{}");
+    disconnectFrom("dashboards/endless/pdf", "{}");
+
+    assertThat(admin.delete("/api/v1/dashboards/endless").statusCode()).isLessThan(300);
+    admin.follow(admin.submit("DROP VIEW endless_chart"), event -> true);
+  }
+
+  /** Closes the connection of a request whose query is running, and awaits its cancellation. */
+  private void disconnectFrom(String path, String body) throws IOException {
     String request =
-        "POST /api/v1/structured-queries/data HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s";
+        "POST /api/v1/%s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s";
+    long cancelled = countChartQueries(QueryState.CANCELLED);
     try (Socket client = new Socket(base.getHost(), base.getPort())) {
       client
           .getOutputStream()
           .write(
               request
-                  .formatted(node.adminToken(), body.length(), body)
+                  .formatted(path, node.adminToken(), body.length(), body)
                   .getBytes(StandardCharsets.UTF_8));
-      awaitChartQuery(QueryState.RUNNING);
+      TestingAccess.await(path, () -> countChartQueries(QueryState.RUNNING) > 0);
     }
-    awaitChartQuery(QueryState.CANCELLED);
-    admin.follow(admin.submit("DROP VIEW endless_chart"), event -> true);
+    TestingAccess.await(path, () -> countChartQueries(QueryState.CANCELLED) > cancelled);
   }
 
-  private void awaitChartQuery(QueryState state) {
-    TestingAccess.await(
-        state.name(),
-        () ->
-            node.gateway().history(TestingQueryRunner.ADMIN, 20).stream()
-                .filter(query -> query.origin().equals(Origin.PREVIEW))
-                .anyMatch(
-                    query -> query.sql().contains("endless_chart") && query.state() == state));
+  private long countChartQueries(QueryState state) {
+    return node.gateway().history(TestingQueryRunner.ADMIN, 20).stream()
+        .filter(query -> query.sql().contains("endless_chart") && query.state() == state)
+        .count();
   }
 
   @Test

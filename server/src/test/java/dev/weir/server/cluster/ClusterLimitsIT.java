@@ -194,6 +194,70 @@ class ClusterLimitsIT {
 
   @ParameterizedTest
   @EnumSource
+  void shouldServeAnotherUserWhileOneHoldsAllSlotsAndTheQueue(Mode mode) throws Exception {
+    limit(small -> small.setConcurrentQueriesMax(1).setQueueMax(1));
+    EngineGateway gateway = mode.gateway();
+    List<QueryHandle> queries = new ArrayList<>();
+    try {
+      // Given
+      queries.add(gateway.submit(on("small", ENDLESS)));
+      await(() -> queries.getFirst().status().state() == QueryState.RUNNING);
+      queries.add(gateway.submit(on("small", ENDLESS)));
+      await(() -> mode.state("small").queued() == 1);
+
+      // When / Then
+      assertThat(json(gateway.run(ofBob("SELECT 7")))).isEqualTo("[[7]]");
+
+      // When the other user holds the burst slot, a further query of theirs is still queued
+      queries.add(gateway.submit(ofBob(ENDLESS)));
+      await(() -> queries.getLast().status().state() == QueryState.RUNNING);
+      QueryHandle queued = gateway.submit(ofBob("SELECT 8"));
+      await(() -> mode.state("small").queued() == 2);
+      queries.getLast().cancel();
+      assertThat(queued.await().error()).isNull();
+    } finally {
+      queries.reversed().forEach(QueryHandle::cancel);
+      await(() -> mode.state("small").running() == 0 && NODES.getLast().running() == 0);
+    }
+  }
+
+  private static QueryRequest ofBob(String sql) {
+    Caller bob = new Caller(TestingQueryRunner.ADMIN.tenant(), "bob", "Bob", List.of(), false);
+    return QueryRequest.of(bob, sql, Origin.of(Origin.Kind.CONSOLE))
+        .withCluster("small")
+        .withoutCache();
+  }
+
+  @Test
+  void shouldReportAndPrioritizeTheStatementsThatAreQueuedOnANode() throws Exception {
+    // Given a node whose slot is held through another gateway
+    limit(small -> small.setConcurrentQueriesMax(1));
+    EngineGateway gateway = Mode.CLUSTER.gateway();
+    try (GatewayNode other = cluster.newGateway("busy-gateway", new CollectorRegistry())) {
+      QueryHandle running = other.gateway().submit(on("small", ENDLESS));
+      await(() -> running.status().state() == QueryState.RUNNING);
+
+      // Then a write names its wait
+      QueryHandle write = gateway.submit(on("small", "CREATE TABLE queued AS SELECT 1 AS n"));
+      await(() -> write.status().warnings().toString().contains("a free slot"));
+      assertThat(write.status().state()).isEqualTo(QueryState.QUEUED);
+      running.cancel();
+      assertThat(write.await().error()).isNull();
+
+      // Then only the interactive query of another user gets the burst slot
+      QueryHandle again = other.gateway().submit(on("small", ENDLESS));
+      await(() -> again.status().state() == QueryState.RUNNING);
+      QueryHandle job = gateway.submit(ofBob("SELECT 1").withOrigin(Origin.of(Origin.Kind.JOB)));
+      await(() -> job.status().warnings().toString().contains("a free slot"));
+      assertThat(json(gateway.run(ofBob("SELECT 2")))).isEqualTo("[[2]]");
+      assertThat(job.status().state()).isEqualTo(QueryState.QUEUED);
+      again.cancel();
+      assertThat(job.await().error()).isNull();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void shouldStopAStatementAtTheTimeoutOfItsCluster(Mode mode) throws Exception {
     limit(small -> small.setStatementTimeoutMillis(300));
 

@@ -43,7 +43,7 @@ public final class StreamOverviewService {
    * @throws WeirException PERMISSION_DENIED, from SHOW STREAMS, for a non-administrator
    */
   public List<StreamOverview> list(Caller caller) {
-    QueryRequest show = QueryRequest.of(caller, "SHOW STREAMS", Origin.of(Origin.Kind.SYSTEM));
+    QueryRequest show = QueryRequest.of(caller, "SHOW STREAMS", Origin.WEB);
     List<JsonNode> streams = NamedRows.read(gateway.runForJson(show), STREAMS_MAX);
     ListActiveLogsRequest request =
         ListActiveLogsRequest.newBuilder().setTenant(caller.tenant()).build();

@@ -164,8 +164,7 @@ public final class ConnectionService {
   }
 
   private JsonNode run(Caller caller, String sql, List<@Nullable Object> parameters) {
-    QueryRequest request =
-        QueryRequest.of(caller, sql, Origin.of(Origin.Kind.SYSTEM)).withParameters(parameters);
+    QueryRequest request = QueryRequest.of(caller, sql, Origin.WEB).withParameters(parameters);
     return gateway.runForJson(request).readJsonRows(JsonMappers.STRICT, LISTED_MAX);
   }
 

@@ -236,8 +236,7 @@ public final class RoleChecker {
     }
 
     private QueryRequest request(String sql, long timeoutMillis) {
-      return QueryRequest.of(caller, sql, Origin.of(Origin.Kind.SYSTEM))
-          .withTimeoutMillis(timeoutMillis);
+      return QueryRequest.of(caller, sql, Origin.WEB).withTimeoutMillis(timeoutMillis);
     }
   }
 }

@@ -636,6 +636,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(216)
+  void shouldServeOtherUsersWhileOneOccupiesEverySlot() throws Exception {
+    FairShares.verify(this);
+  }
+
+  @Test
   @Order(220)
   void shouldApplyTheLimitsOfTheChosenComputeClusterToAWrite() throws Exception {
     ClusterWrites.applyTheMemoryLimit(this);

@@ -18,9 +18,9 @@ public interface BatchSink {
   void batch(VectorSchemaRoot batch) throws IOException;
 
   /**
-   * Like {@link #batch} for the rows from index {@code from}, but returns early if the client
-   * accepts nothing for {@code waitNanos}. A sink that can block on a client overrides this, so
-   * that its query can give up its slot.
+   * Like {@link #batch} for the rows from index {@code from}, but waits for the client only until
+   * {@code waitNanos} have passed. A sink that can block on a client overrides this, so that its
+   * query can give up its slot.
    *
    * @param from 0, or the value that the previous call returned for this batch
    * @return the index of the first row that was not accepted

@@ -1,6 +1,6 @@
 package dev.weir.engine.result;
 
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import org.apache.arrow.vector.BaseVariableWidthVector;
 import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
@@ -24,21 +24,28 @@ public final class BatchSlices {
    */
   public static <E extends Exception> void send(
       VectorSchemaRoot batch, long messageBytes, Sender<E> sender) throws E {
-    int unused = offer(batch, 0, messageBytes, () -> true, sender);
+    int unused = offer(batch, 0, messageBytes, 0, nanos -> true, sender);
   }
 
   /**
    * Like {@link #send} for the rows from index {@code from}, but only while the receiver is ready.
    *
-   * @param ready called before each slice; may block
+   * @param waitNanos the time after which {@code ready} must not block
+   * @param ready called before each slice, with the remaining nanoseconds for which it may block
    * @return the index of the first row that was not sent
    */
   public static <E extends Exception> int offer(
-      VectorSchemaRoot batch, int from, long messageBytes, BooleanSupplier ready, Sender<E> sender)
+      VectorSchemaRoot batch,
+      int from,
+      long messageBytes,
+      long waitNanos,
+      LongPredicate ready,
+      Sender<E> sender)
       throws E {
     int rows = batch.getRowCount();
     int next = from;
-    while (ready.getAsBoolean()) {
+    long start = System.nanoTime();
+    while (ready.test(Math.max(0, waitNanos - (System.nanoTime() - start)))) {
       boolean fits = rows - next <= 1 || bytes(batch, next, rows) <= messageBytes;
       int to = fits ? rows : sliceEnd(batch, next, messageBytes);
       if (to - next == rows) {

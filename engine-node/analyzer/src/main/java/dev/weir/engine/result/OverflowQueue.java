@@ -69,7 +69,12 @@ public final class OverflowQueue implements AutoCloseable {
       OpenFile to = file == null ? create(batch.getSchema()) : file;
       file = to;
       return BatchSlices.offer(
-          batch, from, SLICE_BYTES, () -> store.hasRoom(principal), slice -> write(to, slice));
+          batch,
+          from,
+          SLICE_BYTES,
+          0,
+          nanos -> store.hasRoom(principal),
+          slice -> write(to, slice));
     } catch (IOException e) {
       // The complete blocks remain readable, so the stream survives if its reader resumes.
       LOG.warn("cannot write the rows of a stalled stream: directory={}", directory, e);

@@ -40,13 +40,14 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
     this.clock = clock;
     this.sweepTrigger = new SweepTrigger(config);
     this.allocator = parent.newChildAllocator("results", 0, Long.MAX_VALUE);
-    // Stalled streams may take half of the disk limit, and stored results expire to make room.
+    // Stalled streams may take half of the disk limit, and those of one principal a quarter.
+    // Stored results expire to make room.
     this.overflow =
         new OverflowStore(
             new OverflowStore.Config(
                 config.directory(),
                 config.diskBytesTotal() / 2,
-                config.resultBytesMax(),
+                Math.min(config.resultBytesMax(), config.diskBytesTotal() / 4),
                 config.diskReserveBytes()),
             parent,
             this::recordOverflow);

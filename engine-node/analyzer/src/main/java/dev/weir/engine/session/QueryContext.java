@@ -64,6 +64,17 @@ public record QueryContext(
     return request.origin();
   }
 
+  /** Returns whether no user waits for the query, so that it yields to interactive queries. */
+  public boolean isBackground() {
+    return switch (origin().kind()) {
+      case JOB -> true;
+      case SYSTEM -> !origin().equals(Origin.WEB);
+      case NOTEBOOK, REPORT -> caller().unattended();
+      // The caller of a guest link is unattended too, but a user waits for its charts.
+      case DASHBOARD, CONSOLE, CLI, REST, FLIGHT_SQL -> false;
+    };
+  }
+
   /** Returns the namespace of unqualified table names; never null. */
   public String defaultNamespace() {
     return request.defaultNamespace() == null ? "default" : request.defaultNamespace();

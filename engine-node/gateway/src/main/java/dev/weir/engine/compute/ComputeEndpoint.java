@@ -10,7 +10,6 @@ import dev.weir.contracts.engine.v1.RunEvent;
 import dev.weir.contracts.engine.v1.Task;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.PinnedRelations;
@@ -88,14 +87,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
   @Override
   public void run(Task task, StreamObserver<RunEvent> observer) {
     TaskExecution run = new TaskExecution(task, (ServerCallStreamObserver<RunEvent>) observer);
-    // A query's task has no origin, so only its gateway can defer a background query.
-    tasks.start(
-        task,
-        Origin.Kind.REST,
-        run.canceller,
-        run.events,
-        failure -> RunEvent.newBuilder().setFailure(failure).build(),
-        run::execute);
+    tasks.start(task, run.canceller, run.events, TaskEvents.QUERY, run::execute);
   }
 
   @Override

@@ -37,8 +37,7 @@ final class EventSink implements BatchSink {
 
   @Override
   public int offer(VectorSchemaRoot batch, int from, long waitNanos) throws IOException {
-    return BatchSlices.offer(
-        batch, from, MESSAGE_BYTES, () -> events.awaitReady(waitNanos), this::send);
+    return BatchSlices.offer(batch, from, MESSAGE_BYTES, waitNanos, events::awaitReady, this::send);
   }
 
   private void send(VectorSchemaRoot batch) throws IOException {

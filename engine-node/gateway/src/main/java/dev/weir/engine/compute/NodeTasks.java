@@ -1,13 +1,12 @@
 package dev.weir.engine.compute;
 
 import dev.weir.contracts.config.EngineConfig;
-import dev.weir.contracts.engine.v1.Failure;
 import dev.weir.contracts.engine.v1.Task;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.tracing.TraceSpan;
 import dev.weir.contracts.tracing.Tracing;
+import dev.weir.engine.session.QueueWait;
 import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.ClusterLimits;
 import dev.weir.engine.task.QueryCanceller;
@@ -20,7 +19,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,19 +67,14 @@ final class NodeTasks implements AutoCloseable {
     return timer;
   }
 
-  /**
-   * Runs a task on a thread of its own, or rejects it if the node is draining.
-   *
-   * @param failureEvent creates the final event of a task that failed
-   */
+  /** Runs a task on a thread of its own, or rejects it if the node is draining. */
   <E> void start(
       Task task,
-      Origin.Kind origin,
       QueryCanceller canceller,
       EventStream<E> events,
-      Function<Failure, E> failureEvent,
+      TaskEvents<E> types,
       Work<E> work) {
-    Run<E> run = new Run<>(task, origin, canceller, events, failureEvent);
+    Run<E> run = new Run<>(task, canceller, events, types);
     runs.add(run);
     // Check only after registering the task. A concurrent drain then either waits for this task or
     // has already cleared the flag.
@@ -149,23 +142,17 @@ final class NodeTasks implements AutoCloseable {
   /** The life cycle of one task on this node. */
   private final class Run<E> {
     private final Task task;
-    private final Origin.Kind origin;
     private final QueryCanceller canceller;
     private final EventStream<E> events;
-    private final Function<Failure, E> failureEvent;
+    private final TaskEvents<E> types;
     private volatile boolean closing;
+    private boolean queued;
 
-    Run(
-        Task task,
-        Origin.Kind origin,
-        QueryCanceller canceller,
-        EventStream<E> events,
-        Function<Failure, E> failureEvent) {
+    Run(Task task, QueryCanceller canceller, EventStream<E> events, TaskEvents<E> types) {
       this.task = task;
-      this.origin = origin;
       this.canceller = canceller;
       this.events = events;
-      this.failureEvent = failureEvent;
+      this.types = types;
     }
 
     void stopForClose() {
@@ -191,6 +178,9 @@ final class NodeTasks implements AutoCloseable {
 
     private E execute(Work<E> work) throws Exception {
       try (AdmissionController.Permit permit = admit()) {
+        if (queued) {
+          events.post(types.admitted());
+        }
         return work.execute(permit);
       }
     }
@@ -200,14 +190,20 @@ final class NodeTasks implements AutoCloseable {
       try {
         canceller.enterWait();
         return admission.acquire(
-            new AdmissionController.Request(task.getCaller().getPrincipal(), origin, null),
+            new AdmissionController.Request(
+                task.getCaller().getPrincipal(), task.getBackground(), null),
             () -> deadline - System.nanoTime(),
-            reason -> {});
+            reason -> reportQueued(reason.get()));
       } catch (InterruptedException e) {
         throw new WeirException(ErrorCode.CANCELLED, "the query was interrupted", null, e);
       } finally {
         canceller.leaveWait();
       }
+    }
+
+    private void reportQueued(QueueWait wait) {
+      queued = true;
+      events.post(types.queued().apply(TaskMessages.message(wait)));
     }
 
     private void fail(Throwable e) {
@@ -218,7 +214,9 @@ final class NodeTasks implements AutoCloseable {
       }
       WeirException reason = canceller.reason();
       events.end(
-          failureEvent.apply(TaskMessages.message(reason == null ? toWeirException(e) : reason)));
+          types
+              .failure()
+              .apply(TaskMessages.message(reason == null ? toWeirException(e) : reason)));
     }
 
     private WeirException toWeirException(Throwable e) {

@@ -54,10 +54,9 @@ final class WriteEndpoint extends WriteServiceGrpc.WriteServiceImplBase {
       if (input.hasStart()) {
         tasks.start(
             input.getStart().getTask(),
-            WriteMessages.origin(input.getStart()),
             canceller,
             events,
-            failure -> WriteEvent.newBuilder().setFailure(failure).build(),
+            TaskEvents.WRITE,
             slot -> execute(input.getStart()));
       } else if (input.hasResponse()) {
         link.receive(input.getResponse());

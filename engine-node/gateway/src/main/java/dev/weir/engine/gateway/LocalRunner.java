@@ -2,6 +2,7 @@ package dev.weir.engine.gateway;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.tracing.Tracing;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.execution.duckdb.ArrowExecution;
 import dev.weir.engine.execution.duckdb.DuckSession;
@@ -16,6 +17,9 @@ import dev.weir.engine.task.RunTotals;
 import dev.weir.engine.task.StatementRunner;
 import dev.weir.engine.task.StatementTask;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +41,10 @@ public final class LocalRunner implements StatementRunner {
   private final BufferAllocator allocator;
   private final Explainer explainer;
 
+  /** Bounded by admission control, because each thread runs an admitted query. */
+  private final ExecutorService platformThreads =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("query-run-", 0).factory());
+
   /**
    * Creates the runner.
    *
@@ -53,6 +61,32 @@ public final class LocalRunner implements StatementRunner {
 
   @Override
   public void run(StatementTask task, Watcher watcher, BatchSink sink) throws IOException {
+    if (!Thread.currentThread().isVirtual()) {
+      runAttempts(task, watcher, sink);
+      return;
+    }
+    // A native call pins its carrier thread, so a few heavy queries would block all HTTP requests.
+    CompletableFuture<@Nullable Throwable> outcome = new CompletableFuture<>();
+    platformThreads.execute(
+        Tracing.wrap(
+            () -> {
+              try {
+                runAttempts(task, watcher, sink);
+                outcome.complete(null);
+              } catch (Throwable e) {
+                outcome.complete(e);
+              }
+            }));
+    switch (outcome.join()) {
+      case null -> {}
+      case IOException e -> throw e;
+      case RuntimeException e -> throw e;
+      case Error e -> throw e;
+      case Throwable e -> throw new IllegalStateException(e);
+    }
+  }
+
+  private void runAttempts(StatementTask task, Watcher watcher, BatchSink sink) throws IOException {
     RestartableSink restartable = new RestartableSink(sink);
     Source next = run(task, watcher, restartable, Source.HOT_TIER);
     while (next != null) {
@@ -130,5 +164,7 @@ public final class LocalRunner implements StatementRunner {
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    platformThreads.shutdown();
+  }
 }

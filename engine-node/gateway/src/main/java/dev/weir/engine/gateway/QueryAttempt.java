@@ -13,11 +13,10 @@ import java.util.function.DoubleSupplier;
 
 /** One attempt to run a query, which records its statistics. Used once, by one thread. */
 final class QueryAttempt extends MeteringWatcher {
-  /** A node reports nothing until it has planned the query, so either cause may apply. */
   private static final QueueWait ON_NODE =
       new QueueWait(
-          "its compute node, which needs a free slot and the query's data files",
-          "Try again when the cluster is less busy, read less data, or increase the statement timeout.");
+          "its compute node to plan it and fetch its data files",
+          "Read less data, or increase the statement timeout.");
 
   private final TrackedQuery query;
   private final StatementRunner runner;
@@ -65,6 +64,11 @@ final class QueryAttempt extends MeteringWatcher {
   @Override
   public void dispatched() {
     query.waitFor(() -> ON_NODE);
+  }
+
+  @Override
+  public void queuedOnNode(QueueWait wait) {
+    query.waitFor(() -> wait);
   }
 
   @Override

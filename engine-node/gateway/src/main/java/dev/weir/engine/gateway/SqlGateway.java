@@ -13,7 +13,6 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TableUseLog;
 import dev.weir.contracts.task.PeriodicTask;
-import dev.weir.contracts.tracing.Tracing;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.parse.StatementParser;
@@ -30,9 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +39,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SqlGateway implements EngineGateway, AutoCloseable {
   private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
-  private static final long IDLE_THREAD_SECONDS = 30;
   private static final long CLOSE_SECONDS = 5;
 
   private final QueryExecution execution;
@@ -54,7 +49,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   private final GatewayInspector inspector;
   private final PeriodicTask progress;
   private final ScheduledThreadPoolExecutor timer;
-  private final ThreadPoolExecutor workers;
+  private final QueryThreads workers;
 
   /**
    * Starts a node's gateway.
@@ -98,16 +93,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
             execution, registry, statements, clusters.definitions(), finished, metrics, timer);
     this.inspector = new GatewayInspector(clusters, registry);
     metrics.watch(inspector::demand);
-    // One thread per running or queued query. The executor has no queue, so that all queuing
-    // happens in admission control, which is fair.
-    this.workers =
-        new ThreadPoolExecutor(
-            0,
-            clusters.threadsMax(),
-            IDLE_THREAD_SECONDS,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            Thread.ofPlatform().daemon().name("query-", 0).factory());
+    this.workers = new QueryThreads(clusters::threadsMax);
     this.progress =
         PeriodicTask.every("query-progress", PROGRESS_INTERVAL, this::publishProgress)
             .on(timer)
@@ -123,8 +109,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   public QueryHandle submit(QueryRequest request) {
     TrackedQuery query = lifecycle.track(request);
     try {
-      workers.setMaximumPoolSize(clusters.threadsMax());
-      workers.execute(Tracing.wrap(() -> lifecycle.execute(query, null)));
+      workers.execute(request.caller().principal(), () -> lifecycle.execute(query, null));
       return query;
     } catch (RejectedExecutionException e) {
       WeirException full =
@@ -274,7 +259,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     abortRunning();
     workers.shutdown();
     try {
-      boolean ignored = workers.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+      boolean ignored = workers.awaitTermination(Duration.ofSeconds(CLOSE_SECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -3,13 +3,13 @@ package dev.weir.engine.task;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Origin;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.QueueWait;
+import dev.weir.engine.task.SlotShares.Capacity;
+import dev.weir.engine.task.SlotShares.Holder;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -23,23 +23,26 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admission control: limits the number of running and queued queries. A freed slot goes to an
- * interactive query before background work, and then to the principal that holds the fewest slots,
- * round-robin among equals. A query waits for an identical running query even if a slot is free,
- * because it can then use the cached result. Thread-safe.
+ * Admission control: limits the running queries by {@link SlotShares} and the queued queries by a
+ * {@link SharedLimit}. A freed slot goes to an interactive query before background work, and then
+ * to the principal that holds the fewest slots, round-robin among equals. A query waits for an
+ * identical running query even if a slot is free, because it can then use the cached result.
+ * Thread-safe.
  */
 public final class AdmissionController {
   /** The number of interactive queries in a row that may be admitted ahead of background work. */
   private static final int OVERTAKES_MAX = 3;
 
+  /** No event marks the time at which a principal regains all slots, so waiters poll for it. */
+  private static final long RECHECK_NANOS = Duration.ofSeconds(1).toNanos();
+
   private final Supplier<ClusterLimits> limits;
   private final IntSupplier nodes;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Map<String, Deque<Waiter>> waiting = new LinkedHashMap<>();
+  private final Map<Holder, Deque<Waiter>> waiting = new LinkedHashMap<>();
   private final Set<Object> runningKeys = new HashSet<>();
-  private final Map<String, Integer> slotsHeld = new HashMap<>();
+  private final SlotShares shares = new SlotShares();
   private int overtakes;
-  private int running;
   private int queued;
   private long idleSinceNanos = System.nanoTime();
   private boolean used;
@@ -59,20 +62,17 @@ public final class AdmissionController {
   /**
    * A request for a slot.
    *
-   * @param origin decides whether the statement is background work
+   * @param background whether no user waits for the statement
    * @param resultKey key shared by identical queries, so that only one of them runs at a time; null
    *     for none
    */
-  public record Request(String principal, Origin.Kind origin, @Nullable Object resultKey) {
+  public record Request(String principal, boolean background, @Nullable Object resultKey) {
     public static Request of(QueryContext context, @Nullable Object resultKey) {
-      return new Request(context.caller().principal(), context.origin().kind(), resultKey);
+      return new Request(context.caller().principal(), context.isBackground(), resultKey);
     }
 
-    private boolean isBackground() {
-      return switch (origin) {
-        case JOB, REPORT, SYSTEM -> true;
-        case DASHBOARD, NOTEBOOK, CONSOLE, CLI, REST, FLIGHT_SQL -> false;
-      };
+    private Holder holder() {
+      return new Holder(principal, background);
     }
   }
 
@@ -109,8 +109,9 @@ public final class AdmissionController {
     return () -> limits;
   }
 
-  private int runningMax() {
-    return limits.get().concurrentQueriesMax() * nodes.getAsInt();
+  private Capacity capacity() {
+    int count = nodes.getAsInt();
+    return new Capacity(limits.get().concurrentQueriesMax() * count, count);
   }
 
   /** Admits queued queries after a change of capacity. */
@@ -126,7 +127,7 @@ public final class AdmissionController {
   /** Waits for a slot for an interactive query whose wait is not reported. */
   public Permit acquire(String principal, @Nullable Object resultKey, LongSupplier nanosLeft)
       throws InterruptedException {
-    return acquire(new Request(principal, Origin.Kind.REST, resultKey), nanosLeft, reason -> {});
+    return acquire(new Request(principal, false, resultKey), nanosLeft, reason -> {});
   }
 
   /**
@@ -146,10 +147,13 @@ public final class AdmissionController {
     try {
       used = true;
       ClusterLimits cluster = limits.get();
-      boolean full = queued >= cluster.queueMax();
-      // Admitting immediately does not jump the queue: while a slot is free, queries are queued
-      // only to wait for an identical running query.
-      if (running < runningMax() && (full || !isDuplicateRunning(request))) {
+      Holder holder = request.holder();
+      // Afterwards no queued query can use a free slot, so admitting this one jumps no queue.
+      admitWaiting();
+      Deque<Waiter> own = waiting.get(holder);
+      boolean full = !SharedLimit.admits(cluster.queueMax(), queued, own == null ? 0 : own.size());
+      if (shares.admits(holder, capacity(), System.nanoTime())
+          && (full || !isDuplicateRunning(request))) {
         return admit(request);
       }
       if (full) {
@@ -173,16 +177,15 @@ public final class AdmissionController {
 
   /** Counts a query as running and returns its permit. The caller must hold the lock. */
   private Permit admit(Request request) {
-    running++;
-    slotsHeld.merge(request.principal(), 1, Integer::sum);
+    shares.take(request.holder(), System.nanoTime());
     Object resultKey = request.resultKey();
     boolean first = resultKey != null && runningKeys.add(resultKey);
-    return new SlotPermit(request.principal(), first ? resultKey : null);
+    return new SlotPermit(request.holder(), first ? resultKey : null);
   }
 
   private Permit await(Waiter waiter, LongSupplier nanosLeft) throws InterruptedException {
-    String principal = waiter.request.principal();
-    waiting.computeIfAbsent(principal, key -> new ArrayDeque<>()).add(waiter);
+    Holder holder = waiter.request.holder();
+    waiting.computeIfAbsent(holder, key -> new ArrayDeque<>()).add(waiter);
     queued++;
     try {
       while (waiter.permit == null) {
@@ -190,7 +193,11 @@ public final class AdmissionController {
         if (nanos <= 0) {
           throw explain(waiter.request).deadlineExceeded();
         }
-        long ignored = waiter.admitted.awaitNanos(nanos);
+        if (waiter.admitted.awaitNanos(Math.min(nanos, RECHECK_NANOS)) <= 0
+            && waiter.permit == null
+            && shares.running() < capacity().slots()) {
+          admitWaiting();
+        }
       }
       return waiter.permit;
     } catch (InterruptedException e) {
@@ -201,7 +208,7 @@ public final class AdmissionController {
     } finally {
       if (waiter.permit == null) {
         queued--;
-        removeWaiter(principal, waiter);
+        removeWaiter(holder, waiter);
         noteIdle();
       }
     }
@@ -212,7 +219,7 @@ public final class AdmissionController {
    * must hold the lock.
    */
   private void noteIdle() {
-    if (running + queued == 0) {
+    if (shares.running() + queued == 0) {
       idleSinceNanos = System.nanoTime();
     }
   }
@@ -220,7 +227,8 @@ public final class AdmissionController {
   private QueueWait explain(Request request) {
     lock.lock();
     try {
-      int slots = runningMax();
+      Capacity capacity = capacity();
+      int slots = capacity.slots();
       ClusterLimits cluster = limits.get();
       if (slots == 0) {
         return new QueueWait(
@@ -233,6 +241,12 @@ public final class AdmissionController {
             "the result of an identical running query",
             "Try again when that query has finished, or increase the statement timeout.");
       }
+      if (shares.running() < slots
+          && shares.isCapped(request.holder(), capacity, System.nanoTime())) {
+        return new QueueWait(
+            "a free slot; a user gets half of the cluster's " + slots + " while others are active",
+            "Run fewer statements at a time, or increase the statement timeout.");
+      }
       return new QueueWait(
           "a free slot; the cluster's concurrency limit is " + slots,
           "Try again when the cluster is less busy, or "
@@ -244,16 +258,16 @@ public final class AdmissionController {
     }
   }
 
-  private void removeWaiter(String principal, Waiter waiter) {
-    Deque<Waiter> principalQueue = waiting.get(principal);
-    if (principalQueue != null && principalQueue.remove(waiter) && principalQueue.isEmpty()) {
-      waiting.remove(principal);
+  private void removeWaiter(Holder holder, Waiter waiter) {
+    Deque<Waiter> own = waiting.get(holder);
+    if (own != null && own.remove(waiter) && own.isEmpty()) {
+      waiting.remove(holder);
     }
   }
 
   /** Assigns free slots to eligible queued queries. The caller must hold the lock. */
   private void admitWaiting() {
-    while (queued > 0 && running < runningMax()) {
+    while (queued > 0) {
       Waiter interactive = next(false);
       Waiter background = next(true);
       boolean overtake = interactive != null && background != null && overtakes < OVERTAKES_MAX;
@@ -261,12 +275,14 @@ public final class AdmissionController {
       if (waiter == null) {
         return;
       }
-      overtakes = overtake ? overtakes + 1 : 0;
-      String principal = waiter.request.principal();
-      Deque<Waiter> principalQueue = waiting.remove(principal);
-      principalQueue.remove(waiter);
-      if (!principalQueue.isEmpty()) {
-        waiting.put(principal, principalQueue);
+      if (background != null) {
+        overtakes = overtake ? overtakes + 1 : 0;
+      }
+      Holder holder = waiter.request.holder();
+      Deque<Waiter> own = waiting.remove(holder);
+      own.remove(waiter);
+      if (!own.isEmpty()) {
+        waiting.put(holder, own);
       }
       queued--;
       waiter.permit = admit(waiter.request);
@@ -274,35 +290,51 @@ public final class AdmissionController {
     }
   }
 
-  /** Returns the oldest eligible query of the first principal that holds the fewest slots. */
+  /** Returns the oldest query of the first holder with the fewest slots that may start one. */
   private @Nullable Waiter next(boolean background) {
+    Capacity capacity = capacity();
+    long now = System.nanoTime();
     Waiter next = null;
     int fewest = Integer.MAX_VALUE;
-    for (Map.Entry<String, Deque<Waiter>> principalQueue : waiting.entrySet()) {
-      int held = slotsHeld.getOrDefault(principalQueue.getKey(), 0);
-      Waiter oldest = held < fewest ? oldestEligible(principalQueue.getValue(), background) : null;
-      if (oldest != null) {
-        next = oldest;
-        fewest = held;
+    for (Map.Entry<Holder, Deque<Waiter>> own : waiting.entrySet()) {
+      Holder holder = own.getKey();
+      int held = shares.heldBy(holder);
+      if (holder.background() == background
+          && held < fewest
+          && shares.admits(holder, capacity, now)) {
+        Waiter oldest = oldestEligible(own.getValue());
+        if (oldest != null) {
+          next = oldest;
+          fewest = held;
+        }
       }
     }
     return next;
   }
 
-  private @Nullable Waiter oldestEligible(Deque<Waiter> principalQueue, boolean background) {
-    for (Waiter waiter : principalQueue) {
-      if (waiter.request.isBackground() == background && !isDuplicateRunning(waiter.request)) {
+  private @Nullable Waiter oldestEligible(Deque<Waiter> own) {
+    for (Waiter waiter : own) {
+      if (!isDuplicateRunning(waiter.request)) {
         return waiter;
       }
     }
     return null;
   }
 
+  /** Returns whether a queued query would benefit from a slot that {@code owner} releases. */
+  private boolean isAwaited(Holder owner) {
+    Capacity capacity = capacity();
+    long now = System.nanoTime();
+    return waiting.entrySet().stream()
+        .filter(own -> own.getKey().equals(owner) || !shares.isCapped(own.getKey(), capacity, now))
+        .anyMatch(own -> oldestEligible(own.getValue()) != null);
+  }
+
   /** Returns the number of running queries. */
   public int running() {
     lock.lock();
     try {
-      return running;
+      return shares.running();
     } finally {
       lock.unlock();
     }
@@ -322,7 +354,7 @@ public final class AdmissionController {
   public Duration idle() {
     lock.lock();
     try {
-      return running + queued > 0
+      return shares.running() + queued > 0
           ? Duration.ZERO
           : Duration.ofNanos(System.nanoTime() - idleSinceNanos);
     } finally {
@@ -341,25 +373,25 @@ public final class AdmissionController {
   }
 
   private final class SlotPermit implements Permit {
-    private final String principal;
+    private final Holder holder;
     private final @Nullable Object resultKey;
     private boolean closed;
 
-    SlotPermit(String principal, @Nullable Object resultKey) {
-      this.principal = principal;
+    SlotPermit(Holder holder, @Nullable Object resultKey) {
+      this.holder = holder;
       this.resultKey = resultKey;
     }
 
     @Override
     public String principal() {
-      return principal;
+      return holder.principal();
     }
 
     @Override
     public boolean isContended() {
       lock.lock();
       try {
-        return !closed && (next(false) != null || next(true) != null);
+        return !closed && isAwaited(holder);
       } finally {
         lock.unlock();
       }
@@ -371,8 +403,7 @@ public final class AdmissionController {
       try {
         if (!closed) {
           closed = true;
-          running--;
-          slotsHeld.computeIfPresent(principal, (key, held) -> held == 1 ? null : held - 1);
+          shares.release(holder);
           if (resultKey != null) {
             runningKeys.remove(resultKey);
           }

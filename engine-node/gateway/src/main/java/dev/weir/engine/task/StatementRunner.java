@@ -7,6 +7,7 @@ import dev.weir.engine.command.WriteOutcome;
 import dev.weir.engine.command.WriteScheduler;
 import dev.weir.engine.command.WriteTask;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.session.QueueWait;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +24,11 @@ public interface StatementRunner extends AutoCloseable {
     /** Returns the handle with which any thread can stop the execution. */
     QueryCanceller canceller();
 
-    /** Called when the query is sent to a compute node, whose slots all gateways share. */
+    /** Called when the query is sent to a compute node, and again if it had to wait there. */
     default void dispatched() {}
+
+    /** Called if the query waits for a slot of its compute node, which all gateways share. */
+    default void queuedOnNode(QueueWait wait) {}
 
     /**
      * Called when planning is complete and execution begins.

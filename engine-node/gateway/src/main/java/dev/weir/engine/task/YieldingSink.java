@@ -7,23 +7,24 @@ import dev.weir.engine.result.OverflowQueue;
 import dev.weir.engine.result.OverflowStore;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sink that keeps a stalled reader from holding a slot for which another query waits. While both
- * conditions hold, the rows go to disk, so that the query can finish and free its slot. Otherwise
- * the reader applies backpressure. Not thread-safe.
+ * A sink that keeps a stalled or slow reader from holding a slot for which another query waits.
+ * While both conditions hold, the rows go to disk, so that the query can finish and free its slot.
+ * Otherwise the reader applies backpressure. Not thread-safe.
  */
 public final class YieldingSink implements BatchSink, AutoCloseable {
 
   /**
-   * The durations for which a reader may accept no rows while another query waits for its slot.
+   * The durations for which a reader may delay its query while another query waits for the slot.
    *
    * @param poll the interval at which a blocked query checks the queue and its cancellation
-   * @param spool the duration after which rows go to disk
-   * @param fail the duration after which the query fails if the rows do not fit there
+   * @param spool the total time spent on the reader after which rows go to disk
+   * @param fail the time without progress after which the query fails if the rows do not fit there
    */
   record Timing(Duration poll, Duration spool, Duration fail) {
     static final Timing DEFAULT =
@@ -39,6 +40,9 @@ public final class YieldingSink implements BatchSink, AutoCloseable {
 
   /** The number of rows of the oldest batch on disk that the reader has accepted. */
   private int headRowsSent;
+
+  /** The total time that the query has spent on passing rows to the reader. */
+  private long readerNanos;
 
   private boolean stalled;
   private long stalledSinceNanos;
@@ -73,13 +77,14 @@ public final class YieldingSink implements BatchSink, AutoCloseable {
   @Override
   public void batch(VectorSchemaRoot batch) throws IOException {
     int rows = batch.getRowCount();
-    int next = sendOverflow(timing.spool()) ? send(batch, 0, timing.spool()) : 0;
+    int next = sendOverflow(this::mustSpool) ? send(batch, 0, this::mustSpool) : 0;
     if (next < rows) {
       overflow = overflow == null ? store.open(slot.principal()) : overflow;
       next = overflow == null ? next : overflow.offer(batch, next);
     }
     // Without room on disk, only the reader can make progress.
-    if (next < rows && (!sendOverflow(timing.fail()) || send(batch, next, timing.fail()) < rows)) {
+    if (next < rows
+        && (!sendOverflow(this::mustFail) || send(batch, next, this::mustFail) < rows)) {
       throw cannotYield();
     }
   }
@@ -95,19 +100,18 @@ public final class YieldingSink implements BatchSink, AutoCloseable {
   /** Frees the slot and then sends the rows that are on disk. Call it after the query succeeded. */
   public void finish() throws IOException {
     slot.close();
-    // No query waits for a freed slot, so this sends all rows.
-    boolean unused = sendOverflow(Duration.ZERO);
+    boolean unused = sendOverflow(() -> false);
     if (endPending) {
       sink.end();
     }
   }
 
   /** Sends the rows that are on disk, like {@link #send}, and returns whether none remain. */
-  private boolean sendOverflow(Duration stallMax) throws IOException {
+  private boolean sendOverflow(BooleanSupplier mustYield) throws IOException {
     while (overflow != null && !overflow.isEmpty()) {
       checkCancelled();
       VectorSchemaRoot head = overflow.element();
-      headRowsSent = send(head, headRowsSent, stallMax);
+      headRowsSent = send(head, headRowsSent, mustYield);
       if (headRowsSent < head.getRowCount()) {
         return false;
       }
@@ -119,15 +123,17 @@ public final class YieldingSink implements BatchSink, AutoCloseable {
   }
 
   /**
-   * Sends rows until the batch ends, or the reader has stalled for {@code stallMax} and another
-   * query waits. Returns the index of the first row that was not sent.
+   * Sends rows until the batch ends, or the reader is not ready and {@code mustYield} holds.
+   * Returns the index of the first row that was not sent.
    */
-  private int send(VectorSchemaRoot batch, int from, Duration stallMax) throws IOException {
+  private int send(VectorSchemaRoot batch, int from, BooleanSupplier mustYield) throws IOException {
     int next = from;
     do {
-      long waitNanos = mustYield(stallMax) ? 0 : timing.poll().toNanos();
+      long waitNanos = mustYield.getAsBoolean() ? 0 : timing.poll().toNanos();
       int before = next;
+      long start = System.nanoTime();
       next = sink.offer(batch, before, waitNanos);
+      readerNanos += System.nanoTime() - start;
       if (next == batch.getRowCount()) {
         stalled = false;
         return next;
@@ -135,15 +141,19 @@ public final class YieldingSink implements BatchSink, AutoCloseable {
       checkCancelled();
       if (next > before || !stalled) {
         stalled = true;
-        stalledSinceNanos = System.nanoTime() - waitNanos;
+        stalledSinceNanos = start;
       }
-    } while (!mustYield(stallMax));
+    } while (!mustYield.getAsBoolean());
     return next;
   }
 
-  private boolean mustYield(Duration stallMax) {
+  private boolean mustSpool() {
+    return readerNanos >= timing.spool().toNanos() && slot.isContended();
+  }
+
+  private boolean mustFail() {
     return stalled
-        && System.nanoTime() - stalledSinceNanos >= stallMax.toNanos()
+        && System.nanoTime() - stalledSinceNanos >= timing.fail().toNanos()
         && slot.isContended();
   }
 

@@ -7,12 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.types.Types;
@@ -116,6 +120,9 @@ class FaultsIT {
       assertThatThrownBy(() -> node.gateway().submit(TestingEngine.request("SELECT 2")))
           .isInstanceOfSatisfying(
               WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.QUEUE_FULL));
+      Caller bob = new Caller(TestingEngine.ADA.tenant(), "bob", "Bob", List.of(), false);
+      QueryRequest ofBob = QueryRequest.of(bob, "SELECT 3", Origin.of(Origin.Kind.CONSOLE));
+      assertThat(node.gateway().submit(ofBob).await().error()).isNull();
       node.commands().release();
       assertThat(first.await().state()).isEqualTo(QueryState.SUCCEEDED);
       assertThat(second.await().state()).isEqualTo(QueryState.SUCCEEDED);

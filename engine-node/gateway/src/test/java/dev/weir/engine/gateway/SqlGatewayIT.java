@@ -33,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.arrow.vector.VectorSchemaRoot;
@@ -523,6 +525,41 @@ class SqlGatewayIT {
   }
 
   @Test
+  void shouldNotPinTheCarriersOfVirtualThreads() throws Exception {
+    // Given as many endless queries on virtual threads as there are carriers on a small machine
+    int count = Math.min(3, Runtime.getRuntime().availableProcessors());
+    List<QueryHandle> queries = new CopyOnWriteArrayList<>();
+    BatchSink unread =
+        new BatchSink() {
+          @Override
+          public void start(Schema schema) {}
+
+          @Override
+          public void batch(VectorSchemaRoot batch) {}
+        };
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      try {
+        for (int i = 0; i < count; i++) {
+          var unused =
+              threads.submit(
+                  () ->
+                      node.gateway().stream(request(ENDLESS).withoutCache(), unread, queries::add));
+        }
+        while (queries.stream().filter(q -> q.status().state() == QueryState.RUNNING).count()
+            < count) {
+          Thread.sleep(5);
+        }
+
+        // When / Then
+        assertThat(threads.submit(() -> json(node.run("SELECT 6 * 7"))).get(20, TimeUnit.SECONDS))
+            .isEqualTo("[[42]]");
+      } finally {
+        queries.forEach(QueryHandle::cancel);
+      }
+    }
+  }
+
+  @Test
   void shouldRunDuplicateWhenOriginalIsCancelled() throws Exception {
     QueryHandle first = node.gateway().submit(request(ENDLESS));
     QueryHandle second = node.gateway().submit(request(ENDLESS));
@@ -533,8 +570,11 @@ class SqlGatewayIT {
     QueryHandle running = first.status().state() == QueryState.RUNNING ? first : second;
     QueryHandle waiting = running == first ? second : first;
     assertThat(waiting.status().state()).isNotEqualTo(QueryState.RUNNING);
-    assertThatThrownBy(() -> node.run(request(ENDLESS).withTimeoutMillis(1_000)))
-        .hasMessageEndingWith("waited for the result of an identical running query");
+    while (waiting.status().warnings().isEmpty()) {
+      Thread.sleep(5);
+    }
+    assertThat(waiting.status().warnings())
+        .containsExactly("The query is waiting for the result of an identical running query.");
     running.cancel();
     assertThat(running.await().state()).isEqualTo(QueryState.CANCELLED);
     while (waiting.status().state() != QueryState.RUNNING) {

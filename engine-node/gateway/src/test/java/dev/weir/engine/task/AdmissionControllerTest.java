@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.Origin;
 import dev.weir.engine.task.AdmissionController.Request;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -27,35 +27,14 @@ class AdmissionControllerTest {
 
   @Test
   void shouldAdmitPrincipalsRoundRobin() throws Exception {
-    // Given a single occupied slot, and one principal that queues three queries before another
-    // queues one
+    Request ada = new Request("ada", false, null);
+    Request bob = new Request("bob", false, null);
     AdmissionController admission = new AdmissionController(1, 10);
-    AdmissionController.Permit taken = admission.acquire("ada", null, () -> LONG_NANOS);
-    BlockingQueue<String> admitted = new LinkedBlockingQueue<>();
-    List<Thread> threads = new ArrayList<>();
-    for (String principal : List.of("ada", "ada", "ada", "bob")) {
-      int waiting = admission.queued();
-      threads.add(
-          Thread.startVirtualThread(
-              () -> {
-                try (AdmissionController.Permit permit =
-                    admission.acquire(principal, null, () -> LONG_NANOS)) {
-                  admitted.add(principal);
-                } catch (InterruptedException e) {
-                  Thread.currentThread().interrupt();
-                }
-              }));
-      while (admission.queued() == waiting) {
-        Thread.onSpinWait();
-      }
+
+    try (AdmissionController.Permit kept = admission.acquire("sam", null, () -> LONG_NANOS)) {
+      assertThat(admissionOrder(admission, ada, ada, ada, bob)).containsExactly(ada, bob, ada, ada);
     }
-    // When
-    taken.close();
-    for (Thread thread : threads) {
-      thread.join();
-    }
-    // Then
-    assertThat(admitted).containsExactly("ada", "bob", "ada", "ada");
+
     assertThat(admission.running()).isZero();
     assertThat(admission.queued()).isZero();
   }
@@ -63,27 +42,70 @@ class AdmissionControllerTest {
   @Test
   void shouldGiveAFreedSlotToThePrincipalThatHoldsTheFewest() throws Exception {
     AdmissionController admission = new AdmissionController(2, 10);
-    try (AdmissionController.Permit kept = admission.acquire("ada", null, () -> LONG_NANOS)) {
-      Request ada = new Request("ada", Origin.Kind.CONSOLE, null);
-      Request bob = new Request("bob", Origin.Kind.CONSOLE, null);
+    AdmissionController.Permit first = admission.acquire("ada", null, () -> LONG_NANOS);
+    AdmissionController.Permit second = admission.acquire("ada", null, () -> LONG_NANOS);
+    AdmissionController.Permit burst = admission.acquire("eve", null, () -> LONG_NANOS);
+    Future<AdmissionController.Permit> ada = enqueue(admission, new Request("ada", false, null));
+    Future<AdmissionController.Permit> bob = enqueue(admission, new Request("bob", false, null));
 
-      assertThat(admissionOrder(admission, ada, bob, bob)).containsExactly(bob, bob, ada);
-    }
+    burst.close();
+    AdmissionController.Permit ofBob = bob.get();
+    first.close();
+
+    // Bob's query has moved to a regular slot, which frees the burst slot again.
+    assertThat(admission.queued()).isEqualTo(1);
+    admission.acquire("eve", null, () -> 0).close();
+    ofBob.close();
+    ada.get().close();
+    second.close();
   }
 
   @Test
   void shouldPreferInteractiveQueriesWithoutStarvingBackgroundWork() throws Exception {
-    Request job = new Request("ada", Origin.Kind.JOB, null);
-    Request refresh = new Request("ada", Origin.Kind.SYSTEM, null);
-    Request chart = new Request("ada", Origin.Kind.DASHBOARD, null);
+    Request job = new Request("ada", true, null);
+    Request chart = new Request("ada", false, null);
+    AtomicInteger nodes = new AtomicInteger();
+    AdmissionController admission = new AdmissionController(() -> limits(1, 10), nodes::get);
+    List<Future<AdmissionController.Permit>> jobs =
+        List.of(enqueue(admission, job), enqueue(admission, job));
+    List<Future<AdmissionController.Permit>> charts = new ArrayList<>();
+    for (int i = 0; i < 5; i++) {
+      charts.add(enqueue(admission, chart));
+    }
 
-    assertThat(
-            admissionOrder(
-                new AdmissionController(1, 10), job, refresh, chart, chart, chart, chart))
-        .containsExactly(chart, chart, chart, job, chart, refresh);
+    nodes.set(1);
+    admission.capacityChanged();
+
+    for (int i = 0; i < 3; i++) {
+      assertThat(admission.running()).isEqualTo(1);
+      charts.get(i).get().close();
+    }
+    // The fourth slot goes to a job, beside which the charts continue in the burst slot.
+    try (AdmissionController.Permit running = jobs.getFirst().get()) {
+      charts.get(3).get().close();
+      charts.get(4).get().close();
+      assertThat(admission.queued()).isEqualTo(1);
+    }
+    jobs.getLast().get().close();
   }
 
-  /** Queues the requests behind the last free slot, and then frees that slot. */
+  private static ClusterLimits limits(int runningMax, int queuedMax) {
+    return new ClusterLimits("small", null, new EngineConfig.Admission(runningMax, queuedMax, 0));
+  }
+
+  /** Returns when the request is queued. */
+  private static Future<AdmissionController.Permit> enqueue(
+      AdmissionController admission, Request request) throws InterruptedException {
+    CountDownLatch queued = new CountDownLatch(1);
+    FutureTask<AdmissionController.Permit> permit =
+        new FutureTask<>(
+            () -> admission.acquire(request, () -> LONG_NANOS, reason -> queued.countDown()));
+    Thread.startVirtualThread(permit);
+    queued.await();
+    return permit;
+  }
+
+  /** Queues the requests behind the burst slot, and then frees that slot. */
   private static List<Request> admissionOrder(AdmissionController admission, Request... requests)
       throws InterruptedException {
     BlockingQueue<Request> admitted = new LinkedBlockingQueue<>();
@@ -109,19 +131,41 @@ class AdmissionControllerTest {
   void shouldRejectWhenQueueIsFullAndTimeOutAtDeadline() throws Exception {
     AdmissionController admission = new AdmissionController(1, 0);
     try (AdmissionController.Permit taken = admission.acquire("ada", null, () -> LONG_NANOS)) {
-      assertThatThrownBy(() -> admission.acquire("bob", null, () -> LONG_NANOS))
-          .isInstanceOfSatisfying(
-              WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.QUEUE_FULL));
+      assertFails(admission, "ada", ErrorCode.QUEUE_FULL);
     }
     AdmissionController patient = new AdmissionController(1, 1);
     try (AdmissionController.Permit taken = patient.acquire("ada", null, () -> LONG_NANOS)) {
-      assertThatThrownBy(() -> patient.acquire("bob", null, () -> 0))
-          .isInstanceOfSatisfying(
-              WeirException.class,
-              e -> assertThat(e.code()).isEqualTo(ErrorCode.DEADLINE_EXCEEDED));
+      assertFails(patient, "ada", ErrorCode.DEADLINE_EXCEEDED);
     }
     assertThat(patient.queued()).isZero();
     assertThat(patient.running()).isZero();
+  }
+
+  @Test
+  void shouldQueueAnotherPrincipalBehindAFullQueueUpToTheReserve() throws Exception {
+    AtomicInteger nodes = new AtomicInteger();
+    AdmissionController admission = new AdmissionController(() -> limits(10, 4), nodes::get);
+    List<Future<AdmissionController.Permit>> queued = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      queued.add(enqueue(admission, new Request("ada", false, null)));
+    }
+    assertFails(admission, "ada", ErrorCode.QUEUE_FULL);
+
+    queued.add(enqueue(admission, new Request("bob", false, null)));
+    assertFails(admission, "bob", ErrorCode.QUEUE_FULL);
+    queued.add(enqueue(admission, new Request("eve", false, null)));
+    assertFails(admission, "sam", ErrorCode.QUEUE_FULL);
+
+    nodes.set(1);
+    admission.capacityChanged();
+    for (Future<AdmissionController.Permit> permit : queued) {
+      permit.get().close();
+    }
+  }
+
+  private static void assertFails(AdmissionController admission, String principal, ErrorCode code) {
+    assertThatThrownBy(() -> admission.acquire(principal, null, () -> 0))
+        .isInstanceOfSatisfying(WeirException.class, e -> assertThat(e.code()).isEqualTo(code));
   }
 
   @Test
@@ -195,10 +239,7 @@ class AdmissionControllerTest {
   @Test
   void shouldHoldQueriesUntilThereIsANode() throws Exception {
     AtomicInteger nodes = new AtomicInteger();
-    AdmissionController admission =
-        new AdmissionController(
-            () -> new ClusterLimits("small", null, new EngineConfig.Admission(1, 10, 0)),
-            nodes::get);
+    AdmissionController admission = new AdmissionController(() -> limits(1, 10), nodes::get);
     FutureTask<Boolean> held =
         new FutureTask<>(
             () -> {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -69,6 +70,27 @@ class YieldingSinkTest {
   }
 
   @Test
+  void shouldSpoolForAReaderThatIsSlowButNeverStalls() throws IOException {
+    OverflowStore store = store(1 << 20);
+    YieldingSink.Timing timing =
+        new YieldingSink.Timing(Duration.ZERO, Duration.ofMillis(5), Duration.ofDays(1));
+    try (YieldingSink sink = new YieldingSink(reader, slot, canceller, store, timing)) {
+      // Given a reader that takes some time for each row, but accepts one from every offer
+      reader.quota =
+          () -> {
+            LockSupport.parkNanos(100_000);
+            return 1;
+          };
+
+      produce(sink, 50);
+
+      assertThat(store.bytes()).isPositive();
+      sink.finish();
+    }
+    assertThat(reader.rows).isEqualTo(IntStream.range(0, produced).boxed().toList());
+  }
+
+  @Test
   void shouldFailWhenTheSpoolIsFullAndAnotherQueryWaits() {
     OverflowStore store = store(1_000);
     try (YieldingSink sink = sink(store)) {
@@ -111,6 +133,20 @@ class YieldingSinkTest {
   }
 
   @Test
+  void shouldLeaveRoomForOthersWhenAPrincipalHasFilledItsShare() throws IOException {
+    OverflowStore store = store(1);
+    try (YieldingSink ada = sink(store);
+        OverflowQueue second = store.open("ada");
+        OverflowQueue bob = store.open("bob");
+        VectorSchemaRoot batch = nextBatch()) {
+      produce(ada, 1);
+
+      assertThat(second.offer(batch, 0)).isZero();
+      assertThat(bob.offer(batch, 0)).isEqualTo(BATCH_ROWS);
+    }
+  }
+
+  @Test
   void shouldLimitTheFilesOfEachPrincipal() {
     OverflowStore store = store(1);
     List<OverflowQueue> open = Stream.generate(() -> store.open("ada")).limit(32).toList();
@@ -134,15 +170,19 @@ class YieldingSinkTest {
 
   private void produce(BatchSink sink, int batches) throws IOException {
     for (int i = 0; i < batches; i++) {
-      IntVector values = new IntVector("n", allocator);
-      for (int row = 0; row < BATCH_ROWS; row++) {
-        values.setSafe(row, produced++);
-      }
-      values.setValueCount(BATCH_ROWS);
-      try (VectorSchemaRoot batch = VectorSchemaRoot.of(values)) {
+      try (VectorSchemaRoot batch = nextBatch()) {
         sink.batch(batch);
       }
     }
+  }
+
+  private VectorSchemaRoot nextBatch() {
+    IntVector values = new IntVector("n", allocator);
+    for (int row = 0; row < BATCH_ROWS; row++) {
+      values.setSafe(row, produced++);
+    }
+    values.setValueCount(BATCH_ROWS);
+    return VectorSchemaRoot.of(values);
   }
 
   private static final class TestingSlot implements AdmissionController.Permit {

@@ -23,6 +23,9 @@ public record Origin(Kind kind, @Nullable String name, @Nullable String part) {
    */
   public static final Origin POSTGRES = new Origin(Kind.FLIGHT_SQL, null, "postgres");
 
+  /** The origin of the statements that Weir generates for a page for which a user waits. */
+  public static final Origin WEB = new Origin(Kind.SYSTEM, null, "web");
+
   /** The kinds of origin. */
   public enum Kind {
     DASHBOARD,

@@ -6,6 +6,7 @@ import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.OutputAccess;
@@ -161,6 +162,7 @@ public final class ReportReader {
     OutputAccess access = OutputAccess.PUBLIC;
     try {
       charts.queries().forEach((name, query) -> queries.put(name, gateway.submit(query)));
+      queries.values().forEach(query -> ClientDisconnect.onDisconnect(query::cancel));
       for (Map.Entry<String, QueryHandle> query : queries.entrySet()) {
         QueryStatus status = query.getValue().await();
         QueryRequest request = Objects.requireNonNull(charts.queries().get(query.getKey()));

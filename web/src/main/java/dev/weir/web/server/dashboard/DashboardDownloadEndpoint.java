@@ -7,9 +7,11 @@ import dev.weir.web.ContentServices;
 import dev.weir.web.api.dashboard.DashboardPdfRequest;
 import dev.weir.web.dashboard.DashboardDownloads;
 import dev.weir.web.server.http.Callers;
+import dev.weir.web.server.http.Disconnects;
 import dev.weir.web.server.http.DocumentResponse;
 import dev.weir.web.server.http.HistoryCallers;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -60,11 +62,16 @@ public class DashboardDownloadEndpoint {
       summary = "Downloads all rows of a chart as an Excel file")
   public Response chartWorkbook(
       @Context ContainerRequestContext request,
+      @Context RoutingContext routing,
       @PathParam("slug") String slug,
       @PathParam("chart") String chart,
       @Nullable ChartDataRequest body) {
     return DocumentResponse.of(
-        files.chart(HistoryCallers.of(request, body), slug, chart, ReportFormat.EXCEL, body));
+        Disconnects.cancelling(
+            routing,
+            () ->
+                files.chart(
+                    HistoryCallers.of(request, body), slug, chart, ReportFormat.EXCEL, body)));
   }
 
   /** Downloads all rows of a chart with the request's filters, as CSV. */
@@ -75,11 +82,16 @@ public class DashboardDownloadEndpoint {
       summary = "Downloads all rows of a chart as a CSV file")
   public Response chartCsv(
       @Context ContainerRequestContext request,
+      @Context RoutingContext routing,
       @PathParam("slug") String slug,
       @PathParam("chart") String chart,
       @Nullable ChartDataRequest body) {
     return DocumentResponse.of(
-        files.chart(HistoryCallers.of(request, body), slug, chart, ReportFormat.CSV, body));
+        Disconnects.cancelling(
+            routing,
+            () ->
+                files.chart(
+                    HistoryCallers.of(request, body), slug, chart, ReportFormat.CSV, body)));
   }
 
   /** Downloads all rows of a drill-down as an Excel file. */
@@ -90,11 +102,14 @@ public class DashboardDownloadEndpoint {
       summary = "Downloads all rows of a drill-down as an Excel file")
   public Response drillWorkbook(
       @Context ContainerRequestContext request,
+      @Context RoutingContext routing,
       @PathParam("slug") String slug,
       @PathParam("chart") String chart,
       @Nullable DrillRequest body) {
     return DocumentResponse.of(
-        files.drill(Callers.of(request), slug, chart, ReportFormat.EXCEL, body));
+        Disconnects.cancelling(
+            routing,
+            () -> files.drill(Callers.of(request), slug, chart, ReportFormat.EXCEL, body)));
   }
 
   /** Downloads all rows of a drill-down as a CSV file. */
@@ -105,11 +120,13 @@ public class DashboardDownloadEndpoint {
       summary = "Downloads all rows of a drill-down as a CSV file")
   public Response drillCsv(
       @Context ContainerRequestContext request,
+      @Context RoutingContext routing,
       @PathParam("slug") String slug,
       @PathParam("chart") String chart,
       @Nullable DrillRequest body) {
     return DocumentResponse.of(
-        files.drill(Callers.of(request), slug, chart, ReportFormat.CSV, body));
+        Disconnects.cancelling(
+            routing, () -> files.drill(Callers.of(request), slug, chart, ReportFormat.CSV, body)));
   }
 
   /**
@@ -123,8 +140,11 @@ public class DashboardDownloadEndpoint {
       summary = "Downloads the dashboard as a PDF file")
   public Response pdf(
       @Context ContainerRequestContext request,
+      @Context RoutingContext routing,
       @PathParam("slug") String slug,
       @Nullable DashboardPdfRequest body) {
-    return DocumentResponse.of(files.pdf(HistoryCallers.of(request, body), slug, body));
+    return DocumentResponse.of(
+        Disconnects.cancelling(
+            routing, () -> files.pdf(HistoryCallers.of(request, body), slug, body)));
   }
 }

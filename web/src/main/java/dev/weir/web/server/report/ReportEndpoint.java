@@ -7,10 +7,12 @@ import dev.weir.web.api.report.ReportResponse;
 import dev.weir.web.api.report.ReportSummary;
 import dev.weir.web.report.ReportService;
 import dev.weir.web.server.http.Callers;
+import dev.weir.web.server.http.Disconnects;
 import dev.weir.web.server.http.DocumentResponse;
 import dev.weir.web.server.http.IfMatch;
 import dev.weir.web.usage.ContentCosts;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -139,7 +141,11 @@ public class ReportEndpoint {
       description = "The report in its configured format: PDF, PNG, HTML, CSV or Excel",
       content =
           @Content(mediaType = ANY, schema = @Schema(type = SchemaType.STRING, format = "binary")))
-  public Response file(@Context ContainerRequestContext request, @PathParam("slug") String slug) {
-    return DocumentResponse.of(reports.file(Callers.of(request), slug));
+  public Response file(
+      @Context ContainerRequestContext request,
+      @Context RoutingContext routing,
+      @PathParam("slug") String slug) {
+    return DocumentResponse.of(
+        Disconnects.cancelling(routing, () -> reports.file(Callers.of(request), slug)));
   }
 }

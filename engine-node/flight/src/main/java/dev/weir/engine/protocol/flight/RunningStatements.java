@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryHandle;
+import dev.weir.engine.task.SharedLimit;
 import io.grpc.Context;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +40,8 @@ final class RunningStatements {
    * @throws WeirException QUEUE_FULL if the stream limit is reached
    */
   Run begin(StatementTicket ticket, Caller caller) {
-    if (runs.size() >= max) {
+    long own = runs.stream().filter(run -> run.belongsTo(caller)).count();
+    if (!SharedLimit.admits(max, runs.size(), own)) {
       throw new WeirException(
           ErrorCode.QUEUE_FULL,
           max + " results are being streamed, which is the limit.",

@@ -77,7 +77,7 @@ final class StreamSink implements BatchSink, AutoCloseable {
 
   @Override
   public int offer(VectorSchemaRoot batch, int from, long waitNanos) {
-    return BatchSlices.offer(batch, from, MESSAGE_BYTES, () -> awaitClient(waitNanos), this::send);
+    return BatchSlices.offer(batch, from, MESSAGE_BYTES, waitNanos, this::awaitClient, this::send);
   }
 
   /** Completes the stream. */

@@ -219,6 +219,8 @@ final class RemoteRunner implements StatementRunner {
     while (events.hasNext()) {
       RunEvent event = events.next();
       switch (event.getEventCase()) {
+        case QUEUED -> watcher.queuedOnNode(TaskMessages.queueWait(event.getQueued()));
+        case ADMITTED -> watcher.dispatched();
         case PLANNED -> watcher.planned(totals(event.getPlanned()), progress::percent);
         case SCHEMA -> result.schema(event.getSchema());
         case BATCH -> result.batch(event.getBatch());

@@ -117,6 +117,11 @@ final class RemoteWrite {
         case REQUEST ->
             call.onNext(
                 WriteInput.newBuilder().setResponse(requests.serve(event.getRequest())).build());
+        case QUEUED -> {
+          progress.queued();
+          progress.waiting(() -> TaskMessages.queueWait(event.getQueued()));
+        }
+        case ADMITTED -> progress.admitted();
         case PROGRESS -> {
           WriteProgress now = event.getProgress();
           progress.report(now.getRows(), now.getBytes(), now.getPercent());

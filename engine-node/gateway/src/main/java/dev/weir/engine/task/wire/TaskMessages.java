@@ -4,6 +4,7 @@ import dev.weir.contracts.engine.v1.Failure;
 import dev.weir.contracts.engine.v1.Filter;
 import dev.weir.contracts.engine.v1.Neighbour;
 import dev.weir.contracts.engine.v1.Position;
+import dev.weir.contracts.engine.v1.Queued;
 import dev.weir.contracts.engine.v1.Task;
 import dev.weir.contracts.engine.v1.TaskCaller;
 import dev.weir.contracts.error.ErrorCode;
@@ -16,6 +17,7 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.resolve.PinnedRelations;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.QueueWait;
 import dev.weir.engine.task.StatementTask;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +55,7 @@ public final class TaskMessages {
             .setCaller(message(context.caller()))
             .setSql(request.sql())
             .setAcceptsBatchPieces(true)
+            .setBackground(context.isBackground())
             .addAllParameters(TaskValues.messages(request.parameters()))
             .setDefaultNamespace(context.defaultNamespace())
             .setTimeoutMillis(
@@ -96,6 +99,14 @@ public final class TaskMessages {
         .setOperator(filter.operator().name())
         .addAllValues(TaskValues.messages(filter.values()))
         .build();
+  }
+
+  public static Queued message(QueueWait wait) {
+    return Queued.newBuilder().setAwaited(wait.awaited()).setHint(wait.hint()).build();
+  }
+
+  public static QueueWait queueWait(Queued message) {
+    return new QueueWait(message.getAwaited(), message.getHint());
   }
 
   /** Rebuilds the query context on the node, with the deadline computed from the node's clock. */

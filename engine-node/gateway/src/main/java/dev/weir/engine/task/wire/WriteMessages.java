@@ -62,17 +62,14 @@ public final class WriteMessages {
     return start.build();
   }
 
-  /** Returns the write's origin; SYSTEM for a kind that a later release has added. */
-  public static Origin.Kind origin(WriteStart start) {
-    return Stream.of(Origin.Kind.values())
-        .filter(kind -> kind.name().equals(start.getOrigin()))
-        .findAny()
-        .orElse(Origin.Kind.SYSTEM);
-  }
-
   /** Rebuilds the write's context on the node. */
   public static QueryContext context(WriteStart start) {
-    QueryContext plain = TaskMessages.context(start.getTask(), origin(start));
+    Origin.Kind origin =
+        Stream.of(Origin.Kind.values())
+            .filter(kind -> kind.name().equals(start.getOrigin()))
+            .findAny()
+            .orElse(Origin.Kind.SYSTEM);
+    QueryContext plain = TaskMessages.context(start.getTask(), origin);
     QueryRequest request =
         plain.request().withWriteId(start.hasWriteId() ? start.getWriteId() : null);
     return new QueryContext(

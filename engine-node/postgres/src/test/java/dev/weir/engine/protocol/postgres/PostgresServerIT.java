@@ -297,6 +297,8 @@ class PostgresServerIT {
 
       // When / Then
       assertThat(bob.query("SELECT count(*) FROM range(77)")).contains("D 77");
+      // The owner of the cursors gets no burst slot.
+      assertThat(bystander.query("SELECT count(*) FROM range(76)")).contains("D 76");
       for (ResultSet rows : cursors) {
         rows.setFetchSize(50_000);
         long count = 0;

@@ -71,6 +71,7 @@ final class RowSink implements BatchSink {
   @Override
   public int offer(VectorSchemaRoot batch, int from, long waitNanos) throws IOException {
     int complete = 0;
+    long start = System.nanoTime();
     try {
       drainPending = drainPending && !drain.drain(out, waitNanos);
       complete = out.size();
@@ -84,7 +85,7 @@ final class RowSink implements BatchSink {
         encoder.write(row++, out);
         if (out.size() >= MessageBuffer.CHUNK_BYTES) {
           complete = 0;
-          drainPending = !drain.drain(out, waitNanos);
+          drainPending = !drain.drain(out, Math.max(0, waitNanos - (System.nanoTime() - start)));
         }
         complete = out.size();
       }

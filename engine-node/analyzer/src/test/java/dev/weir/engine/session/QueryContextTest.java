@@ -1,0 +1,36 @@
+package dev.weir.engine.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryRequest;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class QueryContextTest {
+  @ParameterizedTest
+  @CsvSource({
+    "CONSOLE, , false, false",
+    "DASHBOARD, , true, false",
+    "NOTEBOOK, , false, false",
+    "NOTEBOOK, , true, true",
+    "REPORT, , false, false",
+    "REPORT, , true, true",
+    "JOB, , false, true",
+    "SYSTEM, , false, true",
+    "SYSTEM, web, false, false"
+  })
+  void shouldBeBackgroundWorkUnlessAUserWaits(
+      Origin.Kind kind, String part, boolean unattended, boolean background) {
+    Caller ada = new Caller("default", "ada", "Ada", List.of(), false);
+    QueryRequest request =
+        QueryRequest.of(
+            unattended ? ada.asUnattended() : ada, "SELECT 1", new Origin(kind, null, part));
+
+    assertThat(new QueryContext("q", request, Instant.EPOCH, Instant.EPOCH).isBackground())
+        .isEqualTo(background);
+  }
+}

@@ -1,0 +1,95 @@
+package dev.weir.engine.task;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The division of a cluster's slots among principals. A lone principal may use all slots, and
+ * running statements are never preempted, so two rules protect the others:
+ *
+ * <ul>
+ *   <li>Each node has one burst slot beyond its limit, for an interactive statement of a principal
+ *       that holds no slot.
+ *   <li>A principal under sustained load gets at most half of the slots while another is active.
+ *       Each statement occupies a thread that competes for the node's cores, so a slot alone would
+ *       not give the other principal CPU time.
+ * </ul>
+ *
+ * <p>Times are values of {@link System#nanoTime}. Not thread-safe.
+ */
+final class SlotShares {
+  /** The duration for which a principal must hold slots without a break to count as loaded. */
+  static final Duration SUSTAINED = Duration.ofSeconds(1);
+
+  /** The duration for which a principal counts as active after an interactive statement started. */
+  static final Duration ACTIVE = Duration.ofSeconds(5);
+
+  /** The owner of a share. A principal's background work competes with its interactive work. */
+  record Holder(String principal, boolean background) {}
+
+  /** The slots of a cluster, without its burst slots, and the number of its nodes. */
+  record Capacity(int slots, int nodes) {}
+
+  private record Held(int slots, long sinceNanos) {}
+
+  private record Start(Holder holder, long nanos) {}
+
+  private final Map<Holder, Held> held = new HashMap<>();
+  private int running;
+
+  /** The latest interactive start, and the latest of any other holder. */
+  private @Nullable Start latest;
+
+  private @Nullable Start latestOfAnother;
+
+  /** Returns whether the holder may start a statement. */
+  boolean admits(Holder holder, Capacity capacity, long nowNanos) {
+    if (running < capacity.slots()) {
+      return !isCapped(holder, capacity, nowNanos);
+    }
+    return running < capacity.slots() + capacity.nodes()
+        && !holder.background()
+        && !held.containsKey(holder);
+  }
+
+  /** Returns whether the holder must leave free slots to other principals. */
+  boolean isCapped(Holder holder, Capacity capacity, long nowNanos) {
+    Held own = held.get(holder);
+    Start other = latest != null && latest.holder().equals(holder) ? latestOfAnother : latest;
+    return own != null
+        && own.slots() >= Math.ceilDiv(capacity.slots(), 2)
+        && nowNanos - own.sinceNanos() >= SUSTAINED.toNanos()
+        && other != null
+        && nowNanos - other.nanos() < ACTIVE.toNanos();
+  }
+
+  void take(Holder holder, long nowNanos) {
+    running++;
+    held.merge(
+        holder, new Held(1, nowNanos), (own, one) -> new Held(own.slots() + 1, own.sinceNanos()));
+    if (!holder.background()) {
+      if (latest != null && !latest.holder().equals(holder)) {
+        latestOfAnother = latest;
+      }
+      latest = new Start(holder, nowNanos);
+    }
+  }
+
+  void release(Holder holder) {
+    running--;
+    held.computeIfPresent(
+        holder,
+        (key, own) -> own.slots() == 1 ? null : new Held(own.slots() - 1, own.sinceNanos()));
+  }
+
+  int heldBy(Holder holder) {
+    Held own = held.get(holder);
+    return own == null ? 0 : own.slots();
+  }
+
+  int running() {
+    return running;
+  }
+}
