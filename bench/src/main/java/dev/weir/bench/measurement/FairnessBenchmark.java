@@ -45,12 +45,12 @@ public final class FairnessBenchmark implements Benchmark {
   public void measure(BenchRun run) throws Exception {
     WeirInstance weir = run.current();
     String token = prepare(weir.rest(), run.choose(4_000_000, 500_000));
-    for (int i = 0; i < run.choose(1_000, 1); i++) {
+    for (int i = 0; i < run.choose(1_000, 100); i++) {
       runSmall(weir);
     }
     LongStream.Builder besideOne = LongStream.builder();
     LongStream.Builder besideMany = LongStream.builder();
-    int count = run.choose(200, 10);
+    int count = run.choose(200, 40);
     try (BenchApi heavy = new BenchApi(weir.process().url(), token)) {
       for (int round = 0; round < run.choose(3, 1); round++) {
         sample(weir, heavy, 1, count, besideOne);

@@ -4,6 +4,7 @@ import static dev.weir.server.cluster.TestingCluster.await;
 import static dev.weir.server.testing.TestingQueryRunner.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -25,15 +26,21 @@ import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.server.testing.TestingQueryRunner;
 import io.prometheus.client.CollectorRegistry;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -218,6 +225,54 @@ class ClusterLimitsIT {
     } finally {
       queries.reversed().forEach(QueryHandle::cancel);
       await(() -> mode.state("small").running() == 0 && NODES.getLast().running() == 0);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @EnabledOnOs(OS.LINUX)
+  void shouldLowerTheCpuPriorityOfAUsersAdditionalQueriesForAnotherUser(Mode mode)
+      throws Exception {
+    int normal = nice(Path.of("/proc/thread-self"));
+    assumeTrue(normal < 19, "the tests already run at the lowest priority");
+    limit(small -> small);
+    List<QueryHandle> queries = new ArrayList<>();
+    try {
+      for (int i = 0; i < 2; i++) {
+        queries.add(mode.gateway().submit(on("small", ENDLESS)));
+        await(() -> queries.getLast().status().state() == QueryState.RUNNING);
+      }
+
+      mode.gateway().run(ofBob("SELECT 1"));
+
+      await(() -> countQueryThreadsNicerThan(normal) == 1);
+    } finally {
+      queries.forEach(QueryHandle::cancel);
+      await(() -> mode.state("small").running() == 0 && NODES.getLast().running() == 0);
+    }
+    await(() -> countQueryThreadsNicerThan(normal) == 0);
+  }
+
+  private static long countQueryThreadsNicerThan(int normal) {
+    return Stream.of(new File("/proc/self/task").listFiles())
+        .map(File::toPath)
+        .filter(task -> stat(task).contains("(query-run)") && nice(task) > normal)
+        .count();
+  }
+
+  /** Returns field 19 of proc_pid_stat(5), or the lowest value if the thread has ended. */
+  private static int nice(Path task) {
+    String stat = stat(task);
+    return stat.isEmpty()
+        ? Integer.MIN_VALUE
+        : Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[16]);
+  }
+
+  private static String stat(Path task) {
+    try {
+      return Files.readString(task.resolve("stat"));
+    } catch (IOException ended) {
+      return "";
     }
   }
 

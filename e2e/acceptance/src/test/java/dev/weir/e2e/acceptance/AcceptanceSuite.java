@@ -56,10 +56,7 @@ abstract class AcceptanceSuite {
   private static final String BY_CITY =
       "SELECT city, sum(amount) FROM orders GROUP BY 1 ORDER BY 1";
 
-  /**
-   * The expected sum of order amounts per city. In the test data, order number {@code i} has the
-   * amount {@code i} and city number {@code i % 3}.
-   */
+  /** The amounts per city: order {@code i} has the amount {@code i} and city {@code i % 3}. */
   private static final String BY_CITY_ROWS =
       "[[\"Lisbon\",15150],[\"Oslo\",14950],[\"Zürich\",15050]]";
 

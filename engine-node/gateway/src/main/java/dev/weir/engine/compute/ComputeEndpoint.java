@@ -137,6 +137,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     private final EventStream<RunEvent> events;
     private RunTotals totals = new RunTotals(0, 0, 0, 0);
     private @Nullable PeriodicTask progressReporter;
+    private AdmissionController.@Nullable Permit permit;
 
     TaskExecution(Task task, ServerCallStreamObserver<RunEvent> observer) {
       this.task = task;
@@ -158,6 +159,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     }
 
     RunEvent execute(AdmissionController.Permit slot) throws IOException, NodeLostException {
+      permit = slot;
       QueryContext context = TaskMessages.context(task);
       EventSink gateway = new EventSink(events, task.getAcceptsBatchPieces());
       // A gateway does not know that the queries of other gateways wait for this node.
@@ -189,6 +191,11 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
         progressReporter.close();
         progressReporter = null;
       }
+    }
+
+    @Override
+    public AdmissionController.@Nullable Permit slot() {
+      return permit;
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.weir.engine.gateway;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.tracing.Tracing;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.execution.duckdb.ArrowExecution;
 import dev.weir.engine.execution.duckdb.DuckSession;
@@ -11,15 +10,13 @@ import dev.weir.engine.execution.duckdb.RunProfile;
 import dev.weir.engine.execution.explain.BytesReadEstimator;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.CommandRows;
+import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.PlanTotals;
 import dev.weir.engine.task.QueryCanceller;
 import dev.weir.engine.task.RunTotals;
 import dev.weir.engine.task.StatementRunner;
 import dev.weir.engine.task.StatementTask;
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,10 +38,6 @@ public final class LocalRunner implements StatementRunner {
   private final BufferAllocator allocator;
   private final Explainer explainer;
 
-  /** Bounded by admission control, because each thread runs an admitted query. */
-  private final ExecutorService platformThreads =
-      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("query-run-", 0).factory());
-
   /**
    * Creates the runner.
    *
@@ -61,28 +54,15 @@ public final class LocalRunner implements StatementRunner {
 
   @Override
   public void run(StatementTask task, Watcher watcher, BatchSink sink) throws IOException {
-    if (!Thread.currentThread().isVirtual()) {
+    AdmissionController.Permit slot = watcher.slot();
+    boolean additional = slot != null && slot.isAdditional();
+    // A native call pins the carrier of a virtual thread, so a few heavy queries on such threads
+    // would block all HTTP requests.
+    if (additional || Thread.currentThread().isVirtual()) {
+      DisposableThread.run(
+          () -> runAttempts(task, watcher, sink), () -> additional && slot.hasActiveRival());
+    } else {
       runAttempts(task, watcher, sink);
-      return;
-    }
-    // A native call pins its carrier thread, so a few heavy queries would block all HTTP requests.
-    CompletableFuture<@Nullable Throwable> outcome = new CompletableFuture<>();
-    platformThreads.execute(
-        Tracing.wrap(
-            () -> {
-              try {
-                runAttempts(task, watcher, sink);
-                outcome.complete(null);
-              } catch (Throwable e) {
-                outcome.complete(e);
-              }
-            }));
-    switch (outcome.join()) {
-      case null -> {}
-      case IOException e -> throw e;
-      case RuntimeException e -> throw e;
-      case Error e -> throw e;
-      case Throwable e -> throw new IllegalStateException(e);
     }
   }
 
@@ -164,7 +144,5 @@ public final class LocalRunner implements StatementRunner {
   }
 
   @Override
-  public void close() {
-    platformThreads.shutdown();
-  }
+  public void close() {}
 }

@@ -4,12 +4,14 @@ import dev.weir.contracts.query.QueryState;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.session.QueueWait;
+import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.NodeLostException;
 import dev.weir.engine.task.PlanTotals;
 import dev.weir.engine.task.StatementRunner;
 import dev.weir.engine.task.StatementTask;
 import java.io.IOException;
 import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** One attempt to run a query, which records its statistics. Used once, by one thread. */
 final class QueryAttempt extends MeteringWatcher {
@@ -59,6 +61,11 @@ final class QueryAttempt extends MeteringWatcher {
         query.meter().ran(System.nanoTime() - runStart);
       }
     }
+  }
+
+  @Override
+  public AdmissionController.@Nullable Permit slot() {
+    return query.slot();
   }
 
   @Override

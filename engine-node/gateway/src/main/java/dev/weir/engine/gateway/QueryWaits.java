@@ -39,7 +39,7 @@ final class QueryWaits {
               AdmissionController.Request.of(query.context(), resultKey),
               () -> Duration.between(Instant.now(), deadline).toNanos(),
               query::waitFor);
-      query.endWait();
+      query.admitted(permit);
       return permit;
     } catch (InterruptedException e) {
       throw interrupted(query.canceller());

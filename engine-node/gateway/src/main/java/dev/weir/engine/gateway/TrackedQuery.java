@@ -15,6 +15,7 @@ import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.result.StoredResult;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.QueueWait;
+import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.ClusterLimits;
 import dev.weir.engine.task.QueryCanceller;
 import dev.weir.types.ArrowTypeMapping;
@@ -62,6 +63,7 @@ final class TrackedQuery implements QueryHandle {
   private volatile @Nullable WeirException failure;
   private volatile @Nullable StoredResult result;
   private volatile @Nullable Supplier<QueueWait> waitReason;
+  private volatile AdmissionController.@Nullable Permit slot;
 
   /** The progress last published, and when. Accessed only by the thread that publishes progress. */
   private @Nullable Progress published;
@@ -146,6 +148,16 @@ final class TrackedQuery implements QueryHandle {
    */
   void waitFor(Supplier<QueueWait> reason) {
     waitReason = reason;
+  }
+
+  /** Records the slot of the query's current attempt, which ends its wait. */
+  void admitted(AdmissionController.Permit permit) {
+    slot = permit;
+    endWait();
+  }
+
+  AdmissionController.@Nullable Permit slot() {
+    return slot;
   }
 
   void endWait() {

@@ -54,6 +54,12 @@ public final class AdmissionController {
     /** Returns whether the slot is still held while a queued query waits for a free slot. */
     boolean isContended();
 
+    /** Returns whether the principal already held a slot when it received this one. */
+    boolean isAdditional();
+
+    /** Returns whether another principal has recently started an interactive statement. */
+    boolean hasActiveRival();
+
     /** Releases the slot. Later calls have no effect. */
     @Override
     void close();
@@ -375,9 +381,11 @@ public final class AdmissionController {
   private final class SlotPermit implements Permit {
     private final Holder holder;
     private final @Nullable Object resultKey;
+    private final boolean additional;
     private boolean closed;
 
     SlotPermit(Holder holder, @Nullable Object resultKey) {
+      this.additional = shares.heldBy(holder) > 1;
       this.holder = holder;
       this.resultKey = resultKey;
     }
@@ -385,6 +393,21 @@ public final class AdmissionController {
     @Override
     public String principal() {
       return holder.principal();
+    }
+
+    @Override
+    public boolean isAdditional() {
+      return additional;
+    }
+
+    @Override
+    public boolean hasActiveRival() {
+      lock.lock();
+      try {
+        return shares.hasActiveRival(holder, System.nanoTime());
+      } finally {
+        lock.unlock();
+      }
     }
 
     @Override

@@ -57,12 +57,16 @@ final class SlotShares {
   /** Returns whether the holder must leave free slots to other principals. */
   boolean isCapped(Holder holder, Capacity capacity, long nowNanos) {
     Held own = held.get(holder);
-    Start other = latest != null && latest.holder().equals(holder) ? latestOfAnother : latest;
     return own != null
         && own.slots() >= Math.ceilDiv(capacity.slots(), 2)
         && nowNanos - own.sinceNanos() >= SUSTAINED.toNanos()
-        && other != null
-        && nowNanos - other.nanos() < ACTIVE.toNanos();
+        && hasActiveRival(holder, nowNanos);
+  }
+
+  /** Returns whether another holder has recently started an interactive statement. */
+  boolean hasActiveRival(Holder holder, long nowNanos) {
+    Start other = latest != null && latest.holder().equals(holder) ? latestOfAnother : latest;
+    return other != null && nowNanos - other.nanos() < ACTIVE.toNanos();
   }
 
   void take(Holder holder, long nowNanos) {

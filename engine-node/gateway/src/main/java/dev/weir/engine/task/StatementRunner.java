@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs queries and writes, either in this process or on the compute nodes of a cluster.
@@ -23,6 +24,11 @@ public interface StatementRunner extends AutoCloseable {
   interface Watcher {
     /** Returns the handle with which any thread can stop the execution. */
     QueryCanceller canceller();
+
+    /** Returns the slot of the execution; null if it has none of its own. */
+    default AdmissionController.@Nullable Permit slot() {
+      return null;
+    }
 
     /** Called when the query is sent to a compute node, and again if it had to wait there. */
     default void dispatched() {}

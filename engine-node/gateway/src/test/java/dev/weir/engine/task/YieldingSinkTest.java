@@ -195,6 +195,16 @@ class YieldingSinkTest {
     }
 
     @Override
+    public boolean isAdditional() {
+      return false;
+    }
+
+    @Override
+    public boolean hasActiveRival() {
+      return contended;
+    }
+
+    @Override
     public boolean isContended() {
       return contended && !closed;
     }
