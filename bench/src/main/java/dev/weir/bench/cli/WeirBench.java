@@ -9,6 +9,7 @@ import dev.weir.bench.measurement.BucketBenchmark;
 import dev.weir.bench.measurement.ChartsBenchmark;
 import dev.weir.bench.measurement.CloneBenchmark;
 import dev.weir.bench.measurement.ExternalJoinBenchmark;
+import dev.weir.bench.measurement.FairnessBenchmark;
 import dev.weir.bench.measurement.IdleBenchmark;
 import dev.weir.bench.measurement.IngestBenchmark;
 import dev.weir.bench.measurement.LoadBenchmark;
@@ -77,6 +78,7 @@ public final class WeirBench implements Callable<Integer> {
           new ExternalJoinBenchmark(),
           new BucketBenchmark(),
           new SmallCacheBenchmark(),
+          new FairnessBenchmark(),
           new TrinoBenchmark(),
           new IdleBenchmark(),
           new CloneBenchmark(false),
@@ -91,7 +93,7 @@ public final class WeirBench implements Callable<Integer> {
       description = {
         "Benchmarks to run. Default: charts, page, load, stream, restart, tpch, lookup, postgres.",
         "On request: writes, ingest, ingest-sustained, tpcds, planning, peers, outside, bucket, "
-            + "small-cache, trino, idle, clone, clone-empty."
+            + "small-cache, fairness, trino, idle, clone, clone-empty."
       })
   List<String> only = List.of();
 

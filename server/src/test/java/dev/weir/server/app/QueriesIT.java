@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.query.QueryState;
+import dev.weir.server.testing.TestingQueryRunner;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,6 +69,56 @@ class QueriesIT {
     assertThat(last.at("/stats/percent").asDouble()).isEqualTo(100);
     assertThat(last.at("/columns/0/type").asText()).isEqualTo("UBIGINT");
     assertThat(last.path("error").isNull()).isTrue();
+  }
+
+  @Test
+  void shouldCancelTheChartOrDownloadOfAClientThatDisconnects() throws IOException {
+    admin.follow(admin.submit("CREATE VIEW endless_chart (n) AS " + ENDLESS), event -> true);
+    String dashboard =
+        """
+        {"apiVersion": "weir.dev/v1alpha1", "kind": "Dashboard", "metadata": {"name": "endless"},
+         "spec": {"warehouseRef": {"name": "local"}, "title": "Endless",
+           "charts": [{"name": "all", "type": "Table", "sql": "SELECT n FROM endless_chart"}]}}
+        """;
+    HttpResponse<String> applied =
+        TestingApi.send(
+            admin
+                .request("/api/v1/dashboards/endless")
+                .header("Content-Type", "application/json")
+                .PUT(BodyPublishers.ofString(dashboard)));
+    assertThat(applied.statusCode()).as(applied.body()).isLessThan(300);
+
+    disconnectFrom(
+        "structured-queries/data",
+        "{\"query\": {\"table\": \"endless_chart\", \"dimensions\": [{\"field\": \"n\"}]}}");
+    disconnectFrom("dashboards/endless/charts/all/csv", "{}");
+    disconnectFrom("dashboards/endless/pdf", "{}");
+
+    assertThat(admin.delete("/api/v1/dashboards/endless").statusCode()).isLessThan(300);
+    admin.follow(admin.submit("DROP VIEW endless_chart"), event -> true);
+  }
+
+  /** Closes the connection of a request whose query is running, and awaits its cancellation. */
+  private void disconnectFrom(String path, String body) throws IOException {
+    String request =
+        "POST /api/v1/%s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s";
+    long cancelled = countChartQueries(QueryState.CANCELLED);
+    try (Socket client = new Socket(base.getHost(), base.getPort())) {
+      client
+          .getOutputStream()
+          .write(
+              request
+                  .formatted(path, node.adminToken(), body.length(), body)
+                  .getBytes(StandardCharsets.UTF_8));
+      TestingAccess.await(path, () -> countChartQueries(QueryState.RUNNING) > 0);
+    }
+    TestingAccess.await(path, () -> countChartQueries(QueryState.CANCELLED) > cancelled);
+  }
+
+  private long countChartQueries(QueryState state) {
+    return node.gateway().history(TestingQueryRunner.ADMIN, 20).stream()
+        .filter(query -> query.sql().contains("endless_chart") && query.state() == state)
+        .count();
   }
 
   @Test

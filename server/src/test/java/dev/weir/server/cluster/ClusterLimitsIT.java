@@ -4,6 +4,7 @@ import static dev.weir.server.cluster.TestingCluster.await;
 import static dev.weir.server.testing.TestingQueryRunner.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -20,18 +21,26 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.engine.ComputeNode;
+import dev.weir.engine.GatewayNode;
 import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.server.testing.TestingQueryRunner;
+import io.prometheus.client.CollectorRegistry;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -51,6 +60,9 @@ class ClusterLimitsIT {
 
   /** A query that needs about 60 MB and cannot spill. */
   private static final String LIST = "SELECT len(list(range)) FROM range(4000000)";
+
+  /** A result that exceeds the buffers between a node and a gateway. */
+  private static final String WIDE = "SELECT range, repeat('x', 100) FROM range(400000)";
 
   @TempDir static Path root;
   private static TestingCluster cluster;
@@ -163,6 +175,140 @@ class ClusterLimitsIT {
               assertThat(e.getMessage() + " " + e.hint()).contains(texts);
               assertThat(e.code()).isEqualTo(code);
             });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldFreeTheSlotOfAStalledReader(Mode mode) throws Exception {
+    limit(small -> small.setConcurrentQueriesMax(1));
+    try (TestingStalledStream stream =
+        new TestingStalledStream(mode.gateway(), on("small", WIDE))) {
+      assertThat(json(mode.gateway().run(on("small", "SELECT 7")))).isEqualTo("[[7]]");
+      assertThat(stream.readAll()).isEqualTo(400_000);
+    }
+  }
+
+  @Test
+  void shouldFreeTheSlotOfANodeForTheQueryOfAnotherGateway() throws Exception {
+    limit(small -> small.setConcurrentQueriesMax(1));
+    try (GatewayNode other = cluster.newGateway("other-gateway", new CollectorRegistry());
+        TestingStalledStream stream =
+            new TestingStalledStream(other.gateway(), on("small", WIDE))) {
+      assertThat(json(Mode.CLUSTER.gateway().run(on("small", "SELECT 7")))).isEqualTo("[[7]]");
+      assertThat(stream.readAll()).isEqualTo(400_000);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldServeAnotherUserWhileOneHoldsAllSlotsAndTheQueue(Mode mode) throws Exception {
+    limit(small -> small.setConcurrentQueriesMax(1).setQueueMax(1));
+    EngineGateway gateway = mode.gateway();
+    List<QueryHandle> queries = new ArrayList<>();
+    try {
+      // Given
+      queries.add(gateway.submit(on("small", ENDLESS)));
+      await(() -> queries.getFirst().status().state() == QueryState.RUNNING);
+      queries.add(gateway.submit(on("small", ENDLESS)));
+      await(() -> mode.state("small").queued() == 1);
+
+      // When / Then
+      assertThat(json(gateway.run(ofBob("SELECT 7")))).isEqualTo("[[7]]");
+
+      // When the other user holds the burst slot, a further query of theirs is still queued
+      queries.add(gateway.submit(ofBob(ENDLESS)));
+      await(() -> queries.getLast().status().state() == QueryState.RUNNING);
+      QueryHandle queued = gateway.submit(ofBob("SELECT 8"));
+      await(() -> mode.state("small").queued() == 2);
+      queries.getLast().cancel();
+      assertThat(queued.await().error()).isNull();
+    } finally {
+      queries.reversed().forEach(QueryHandle::cancel);
+      await(() -> mode.state("small").running() == 0 && NODES.getLast().running() == 0);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @EnabledOnOs(OS.LINUX)
+  void shouldLowerTheCpuPriorityOfAUsersAdditionalQueriesForAnotherUser(Mode mode)
+      throws Exception {
+    int normal = nice(Path.of("/proc/thread-self"));
+    assumeTrue(normal < 19, "the tests already run at the lowest priority");
+    limit(small -> small);
+    List<QueryHandle> queries = new ArrayList<>();
+    try {
+      for (int i = 0; i < 2; i++) {
+        queries.add(mode.gateway().submit(on("small", ENDLESS)));
+        await(() -> queries.getLast().status().state() == QueryState.RUNNING);
+      }
+
+      mode.gateway().run(ofBob("SELECT 1"));
+
+      await(() -> countQueryThreadsNicerThan(normal) == 1);
+    } finally {
+      queries.forEach(QueryHandle::cancel);
+      await(() -> mode.state("small").running() == 0 && NODES.getLast().running() == 0);
+    }
+    await(() -> countQueryThreadsNicerThan(normal) == 0);
+  }
+
+  private static long countQueryThreadsNicerThan(int normal) {
+    return Stream.of(new File("/proc/self/task").listFiles())
+        .map(File::toPath)
+        .filter(task -> stat(task).contains("(query-run)") && nice(task) > normal)
+        .count();
+  }
+
+  /** Returns field 19 of proc_pid_stat(5), or the lowest value if the thread has ended. */
+  private static int nice(Path task) {
+    String stat = stat(task);
+    return stat.isEmpty()
+        ? Integer.MIN_VALUE
+        : Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[16]);
+  }
+
+  private static String stat(Path task) {
+    try {
+      return Files.readString(task.resolve("stat"));
+    } catch (IOException ended) {
+      return "";
+    }
+  }
+
+  private static QueryRequest ofBob(String sql) {
+    Caller bob = new Caller(TestingQueryRunner.ADMIN.tenant(), "bob", "Bob", List.of(), false);
+    return QueryRequest.of(bob, sql, Origin.of(Origin.Kind.CONSOLE))
+        .withCluster("small")
+        .withoutCache();
+  }
+
+  @Test
+  void shouldReportAndPrioritizeTheStatementsThatAreQueuedOnANode() throws Exception {
+    // Given a node whose slot is held through another gateway
+    limit(small -> small.setConcurrentQueriesMax(1));
+    EngineGateway gateway = Mode.CLUSTER.gateway();
+    try (GatewayNode other = cluster.newGateway("busy-gateway", new CollectorRegistry())) {
+      QueryHandle running = other.gateway().submit(on("small", ENDLESS));
+      await(() -> running.status().state() == QueryState.RUNNING);
+
+      // Then a write names its wait
+      QueryHandle write = gateway.submit(on("small", "CREATE TABLE queued AS SELECT 1 AS n"));
+      await(() -> write.status().warnings().toString().contains("a free slot"));
+      assertThat(write.status().state()).isEqualTo(QueryState.QUEUED);
+      running.cancel();
+      assertThat(write.await().error()).isNull();
+
+      // Then only the interactive query of another user gets the burst slot
+      QueryHandle again = other.gateway().submit(on("small", ENDLESS));
+      await(() -> again.status().state() == QueryState.RUNNING);
+      QueryHandle job = gateway.submit(ofBob("SELECT 1").withOrigin(Origin.of(Origin.Kind.JOB)));
+      await(() -> job.status().warnings().toString().contains("a free slot"));
+      assertThat(json(gateway.run(ofBob("SELECT 2")))).isEqualTo("[[2]]");
+      assertThat(job.status().state()).isEqualTo(QueryState.QUEUED);
+      again.cancel();
+      assertThat(job.await().error()).isNull();
+    }
   }
 
   @ParameterizedTest
@@ -322,6 +468,7 @@ class ClusterLimitsIT {
     TestingCluster.await(() -> mode.state("small").running() == 1);
     QueryHandle queued = gateway.submit(on("small", create + "SELECT 1"));
     TestingCluster.await(() -> mode.state("small").queued() == 1);
+    assertThat(queued.status().warnings()).singleElement().asString().contains("a free slot");
     assertFails(
         () -> gateway.run(on("small", create + "SELECT 2")), ErrorCode.QUEUE_FULL, "queueMax");
     running.cancel();

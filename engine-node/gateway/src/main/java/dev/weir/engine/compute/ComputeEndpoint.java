@@ -15,13 +15,16 @@ import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.PinnedRelations;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.result.OverflowStore;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.NodeLostException;
 import dev.weir.engine.task.PlanTotals;
 import dev.weir.engine.task.QueryCanceller;
 import dev.weir.engine.task.RunTotals;
 import dev.weir.engine.task.StatementRunner;
 import dev.weir.engine.task.StatementTask;
+import dev.weir.engine.task.YieldingSink;
 import dev.weir.engine.task.wire.TaskMessages;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -56,6 +59,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
   private final Function<FileRange, byte @Nullable []> files;
   private final Semaphore peerReads = new Semaphore(PEER_READS_MAX);
   private final NodeTasks tasks;
+  private final OverflowStore overflow;
 
   /**
    * Creates the endpoint.
@@ -70,23 +74,20 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
       Function<String, ParsedStatement> parser,
       DuckSessions sessions,
       StatementRunner runner,
+      OverflowStore overflow,
       Function<FileRange, byte @Nullable []> files) {
     this.parser = parser;
     this.sessions = sessions;
     this.runner = runner;
     this.files = files;
     this.tasks = tasks;
+    this.overflow = overflow;
   }
 
   @Override
   public void run(Task task, StreamObserver<RunEvent> observer) {
     TaskExecution run = new TaskExecution(task, (ServerCallStreamObserver<RunEvent>) observer);
-    tasks.start(
-        task,
-        run.canceller,
-        run.events,
-        failure -> RunEvent.newBuilder().setFailure(failure).build(),
-        run::execute);
+    tasks.start(task, run.canceller, run.events, TaskEvents.QUERY, run::execute);
   }
 
   @Override
@@ -136,6 +137,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     private final EventStream<RunEvent> events;
     private RunTotals totals = new RunTotals(0, 0, 0, 0);
     private @Nullable PeriodicTask progressReporter;
+    private AdmissionController.@Nullable Permit permit;
 
     TaskExecution(Task task, ServerCallStreamObserver<RunEvent> observer) {
       this.task = task;
@@ -156,9 +158,12 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
           .build();
     }
 
-    RunEvent execute() throws IOException, NodeLostException {
+    RunEvent execute(AdmissionController.Permit slot) throws IOException, NodeLostException {
+      permit = slot;
       QueryContext context = TaskMessages.context(task);
-      try {
+      EventSink gateway = new EventSink(events, task.getAcceptsBatchPieces());
+      // A gateway does not know that the queries of other gateways wait for this node.
+      try (YieldingSink sink = new YieldingSink(gateway, slot, canceller, overflow)) {
         ParsedStatement statement = parser.apply(task.getSql());
         String schemaRows = task.hasSchemaRows() ? task.getSchemaRows() : null;
         Resolution resolution =
@@ -172,13 +177,25 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
                 task.getExplainThreads(),
                 task.hasCluster() ? task.getCluster() : null),
             this,
-            new EventSink(events, task.getAcceptsBatchPieces()));
+            sink);
+        stopReporting();
+        sink.finish();
         return RunEvent.newBuilder().setDone(done()).build();
       } finally {
-        if (progressReporter != null) {
-          progressReporter.close();
-        }
+        stopReporting();
       }
+    }
+
+    private void stopReporting() {
+      if (progressReporter != null) {
+        progressReporter.close();
+        progressReporter = null;
+      }
+    }
+
+    @Override
+    public AdmissionController.@Nullable Permit slot() {
+      return permit;
     }
 
     @Override
@@ -199,10 +216,8 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
                       .setRowsTotal(plan.rowsTotal())
                       .addAllWarnings(plan.warnings()))
               .build());
-      if (progressReporter != null) {
-        // Each attempt of the query is planned.
-        progressReporter.close();
-      }
+      // Each attempt of the query is planned.
+      stopReporting();
       progressReporter =
           PeriodicTask.every("task-progress", PROGRESS_INTERVAL, () -> reportProgress(percent))
               .on(tasks.timer())

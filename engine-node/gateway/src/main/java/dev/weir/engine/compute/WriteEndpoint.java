@@ -58,8 +58,8 @@ final class WriteEndpoint extends WriteServiceGrpc.WriteServiceImplBase {
             input.getStart().getTask(),
             canceller,
             events,
-            failure -> WriteEvent.newBuilder().setFailure(failure).build(),
-            () -> execute(input.getStart()));
+            TaskEvents.WRITE,
+            slot -> execute(input.getStart()));
       } else if (input.hasResponse()) {
         link.receive(input.getResponse());
       }

@@ -11,6 +11,7 @@ import dev.weir.engine.execution.explain.BytesReadEstimator;
 import dev.weir.engine.execution.memory.MemoryWatch;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.CommandRows;
+import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.PlanTotals;
 import dev.weir.engine.task.QueryCanceller;
 import dev.weir.engine.task.RunTotals;
@@ -55,6 +56,19 @@ public final class LocalRunner implements StatementRunner {
 
   @Override
   public void run(StatementTask task, Watcher watcher, BatchSink sink) throws IOException {
+    AdmissionController.Permit slot = watcher.slot();
+    boolean additional = slot != null && slot.isAdditional();
+    // A native call pins the carrier of a virtual thread, so a few heavy queries on such threads
+    // would block all HTTP requests.
+    if (additional || Thread.currentThread().isVirtual()) {
+      DisposableThread.run(
+          () -> runAttempts(task, watcher, sink), () -> additional && slot.hasActiveRival());
+    } else {
+      runAttempts(task, watcher, sink);
+    }
+  }
+
+  private void runAttempts(StatementTask task, Watcher watcher, BatchSink sink) throws IOException {
     RestartableSink restartable = new RestartableSink(sink);
     memory.run(watcher, restartable, watch -> run(task, watcher, restartable, watch));
   }

@@ -3,15 +3,23 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.session.QueueWait;
+import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.NodeLostException;
 import dev.weir.engine.task.PlanTotals;
 import dev.weir.engine.task.StatementRunner;
 import dev.weir.engine.task.StatementTask;
 import java.io.IOException;
 import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** One attempt to run a query, which records its statistics. Used once, by one thread. */
 final class QueryAttempt extends MeteringWatcher {
+  private static final QueueWait ON_NODE =
+      new QueueWait(
+          "its compute node to plan it and fetch its data files",
+          "Read less data, or increase the statement timeout.");
+
   private final TrackedQuery query;
   private final StatementRunner runner;
   private final StatementTask task;
@@ -56,7 +64,23 @@ final class QueryAttempt extends MeteringWatcher {
   }
 
   @Override
+  public AdmissionController.@Nullable Permit slot() {
+    return query.slot();
+  }
+
+  @Override
+  public void dispatched() {
+    query.waitFor(() -> ON_NODE);
+  }
+
+  @Override
+  public void queuedOnNode(QueueWait wait) {
+    query.waitFor(() -> wait);
+  }
+
+  @Override
   public void planned(PlanTotals totals, DoubleSupplier percent) {
+    query.endWait();
     query.meter().plan(totals);
     totals.warnings().forEach(query::warn);
     query.meter().planned(System.nanoTime() - planStart);

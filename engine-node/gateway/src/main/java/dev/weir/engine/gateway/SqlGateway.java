@@ -4,6 +4,7 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.QueryHandle;
@@ -14,7 +15,6 @@ import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TableUseLog;
 import dev.weir.contracts.task.OnDemandTask;
 import dev.weir.contracts.task.PeriodicTask;
-import dev.weir.contracts.tracing.Tracing;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.parse.StatementParser;
@@ -31,9 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SqlGateway implements EngineGateway, AutoCloseable {
   private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
-  private static final long IDLE_THREAD_SECONDS = 30;
   private static final long CLOSE_SECONDS = 5;
   private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(5);
 
@@ -57,7 +53,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   private final ClusterWarmer warmer;
   private final OnDemandTask progress;
   private final ScheduledThreadPoolExecutor timer;
-  private final ThreadPoolExecutor workers;
+  private final QueryThreads workers;
 
   /**
    * Starts a node's gateway.
@@ -102,16 +98,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     this.inspector = new GatewayInspector(clusters, registry);
     this.warmer = new ClusterWarmer(clusters, this::needOf, this::run);
     metrics.watch(inspector::demand);
-    // One thread per running or queued query. The executor has no queue, so that all queuing
-    // happens in admission control, which is fair.
-    this.workers =
-        new ThreadPoolExecutor(
-            0,
-            clusters.threadsMax(),
-            IDLE_THREAD_SECONDS,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            Thread.ofPlatform().daemon().name("query-", 0).factory());
+    this.workers = new QueryThreads(clusters::threadsMax);
     this.progress =
         new OnDemandTask("query-progress", PROGRESS_INTERVAL, SWEEP_INTERVAL, this::publishProgress)
             .on(timer)
@@ -129,8 +116,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   public QueryHandle submit(QueryRequest request) {
     TrackedQuery query = lifecycle.track(request);
     try {
-      workers.setMaximumPoolSize(clusters.threadsMax());
-      workers.execute(Tracing.wrap(() -> lifecycle.execute(query, null)));
+      workers.execute(request.caller().principal(), () -> lifecycle.execute(query, null));
       return query;
     } catch (RejectedExecutionException e) {
       WeirException full =
@@ -146,15 +132,18 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
 
   @Override
   public QueryHandle run(QueryRequest request) {
-    TrackedQuery query = lifecycle.track(request);
-    lifecycle.execute(query, null);
-    return requireSuccess(query);
+    return await(lifecycle.track(request));
   }
 
   @Override
   public QueryHandle runForJson(QueryRequest request) {
     TrackedQuery query = lifecycle.track(request);
     query.expectSingleRead();
+    return await(query);
+  }
+
+  private QueryHandle await(TrackedQuery query) {
+    ClientDisconnect.onDisconnect(query::cancel);
     lifecycle.execute(query, null);
     return requireSuccess(query);
   }
@@ -299,7 +288,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     abortRunning();
     workers.shutdown();
     try {
-      boolean ignored = workers.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+      boolean ignored = workers.awaitTermination(Duration.ofSeconds(CLOSE_SECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -3,6 +3,10 @@ package dev.weir.engine.task;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.QueueWait;
+import dev.weir.engine.task.SlotShares.Capacity;
+import dev.weir.engine.task.SlotShares.Holder;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,42 +16,80 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admission control: limits the number of running and queued queries. Queued queries are admitted
- * round-robin by principal, so a user who submits a hundred queries does not block a user who
- * submits one. A query waits for an identical running query even if a slot is free, because it can
- * then use the cached result. Thread-safe.
+ * Admission control: limits the running queries by {@link SlotShares} and the queued queries by a
+ * {@link SharedLimit}. A freed slot goes to an interactive query before background work, and then
+ * to the principal that holds the fewest slots, round-robin among equals. A query waits for an
+ * identical running query even if a slot is free, because it can then use the cached result.
+ * Thread-safe.
  */
 public final class AdmissionController {
+  /** The number of interactive queries in a row that may be admitted ahead of background work. */
+  private static final int OVERTAKES_MAX = 3;
+
+  /** No event marks the time at which a principal regains all slots, so waiters poll for it. */
+  private static final long RECHECK_NANOS = Duration.ofSeconds(1).toNanos();
+
   private final Supplier<ClusterLimits> limits;
   private final IntSupplier nodes;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Map<String, Deque<Waiter>> waiting = new LinkedHashMap<>();
+  private final Map<Holder, Deque<Waiter>> waiting = new LinkedHashMap<>();
   private final Set<Object> runningKeys = new HashSet<>();
-  private int running;
+  private final SlotShares shares = new SlotShares();
+  private int overtakes;
   private int queued;
   private long idleSinceNanos = System.nanoTime();
   private boolean used;
 
   /** A slot for one running query, released on close. */
   public interface Permit extends AutoCloseable {
+    String principal();
+
+    /** Returns whether the slot is still held while a queued query waits for a free slot. */
+    boolean isContended();
+
+    /** Returns whether the principal already held a slot when it received this one. */
+    boolean isAdditional();
+
+    /** Returns whether another principal has recently started an interactive statement. */
+    boolean hasActiveRival();
+
+    /** Releases the slot. Later calls have no effect. */
     @Override
     void close();
   }
 
+  /**
+   * A request for a slot.
+   *
+   * @param background whether no user waits for the statement
+   * @param resultKey key shared by identical queries, so that only one of them runs at a time; null
+   *     for none
+   */
+  public record Request(String principal, boolean background, @Nullable Object resultKey) {
+    public static Request of(QueryContext context, @Nullable Object resultKey) {
+      return new Request(context.caller().principal(), context.isBackground(), resultKey);
+    }
+
+    private Holder holder() {
+      return new Holder(principal, background);
+    }
+  }
+
   private static final class Waiter {
     private final Condition admitted;
-    private final @Nullable Object resultKey;
+    private final Request request;
     private @Nullable Permit permit;
 
-    Waiter(Condition admitted, @Nullable Object resultKey) {
+    Waiter(Condition admitted, Request request) {
       this.admitted = admitted;
-      this.resultKey = resultKey;
+      this.request = request;
     }
   }
 
@@ -73,8 +115,9 @@ public final class AdmissionController {
     return () -> limits;
   }
 
-  private int runningMax() {
-    return limits.get().concurrentQueriesMax() * nodes.getAsInt();
+  private Capacity capacity() {
+    int count = nodes.getAsInt();
+    return new Capacity(limits.get().concurrentQueriesMax() * count, count);
   }
 
   /** Admits queued queries after a change of capacity. */
@@ -87,27 +130,37 @@ public final class AdmissionController {
     }
   }
 
+  /** Waits for a slot for an interactive query whose wait is not reported. */
+  public Permit acquire(String principal, @Nullable Object resultKey, LongSupplier nanosLeft)
+      throws InterruptedException {
+    return acquire(new Request(principal, false, resultKey), nanosLeft, reason -> {});
+  }
+
   /**
    * Waits for a slot.
    *
-   * @param resultKey key shared by identical queries, so that only one of them runs at a time; null
-   *     for none
    * @param nanosLeft supplies the remaining wait time, and is read again after every wake-up; zero
    *     or less ends the wait
+   * @param onQueued if the query has to wait, receives a thread-safe supplier of the current
+   *     reason; called under the lock, so it must not block
    * @throws WeirException QUEUE_FULL with the queue length, or DEADLINE_EXCEEDED
    * @throws InterruptedException if the query was cancelled
    */
-  public Permit acquire(String principal, @Nullable Object resultKey, LongSupplier nanosLeft)
+  public Permit acquire(
+      Request request, LongSupplier nanosLeft, Consumer<Supplier<QueueWait>> onQueued)
       throws InterruptedException {
     lock.lockInterruptibly();
     try {
       used = true;
       ClusterLimits cluster = limits.get();
-      boolean full = queued >= cluster.queueMax();
-      // Admitting immediately does not jump the queue: while a slot is free, queries are queued
-      // only to wait for an identical running query.
-      if (running < runningMax() && (full || !isDuplicateRunning(resultKey))) {
-        return admit(resultKey);
+      Holder holder = request.holder();
+      // Afterwards no queued query can use a free slot, so admitting this one jumps no queue.
+      admitWaiting();
+      Deque<Waiter> own = waiting.get(holder);
+      boolean full = !SharedLimit.admits(cluster.queueMax(), queued, own == null ? 0 : own.size());
+      if (shares.admits(holder, capacity(), System.nanoTime())
+          && (full || !isDuplicateRunning(request))) {
+        return admit(request);
       }
       if (full) {
         throw new WeirException(
@@ -117,34 +170,40 @@ public final class AdmissionController {
                 + (cluster.definition() == null ? "" : " set by " + cluster.field("queueMax")),
             "Try again later, or add nodes to the cluster.");
       }
-      return await(principal, new Waiter(lock.newCondition(), resultKey), nanosLeft);
+      onQueued.accept(() -> explain(request));
+      return await(new Waiter(lock.newCondition(), request), nanosLeft);
     } finally {
       lock.unlock();
     }
   }
 
-  private boolean isDuplicateRunning(@Nullable Object resultKey) {
-    return resultKey != null && runningKeys.contains(resultKey);
+  private boolean isDuplicateRunning(Request request) {
+    return request.resultKey() != null && runningKeys.contains(request.resultKey());
   }
 
   /** Counts a query as running and returns its permit. The caller must hold the lock. */
-  private Permit admit(@Nullable Object resultKey) {
-    running++;
+  private Permit admit(Request request) {
+    shares.take(request.holder(), System.nanoTime());
+    Object resultKey = request.resultKey();
     boolean first = resultKey != null && runningKeys.add(resultKey);
-    return new SlotPermit(first ? resultKey : null);
+    return new SlotPermit(request.holder(), first ? resultKey : null);
   }
 
-  private Permit await(String principal, Waiter waiter, LongSupplier nanosLeft)
-      throws InterruptedException {
-    waiting.computeIfAbsent(principal, key -> new ArrayDeque<>()).add(waiter);
+  private Permit await(Waiter waiter, LongSupplier nanosLeft) throws InterruptedException {
+    Holder holder = waiter.request.holder();
+    waiting.computeIfAbsent(holder, key -> new ArrayDeque<>()).add(waiter);
     queued++;
     try {
       while (waiter.permit == null) {
         long nanos = nanosLeft.getAsLong();
         if (nanos <= 0) {
-          throw deadlineExceeded();
+          throw explain(waiter.request).deadlineExceeded();
         }
-        long ignored = waiter.admitted.awaitNanos(nanos);
+        if (waiter.admitted.awaitNanos(Math.min(nanos, RECHECK_NANOS)) <= 0
+            && waiter.permit == null
+            && shares.running() < capacity().slots()) {
+          admitWaiting();
+        }
       }
       return waiter.permit;
     } catch (InterruptedException e) {
@@ -155,7 +214,7 @@ public final class AdmissionController {
     } finally {
       if (waiter.permit == null) {
         queued--;
-        removeWaiter(principal, waiter);
+        removeWaiter(holder, waiter);
         noteIdle();
       }
     }
@@ -166,78 +225,122 @@ public final class AdmissionController {
    * must hold the lock.
    */
   private void noteIdle() {
-    if (running + queued == 0) {
+    if (shares.running() + queued == 0) {
       idleSinceNanos = System.nanoTime();
     }
   }
 
-  private WeirException deadlineExceeded() {
-    int slots = runningMax();
-    ClusterLimits cluster = limits.get();
-    return slots == 0
-        ? new WeirException(
-            ErrorCode.DEADLINE_EXCEEDED,
-            "the deadline passed while the query waited for a compute node of cluster "
-                + cluster.name(),
+  private QueueWait explain(Request request) {
+    lock.lock();
+    try {
+      Capacity capacity = capacity();
+      int slots = capacity.slots();
+      ClusterLimits cluster = limits.get();
+      if (slots == 0) {
+        return new QueueWait(
+            "a compute node of cluster " + cluster.name(),
             "The cluster has no node that accepts queries. Check its status, or "
-                + "increase the statement timeout.")
-        : new WeirException(
-            ErrorCode.DEADLINE_EXCEEDED,
-            "the deadline passed while the query waited for a free slot; the cluster's "
-                + "concurrency limit is "
-                + slots,
-            "Try again when the cluster is less busy, or "
-                + (cluster.definition() == null
-                    ? "increase the statement timeout."
-                    : "raise " + cluster.field("concurrentQueriesMax") + "."));
-  }
-
-  private void removeWaiter(String principal, Waiter waiter) {
-    Deque<Waiter> principalQueue = waiting.get(principal);
-    if (principalQueue != null && principalQueue.remove(waiter) && principalQueue.isEmpty()) {
-      waiting.remove(principal);
+                + "increase the statement timeout.");
+      }
+      if (isDuplicateRunning(request)) {
+        return new QueueWait(
+            "the result of an identical running query",
+            "Try again when that query has finished, or increase the statement timeout.");
+      }
+      if (shares.running() < slots
+          && shares.isCapped(request.holder(), capacity, System.nanoTime())) {
+        return new QueueWait(
+            "a free slot; a user gets half of the cluster's " + slots + " while others are active",
+            "Run fewer statements at a time, or increase the statement timeout.");
+      }
+      return new QueueWait(
+          "a free slot; the cluster's concurrency limit is " + slots,
+          "Try again when the cluster is less busy, or "
+              + (cluster.definition() == null
+                  ? "increase the statement timeout."
+                  : "raise " + cluster.field("concurrentQueriesMax") + "."));
+    } finally {
+      lock.unlock();
     }
   }
 
-  /**
-   * Assigns free slots to eligible queued queries, round-robin by principal. The caller must hold
-   * the lock.
-   */
+  private void removeWaiter(Holder holder, Waiter waiter) {
+    Deque<Waiter> own = waiting.get(holder);
+    if (own != null && own.remove(waiter) && own.isEmpty()) {
+      waiting.remove(holder);
+    }
+  }
+
+  /** Assigns free slots to eligible queued queries. The caller must hold the lock. */
   private void admitWaiting() {
-    while (running < runningMax()) {
-      Map.Entry<String, Waiter> next = next();
-      if (next == null) {
+    while (queued > 0) {
+      Waiter interactive = next(false);
+      Waiter background = next(true);
+      boolean overtake = interactive != null && background != null && overtakes < OVERTAKES_MAX;
+      Waiter waiter = overtake || background == null ? interactive : background;
+      if (waiter == null) {
         return;
       }
-      String principal = next.getKey();
-      Waiter waiter = next.getValue();
-      Deque<Waiter> principalQueue = waiting.remove(principal);
-      principalQueue.remove(waiter);
-      if (!principalQueue.isEmpty()) {
-        waiting.put(principal, principalQueue);
+      if (background != null) {
+        overtakes = overtake ? overtakes + 1 : 0;
+      }
+      Holder holder = waiter.request.holder();
+      Deque<Waiter> own = waiting.remove(holder);
+      own.remove(waiter);
+      if (!own.isEmpty()) {
+        waiting.put(holder, own);
       }
       queued--;
-      waiter.permit = admit(waiter.resultKey);
+      waiter.permit = admit(waiter.request);
       waiter.admitted.signal();
     }
   }
 
-  private Map.@Nullable Entry<String, Waiter> next() {
-    for (Map.Entry<String, Deque<Waiter>> principalQueue : waiting.entrySet()) {
-      for (Waiter waiter : principalQueue.getValue()) {
-        if (!isDuplicateRunning(waiter.resultKey)) {
-          return Map.entry(principalQueue.getKey(), waiter);
+  /** Returns the oldest query of the first holder with the fewest slots that may start one. */
+  private @Nullable Waiter next(boolean background) {
+    Capacity capacity = capacity();
+    long now = System.nanoTime();
+    Waiter next = null;
+    int fewest = Integer.MAX_VALUE;
+    for (Map.Entry<Holder, Deque<Waiter>> own : waiting.entrySet()) {
+      Holder holder = own.getKey();
+      int held = shares.heldBy(holder);
+      if (holder.background() == background
+          && held < fewest
+          && shares.admits(holder, capacity, now)) {
+        Waiter oldest = oldestEligible(own.getValue());
+        if (oldest != null) {
+          next = oldest;
+          fewest = held;
         }
       }
     }
+    return next;
+  }
+
+  private @Nullable Waiter oldestEligible(Deque<Waiter> own) {
+    for (Waiter waiter : own) {
+      if (!isDuplicateRunning(waiter.request)) {
+        return waiter;
+      }
+    }
     return null;
+  }
+
+  /** Returns whether a queued query would benefit from a slot that {@code owner} releases. */
+  private boolean isAwaited(Holder owner) {
+    Capacity capacity = capacity();
+    long now = System.nanoTime();
+    return waiting.entrySet().stream()
+        .filter(own -> own.getKey().equals(owner) || !shares.isCapped(own.getKey(), capacity, now))
+        .anyMatch(own -> oldestEligible(own.getValue()) != null);
   }
 
   /** Returns the number of running queries. */
   public int running() {
     lock.lock();
     try {
-      return running;
+      return shares.running();
     } finally {
       lock.unlock();
     }
@@ -257,7 +360,7 @@ public final class AdmissionController {
   public Duration idle() {
     lock.lock();
     try {
-      return running + queued > 0
+      return shares.running() + queued > 0
           ? Duration.ZERO
           : Duration.ofNanos(System.nanoTime() - idleSinceNanos);
     } finally {
@@ -276,11 +379,45 @@ public final class AdmissionController {
   }
 
   private final class SlotPermit implements Permit {
+    private final Holder holder;
     private final @Nullable Object resultKey;
+    private final boolean additional;
     private boolean closed;
 
-    SlotPermit(@Nullable Object resultKey) {
+    SlotPermit(Holder holder, @Nullable Object resultKey) {
+      this.additional = shares.heldBy(holder) > 1;
+      this.holder = holder;
       this.resultKey = resultKey;
+    }
+
+    @Override
+    public String principal() {
+      return holder.principal();
+    }
+
+    @Override
+    public boolean isAdditional() {
+      return additional;
+    }
+
+    @Override
+    public boolean hasActiveRival() {
+      lock.lock();
+      try {
+        return shares.hasActiveRival(holder, System.nanoTime());
+      } finally {
+        lock.unlock();
+      }
+    }
+
+    @Override
+    public boolean isContended() {
+      lock.lock();
+      try {
+        return !closed && isAwaited(holder);
+      } finally {
+        lock.unlock();
+      }
     }
 
     @Override
@@ -289,7 +426,7 @@ public final class AdmissionController {
       try {
         if (!closed) {
           closed = true;
-          running--;
+          shares.release(holder);
           if (resultKey != null) {
             runningKeys.remove(resultKey);
           }

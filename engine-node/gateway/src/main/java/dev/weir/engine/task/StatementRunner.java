@@ -7,10 +7,12 @@ import dev.weir.engine.command.WriteOutcome;
 import dev.weir.engine.command.WriteScheduler;
 import dev.weir.engine.command.WriteTask;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.session.QueueWait;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs queries and writes, either in this process or on the compute nodes of a cluster.
@@ -22,6 +24,17 @@ public interface StatementRunner extends AutoCloseable {
   interface Watcher {
     /** Returns the handle with which any thread can stop the execution. */
     QueryCanceller canceller();
+
+    /** Returns the slot of the execution; null if it has none of its own. */
+    default AdmissionController.@Nullable Permit slot() {
+      return null;
+    }
+
+    /** Called when the query is sent to a compute node, and again if it had to wait there. */
+    default void dispatched() {}
+
+    /** Called if the query waits for a slot of its compute node, which all gateways share. */
+    default void queuedOnNode(QueueWait wait) {}
 
     /**
      * Called when planning is complete and execution begins.

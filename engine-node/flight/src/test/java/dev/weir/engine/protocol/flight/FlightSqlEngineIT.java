@@ -8,10 +8,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.Iterables;
 import dev.weir.contracts.config.FlightConfig;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.query.QueryStatus;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.gateway.SqlGateway;
 import dev.weir.engine.testing.TestingNode;
+import io.grpc.Context;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -26,9 +30,20 @@ import java.sql.Timestamp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.apache.arrow.flight.CallOption;
+import org.apache.arrow.flight.FlightClient;
+import org.apache.arrow.flight.FlightInfo;
+import org.apache.arrow.flight.FlightStream;
+import org.apache.arrow.flight.Location;
+import org.apache.arrow.flight.auth2.BearerCredentialWriter;
+import org.apache.arrow.flight.grpc.CredentialCallOption;
+import org.apache.arrow.flight.sql.FlightSqlClient;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.memory.RootAllocator;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.AfterAll;
@@ -36,12 +51,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the Flight SQL server with the real gateway and catalog tables. */
 @Timeout(120)
 class FlightSqlEngineIT {
   private static final long METADATA_BYTES = 1 << 20;
   private static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
+  private static final CallOption TOKEN = new CredentialCallOption(new BearerCredentialWriter("x"));
 
   @TempDir static Path folder;
   private static TestingNode node;
@@ -119,6 +137,62 @@ class FlightSqlEngineIT {
 
       // Then
       assertThatThrownBy(query::get).hasMessageContaining("UNAVAILABLE: the node is shutting down");
+    }
+  }
+
+  @Test
+  void shouldFreeTheSlotsOfStalledStreamsAndStillReturnAllRows() throws Exception {
+    List<FlightStream> streams = new ArrayList<>();
+    try (BufferAllocator allocator = new RootAllocator();
+        FlightSqlClient client = connect(allocator)) {
+      // Given an unread stream in each slot
+      for (int i = 0; i < 4; i++) {
+        FlightInfo info =
+            client.execute("SELECT range, repeat('" + i + "', 100) FROM range(500000)", TOKEN);
+        streams.add(client.getStream(info.getEndpoints().getFirst().getTicket(), TOKEN));
+        assertThat(streams.getLast().getSchema().getFields()).hasSize(2);
+      }
+
+      // When
+      QueryHandle other = node.run("SELECT count(*) FROM range(77)");
+
+      // Then
+      assertThat(TestingNode.json(other)).isEqualTo("[[77]]");
+      assertThat(((SqlGateway) node.gateway()).running()).isEqualTo(4);
+      for (FlightStream stream : streams) {
+        try (stream) {
+          long count = 0;
+          while (stream.next()) {
+            assertThat(stream.getRoot().getVector(0).getObject(0)).isEqualTo(count);
+            count += stream.getRoot().getRowCount();
+          }
+          assertThat(count).isEqualTo(500_000);
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldCancelTheUpdateOfAClientThatLeaves(boolean sentAsQuery) throws Exception {
+    String sql = "CREATE TABLE abandoned AS SELECT count(*) AS n FROM range(1000000000000000)";
+    try (BufferAllocator allocator = new RootAllocator();
+        FlightSqlClient client = connect(allocator);
+        ExecutorService thread = Executors.newSingleThreadExecutor();
+        Context.CancellableContext call = Context.current().withCancellation()) {
+      Callable<Object> update =
+          () -> sentAsQuery ? client.execute(sql, TOKEN) : client.executeUpdate(sql, TOKEN);
+      var unused = thread.submit(call.wrap(update));
+      QueryStatus running;
+      do {
+        Thread.sleep(5);
+        running = Iterables.getFirst(node.gateway().history(ADMIN, 1), null);
+      } while (running == null || !running.sql().equals(sql) || running.state().isFinal());
+
+      call.cancel(null);
+
+      assertThat(node.gateway().find(running.id(), ADMIN).orElseThrow().await().state())
+          .isEqualTo(QueryState.CANCELLED);
     }
   }
 
@@ -376,6 +450,11 @@ class FlightSqlEngineIT {
             .catalog()
             .loadTable(TableIdentifier.of("default", table))
             .snapshots());
+  }
+
+  private static FlightSqlClient connect(BufferAllocator allocator) {
+    Location location = Location.forGrpcInsecure("127.0.0.1", server.port());
+    return new FlightSqlClient(FlightClient.builder(allocator, location).build());
   }
 
   private static Connection connect() throws SQLException {
