@@ -203,6 +203,57 @@ spec:
                     pattern: ^([0-9]+h)?([0-9]+m)?([0-9]+s)?$
                     type: string
                 type: object
+              cache:
+                description: The cache of query results, thumbnails, exports and report
+                  images. Defaults to the object store.
+                properties:
+                  backend:
+                    default: ObjectStore
+                    description: Where entries are stored. `Memory` is private to
+                      each pod, and `None` disables the cache.
+                    enum:
+                    - Memory
+                    - None
+                    - ObjectStore
+                    - Redis
+                    type: string
+                  bytesMax:
+                    description: Total size of the entries in bytes. Defaults to 2,000
+                      MiB in the object store, 64 MiB in Redis and 32 MiB in memory.
+                    maximum: 1.0E12
+                    minimum: 1048576.0
+                    type: integer
+                  redis:
+                    description: A Redis for the cache alone. Defaults to `spec.redis`.
+                    properties:
+                      secretRef:
+                        description: Secret with the keys `username` and `password`,
+                          and `ca.crt` if the service uses a private CA.
+                        properties:
+                          name:
+                            description: Name of the object, in the same namespace.
+                            maxLength: 253
+                            minLength: 1
+                            pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                            type: string
+                        required:
+                        - name
+                        type: object
+                      url:
+                        description: URL of the service without credentials, such
+                          as `redis://…`, `jdbc:postgresql://…` or `https://…`.
+                        maxLength: 2000
+                        minLength: 1
+                        type: string
+                    required:
+                    - url
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - message: 'redis requires backend: Redis'
+                  rule: '!has(self.redis) || self.backend == ''Redis'''
+                - message: 'bytesMax has no effect with backend: None; remove it'
+                  rule: '!has(self.bytesMax) || self.backend != ''None'''
               database:
                 description: The metadata DB, a PostgreSQL, MySQL or MariaDB database
                   for dashboards, notebooks and other web app data. Defaults to a
@@ -2617,6 +2668,9 @@ spec:
                 && has(oldSelf.storage.s3)) || (has(self.storage) ? self.storage.managed.replicas
                 : 1) == (has(oldSelf.storage) ? oldSelf.storage.managed.replicas :
                 1)'
+            - message: cache.backend Redis requires redis or cache.redis to be set
+              rule: '!has(self.cache) || self.cache.backend != ''Redis'' || has(self.cache.redis)
+                || has(self.redis)'
             - message: tls cannot be changed, because components with certificates
                 from different CAs would reject each other
               rule: has(self.tls) == has(oldSelf.tls) && (!has(self.tls) || self.tls
@@ -2680,8 +2734,8 @@ spec:
                         the component.
                       type: string
                     name:
-                      description: 'Name of the component: `redis`, `worker`, `search`,
-                        `mail` or `ingress`.'
+                      description: 'Name of the component: `redis`, `cache`, `worker`,
+                        `search`, `mail` or `ingress`.'
                       type: string
                   required:
                   - disables

@@ -4,9 +4,11 @@ import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.report.thumbnail.ThumbnailRenderer;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.dashboard.DashboardDownloads;
 import dev.weir.web.dashboard.Dashboards;
+import dev.weir.web.dashboard.RenderJobs;
 import dev.weir.web.dashboard.StructuredQueryService;
 import dev.weir.web.dashboard.ThumbnailService;
 import dev.weir.web.model.FieldLister;
@@ -49,23 +51,39 @@ public record ContentServices(
         Reports.create(
             config,
             new Reports.Ports(
-                gateway, database, ports.coordination().jobs(), shared.users(), ports.audit()),
+                gateway,
+                database,
+                ports.coordination().jobs(),
+                shared.users(),
+                ports.audit(),
+                ports.cache()),
             dashboards.reports(),
             Notebooks.reports(gateway, shared.notebooks()),
             shared.content(),
             shared.guard());
+    RenderJobs jobs =
+        new RenderJobs(
+            config.dedicatedWorkers(), ports.coordination().jobs(), ports.cache(), shared.clock());
+    ThumbnailRenderer renderer =
+        new ThumbnailRenderer(
+            reports.reader(), reports.writer(), shared.guard(), ports.cache(), shared.clock());
     return new ContentServices(
         models,
         new StructuredQueryService(gateway, resolver, new FieldLister(gateway, catalog)),
         dashboards,
         notebooks,
         reports,
-        dashboards.thumbnails(catalog, shared.guard(), reports.reader(), reports.writer()),
+        dashboards.thumbnails(
+            catalog,
+            shared.guard(),
+            new ThumbnailService.Rendering(
+                renderer, jobs, ports.cache(), ports.coordination().locks())),
         new DashboardDownloads(
             dashboards.loader(),
             dashboards.compiler(),
             gateway,
             reports.reader(),
-            reports.writer()));
+            reports.writer(),
+            jobs));
   }
 }

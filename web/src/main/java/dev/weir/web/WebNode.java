@@ -1,5 +1,6 @@
 package dev.weir.web;
 
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Authenticator;
@@ -39,6 +40,7 @@ public final class WebNode implements AutoCloseable {
    * @param database the metadata DB
    * @param coordination jobs, locks and messaging between web servers
    * @param audit the audit log
+   * @param cache holds thumbnails, exports and report images
    */
   public record Ports(
       QueryGateway gateway,
@@ -47,7 +49,8 @@ public final class WebNode implements AutoCloseable {
       CatalogAccess catalog,
       MetadataDatabase database,
       Coordination coordination,
-      AuditLog audit) {}
+      AuditLog audit,
+      SharedCache cache) {}
 
   /** Creates and wires the services. */
   public static WebNode start(WebConfig config, Ports ports) {

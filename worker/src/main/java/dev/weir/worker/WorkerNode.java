@@ -1,11 +1,14 @@
 package dev.weir.worker;
 
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.queue.Coordination;
+import dev.weir.report.thumbnail.ThumbnailRenderer;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.result.JobResultStore;
+import dev.weir.worker.export.ChartFileRunner;
 import dev.weir.worker.export.ExportRunner;
 import dev.weir.worker.maintenance.MaintenancePlanner;
 import dev.weir.worker.maintenance.MaintenanceRunner;
@@ -15,6 +18,7 @@ import dev.weir.worker.notebook.CellJobPublisher;
 import dev.weir.worker.notebook.NotebookRunner;
 import dev.weir.worker.query.QueryRunner;
 import dev.weir.worker.report.ReportRunner;
+import dev.weir.worker.report.ThumbnailRunner;
 import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobMetrics;
 import dev.weir.worker.run.Worker;
@@ -48,6 +52,7 @@ public final class WorkerNode implements AutoCloseable {
    * @param store stores results; opened on first use
    * @param catalog the Iceberg catalog, accessed with the service's own privileges
    * @param reports dependencies for generating and sending reports
+   * @param cache receives the thumbnails and exports that web servers read
    */
   public record Ports(
       MetadataDatabase database,
@@ -56,7 +61,8 @@ public final class WorkerNode implements AutoCloseable {
       MetaServiceBlockingStub meta,
       Supplier<ObjectStore> store,
       Supplier<Catalog> catalog,
-      ReportRunner.Dependencies reports) {}
+      ReportRunner.Dependencies reports,
+      SharedCache cache) {}
 
   /**
    * Starts the worker and the scheduler.
@@ -78,7 +84,19 @@ public final class WorkerNode implements AutoCloseable {
                     () -> new JobResultStore(ports.store().get()),
                     new CellJobPublisher(ports.database(), ports.coordination().topics())),
                 new ExportRunner(
-                    ports.gateway(), authors, () -> new JobResultStore(ports.store().get())),
+                    ports.gateway(),
+                    authors,
+                    () -> new JobResultStore(ports.store().get()),
+                    ports.cache()),
+                new ChartFileRunner(ports.gateway(), authors, ports.reports().writer()),
+                new ThumbnailRunner(
+                    new ThumbnailRenderer(
+                        ports.reports().reader(),
+                        ports.reports().writer(),
+                        authors.guard(),
+                        ports.cache(),
+                        clock),
+                    authors.users()),
                 new ReportRunner(
                     ports.database(),
                     ports.gateway(),

@@ -86,6 +86,8 @@ public enum Reason {
   DEPENDENCY_UNREACHABLE("DependencyUnreachable"),
   /** The object store lacks an operation that some features need. */
   STORE_LIMITED("StoreLimited"),
+  /** The Warehouse runs without a cache, so dashboards are slower and have no thumbnails. */
+  CACHE_DISABLED("CacheDisabled"),
   /** The last run of a report or a scheduled notebook failed. */
   RUN_FAILED("RunFailed"),
   /** A Stream has stopped, and only a user can remove the cause. */

@@ -11,10 +11,11 @@ public enum PodKind {
   WEIR(
       Set.of(7400, 7410, 7411, 7420, 7430, 7440, 7443, 7450, 7460),
       "http|https|grpc|raft|flight-sql(-tls)?|parts|postgres-wire|scaler|query",
-      "admin|clusters|connections|database(-ca)?|flight-tls|mail|meta-group|oidc(-ca)?|parts|redis"
+      "admin|cache-redis|clusters|connections|database(-ca)?|flight-tls|mail|meta-group|oidc(-ca)?|parts|redis"
           + "|search|(backup-)?storage-credentials|tls|tracing|webhook-[0-9]+",
       "/etc/weir(/.*)?|/opt/weir(/.*)?|/var/lib/weir",
       "WEIR_(ADDRESS|BACKUP_(ID|KEEP|KEEP_FOR|OWNER|RESULT_FILE|SOURCE)|CACHE_(BYTES|STRATEGY)"
+          + "|SHARED_CACHE_(BACKEND|BYTES_MAX|REDIS_URL)"
           + "|CLUSTER|COMPUTE_NAME|DATA|DATABASE_URL|DEFAULT_CLUSTER|FLIGHT_(PLAINTEXT|TLS_DIRECTORY)"
           + "|GATEWAY_(ALL_)?TARGET|MAIL_(FROM|SERVER)|META_(MEMBER|TARGET|URL)|POD|PUBLIC_URL"
           + "|POSTGRES_(ALLOW_CLEARTEXT|CONNECTIONS_MAX|TLS_DIRECTORY)"

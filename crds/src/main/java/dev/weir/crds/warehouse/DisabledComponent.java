@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Required;
 public record DisabledComponent(
     @Required
         @JsonPropertyDescription(
-            "Name of the component: `redis`, `worker`, `search`, `mail` or `ingress`.")
+            "Name of the component: `redis`, `cache`, `worker`, `search`, `mail` or `ingress`.")
         String name,
     @Required @JsonPropertyDescription("The features that are unavailable without the component.")
         String disables,

@@ -5,6 +5,7 @@ import java.util.Locale;
 /** The components that a Warehouse can run without, and the features that depend on each. */
 public enum OptionalComponent {
   REDIS("a job queue and live updates outside the metadata DB, which carries that load instead"),
+  CACHE("thumbnails, and the reuse of query results, exports and report images"),
   WORKER("dedicated, autoscaled pods for background jobs; the web pods run the jobs instead"),
   SEARCH("a shared, persistent search index; each web server builds its own at startup instead"),
   MAIL("reports, alerts and failure notices by mail"),

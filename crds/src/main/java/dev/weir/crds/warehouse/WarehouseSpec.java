@@ -39,6 +39,10 @@ import org.jspecify.annotations.Nullable;
             + "of disks is fixed at creation; increase storage.managed.size or create another"
             + " Warehouse")
 @ValidationRule(
+    value =
+        "!has(self.cache) || self.cache.backend != 'Redis' || has(self.cache.redis) || has(self.redis)",
+    message = "cache.backend Redis requires redis or cache.redis to be set")
+@ValidationRule(
     value = "has(self.tls) == has(oldSelf.tls) && (!has(self.tls) || self.tls == oldSelf.tls)",
     message =
         "tls cannot be changed, because components with certificates from different CAs"
@@ -78,6 +82,9 @@ public record WarehouseSpec(
             "Redis for the job queue and for messages between web servers. If omitted, "
                 + "the metadata DB is used instead.")
         @Nullable ServiceSettings redis,
+    @JsonPropertyDescription(
+            "The cache of query results, thumbnails, exports and report images. Defaults to the object store.")
+        @Nullable CacheSettings cache,
     @JsonPropertyDescription(
             "The metadata DB, a PostgreSQL, MySQL or MariaDB database for dashboards, notebooks and other"
                 + " web app data. Defaults to a managed database on Kubernetes and to an "
@@ -135,6 +142,11 @@ public record WarehouseSpec(
     web = SpecDefaults.orElse(web, new WebSettings(null, null, null, null, null, null, null));
     auth = SpecDefaults.orElse(auth, new Auth(null, null, null));
     deletionPolicy = SpecDefaults.orElse(deletionPolicy, DeletionPolicy.RETAIN);
+  }
+
+  /** Returns the cache's back end, which is the object store if {@code cache} is omitted. */
+  public CacheSettings.Backend cacheBackend() {
+    return cache == null ? CacheSettings.Backend.OBJECT_STORE : cache.backend();
   }
 
   /** Returns whether all pods are to be stopped. */

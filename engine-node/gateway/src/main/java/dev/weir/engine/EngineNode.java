@@ -1,5 +1,6 @@
 package dev.weir.engine;
 
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
@@ -23,10 +24,13 @@ import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.task.EngineMetrics;
 import dev.weir.engine.trino.access.TrinoAccess;
 import dev.weir.storage.ObjectStore;
+import dev.weir.storage.result.ObjectStoreCacheBackend;
 import io.prometheus.client.CollectorRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.apache.arrow.memory.BufferAllocator;
@@ -37,17 +41,20 @@ import org.jspecify.annotations.Nullable;
 public final class EngineNode implements AutoCloseable {
   private final EngineComponents components;
   private final ResultStore results;
-  private final @Nullable SharedResultCache shared;
+  private final SharedResultCache shared;
+  private final @Nullable SharedCache ownCache;
   private final SqlGateway gateway;
 
   private EngineNode(
       EngineComponents components,
       ResultStore results,
-      @Nullable SharedResultCache shared,
+      SharedResultCache shared,
+      @Nullable SharedCache ownCache,
       SqlGateway gateway) {
     this.components = components;
     this.results = results;
     this.shared = shared;
+    this.ownCache = ownCache;
     this.gateway = gateway;
   }
 
@@ -60,6 +67,7 @@ public final class EngineNode implements AutoCloseable {
    * @param commands creates the runner for statements other than queries
    * @param finished receives each statement when it finishes; must not block
    * @param metrics registry for the node's metrics
+   * @param cache the process's shared cache; null to open one in {@code store}
    */
   public record Dependencies(
       ObjectStore store,
@@ -67,7 +75,20 @@ public final class EngineNode implements AutoCloseable {
       MetaServiceBlockingStub meta,
       BiFunction<SessionOpener, WriteScheduler, CommandRunner> commands,
       Consumer<FinishedQuery> finished,
-      CollectorRegistry metrics) {}
+      CollectorRegistry metrics,
+      @Nullable SharedCache cache) {
+
+    /** Creates the dependencies of a node that opens its own cache. */
+    public Dependencies(
+        ObjectStore store,
+        FileIO io,
+        MetaServiceBlockingStub meta,
+        BiFunction<SessionOpener, WriteScheduler, CommandRunner> commands,
+        Consumer<FinishedQuery> finished,
+        CollectorRegistry metrics) {
+      this(store, io, meta, commands, finished, metrics, null);
+    }
+  }
 
   /**
    * Starts a node. Creates its directories and deletes files left there by an earlier process.
@@ -113,16 +134,13 @@ public final class EngineNode implements AutoCloseable {
       EngineComponents components,
       Clusters clusters) {
     ResultStore results = components.openResults();
-    long sharedBytesMax = config.caches().sharedResultBytesMax();
+    SharedCache ownCache = dependencies.cache() == null ? openCache(config, dependencies) : null;
     SharedResultCache shared =
-        sharedBytesMax <= 0
-            ? null
-            : SharedResultCache.open(
-                dependencies.store(),
-                results,
-                components.allocator(),
-                sharedBytesMax,
-                EngineBuild.name());
+        new SharedResultCache(
+            Objects.requireNonNullElse(dependencies.cache(), ownCache),
+            results,
+            components.allocator(),
+            EngineBuild.name());
     CommandRunner commands =
         dependencies
             .commands()
@@ -141,7 +159,16 @@ public final class EngineNode implements AutoCloseable {
             dependencies.finished(),
             new EngineMetrics(dependencies.metrics()),
             components.allocator());
-    return new EngineNode(components, results, shared, gateway);
+    return new EngineNode(components, results, shared, ownCache, gateway);
+  }
+
+  private static SharedCache openCache(EngineConfig config, Dependencies dependencies) {
+    InstantSource clock = InstantSource.system();
+    return new SharedCache(
+        ObjectStoreCacheBackend.open(
+            dependencies::store, config.caches().sharedResultBytesMax(), clock),
+        clock,
+        dependencies.metrics());
   }
 
   /** Returns the API through which other components of the process submit statements. */
@@ -188,8 +215,9 @@ public final class EngineNode implements AutoCloseable {
   @Override
   public void close() {
     gateway.close();
-    if (shared != null) {
-      shared.close();
+    shared.close();
+    if (ownCache != null) {
+      ownCache.close();
     }
     results.close();
     components.close();

@@ -1,5 +1,6 @@
 package dev.weir.config;
 
+import dev.weir.contracts.config.CacheConfig;
 import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.config.PodEnvironment;
 import io.quarkus.runtime.configuration.DurationConverter;
@@ -130,6 +131,8 @@ public interface ServerConfig {
   Sql sql();
 
   Cache cache();
+
+  SharedCache sharedCache();
 
   Hot hot();
 
@@ -284,6 +287,24 @@ public interface ServerConfig {
 
     /** The data that a compute pod prefetches. Defaults to {@code LOAD_ON_DEMAND}. */
     Optional<FileCacheStrategy> strategy();
+  }
+
+  /** The cache of query results, thumbnails, exports and report images. */
+  interface SharedCache {
+    /** Where entries are stored. {@code NONE} disables the cache. */
+    @WithDefault("OBJECT_STORE")
+    CacheConfig.Backend backend();
+
+    /**
+     * The total size of the entries. Defaults to 2,000 MiB in the object store, 64 MiB in Redis and
+     * 32 MiB in memory.
+     */
+    @WithConverter(ByteSizeConverter.class)
+    OptionalLong bytesMax();
+
+    /** The URL of a Redis for the cache alone. Defaults to {@code WEIR_REDIS_URL}. */
+    // A string, so that a conversion error cannot leak the password.
+    Optional<String> redisUrl();
   }
 
   /** The hot tier. */

@@ -4,6 +4,7 @@ import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.component.TlsDirectory;
 import dev.weir.contracts.config.BucketVariables;
+import dev.weir.contracts.config.CacheConfig;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.MetaConfig;
@@ -227,10 +228,11 @@ public final class ServerSettings {
    * DB.
    */
   public @Nullable RedisConfig redis() {
-    String folder = PodEnvironment.REDIS_FOLDER;
-    return config
-        .redis()
-        .url()
+    return redis(config.redis().url(), PodEnvironment.REDIS_FOLDER);
+  }
+
+  @Nullable RedisConfig redis(Optional<String> address, String folder) {
+    return address
         .filter(url -> !url.isBlank())
         .map(
             url ->
@@ -264,6 +266,11 @@ public final class ServerSettings {
                         mounts.find(folder, "ca.crt"),
                         config.search().prefix().orElse("")))
         .orElse(null);
+  }
+
+  /** Returns the configuration of the shared cache. */
+  public CacheConfig sharedCache() {
+    return SharedCacheSettings.of(this);
   }
 
   /** Returns the configuration of the SQL engine and the gateway. */

@@ -95,6 +95,7 @@ final class SettingsValidator {
     problems.addAll(FlightPorts.findProblems(config.flight()));
     problems.addAll(PostgresPort.findProblems(config.postgres()));
     parse(settings::redis);
+    parse(settings::sharedCache);
     parse(settings::search);
     if (config.data().isPresent()) {
       parse(settings::engine);

@@ -1,5 +1,6 @@
 package dev.weir.operator.warehouse;
 
+import dev.weir.crds.warehouse.CacheSettings;
 import dev.weir.crds.warehouse.DisabledComponent;
 import dev.weir.crds.warehouse.OptionalComponent;
 import dev.weir.crds.warehouse.Profile;
@@ -17,6 +18,9 @@ final class DisabledComponents {
     List<DisabledComponent> disabled = new ArrayList<>();
     if (spec.redis() == null) {
       disabled.add(OptionalComponent.REDIS.disabled("spec.redis"));
+    }
+    if (spec.cacheBackend() == CacheSettings.Backend.NONE) {
+      disabled.add(OptionalComponent.CACHE.disabled("spec.cache.backend"));
     }
     if (WarehouseModel.workersMin(warehouse) == 0) {
       disabled.add(

@@ -110,17 +110,20 @@ public final class NetworkPolicies {
                       WarehouseNames.DATABASE_PORT))));
     }
     if (ManagedServices.redis(model.warehouse()) != null) {
+      List<NetworkPolicyPeer> clients =
+          new ArrayList<>(
+              List.of(
+                  component(labels, WarehouseNames.WEB),
+                  component(labels, WarehouseNames.WORKER),
+                  operator(model.config().namespace())));
+      if (CachePodSettings.usesQueueRedis(model.warehouse())) {
+        clients.add(component(labels, WarehouseNames.GATEWAY));
+      }
       policies.add(
           ingressPolicy(
               model.metadata(WarehouseNames.REDIS, names.redis()),
               labels.selector(WarehouseNames.REDIS),
-              List.of(
-                  from(
-                      List.of(
-                          component(labels, WarehouseNames.WEB),
-                          component(labels, WarehouseNames.WORKER),
-                          operator(model.config().namespace())),
-                      WarehouseNames.REDIS_PORT))));
+              List.of(from(clients, WarehouseNames.REDIS_PORT))));
     }
     if (ManagedServices.search(model.warehouse()) != null) {
       policies.add(

@@ -67,6 +67,9 @@ final class OptionalSecrets {
                   + " --cert=… --key=…"));
     }
     add(uses, "spec.redis.external.secretRef", secretOf(spec.redis()));
+    if (spec.cache() != null && spec.cache().redis() != null) {
+      add(uses, "spec.cache.redis.secretRef", spec.cache().redis().secretRef());
+    }
     add(uses, "spec.search.external.secretRef", secretOf(spec.search()));
     add(uses, "spec.mail.secretRef", spec.mail() == null ? null : spec.mail().secretRef());
     Oidc oidc = spec.auth().oidc();

@@ -8,7 +8,7 @@ import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.ComponentPodBuilder;
 import java.util.Map;
 
-/** Passes a Warehouse's Redis settings to its web and worker pods. */
+/** Passes a Warehouse's Redis settings to a pod. */
 final class RedisPodSettings {
   static final String PASSWORD = "password";
 
@@ -24,16 +24,29 @@ final class RedisPodSettings {
     ExternalService external = redis.external();
     String managed = "redis://" + names.host(names.redis()) + ":" + WarehouseNames.REDIS_PORT;
     pod.environment(PodEnvironment.REDIS_URL, external == null ? managed : external.url())
-        .environment(PodEnvironment.REDIS_PREFIX, names.namespace() + "." + names.name());
+        .environment(PodEnvironment.REDIS_PREFIX, prefix(names));
     if (external == null) {
       pod.secretVolume(
           "redis", PodEnvironment.REDIS_FOLDER, names.redis(), Map.of(PASSWORD, PASSWORD));
-    } else if (external.secretRef() != null) {
+    } else {
+      mountSecret(pod, "redis", PodEnvironment.REDIS_FOLDER, external);
+    }
+  }
+
+  /** Returns the prefix of the Warehouse's keys. */
+  static String prefix(WarehouseNames names) {
+    return names.namespace() + "." + names.name();
+  }
+
+  /** Mounts the Secret of an external Redis, if it has one. */
+  static void mountSecret(
+      ComponentPodBuilder pod, String volume, String folder, ExternalService redis) {
+    if (redis.secretRef() != null) {
       // Redis may need only a password, so every key of the Secret is optional.
       pod.optionalSecretVolume(
-          "redis",
-          PodEnvironment.REDIS_FOLDER,
-          external.secretRef().name(),
+          volume,
+          folder,
+          redis.secretRef().name(),
           Map.of("username", "username", PASSWORD, PASSWORD, "ca.crt", "ca.crt"));
     }
   }

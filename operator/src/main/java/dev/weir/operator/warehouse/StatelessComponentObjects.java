@@ -63,6 +63,7 @@ final class StatelessComponentObjects {
         .port("https", PodEnvironment.HTTPS_PORT);
     model.storage().addTo(pod);
     DatabaseSettings.of(model.warehouse()).addTo(pod);
+    CachePodSettings.addToGateway(pod, model.warehouse());
     WeirPods.mountConnections(pod, model.warehouse());
     List<HasMetadata> objects = new ArrayList<>();
     // Gateways normally read the cluster names from the meta service. This ConfigMap is the
@@ -152,6 +153,7 @@ final class StatelessComponentObjects {
             .environment(PodEnvironment.PUBLIC_URL, IngressObjects.publicUrl(model.warehouse()));
     DatabaseSettings.of(model.warehouse()).addTo(pod);
     RedisPodSettings.addTo(pod, model.warehouse());
+    CachePodSettings.addToWebOrWorker(pod, model.warehouse());
     SearchPodSettings.addTo(pod, model.warehouse());
     ReportPodSettings.addTo(pod, model.spec());
     // The web pods need object store access, because the catalog pages read a table's file list

@@ -4,6 +4,7 @@ import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.validation.UnimplementedField;
+import dev.weir.crds.warehouse.CacheSettings;
 import dev.weir.crds.warehouse.MetaRecoveryStatus;
 import dev.weir.crds.warehouse.RotationStatus;
 import dev.weir.crds.warehouse.StoreCapabilityStatus;
@@ -216,7 +217,12 @@ final class WarehouseStatusFactory {
     String available = "available at " + IngressObjects.publicUrl(warehouse);
     conditions.setFalse(
         ConditionType.RECONCILING, Reason.AS_SPECIFIED, "no changes are in progress");
-    if (warnings.isEmpty()) {
+    if (warnings.isEmpty() && warehouse.getSpec().cacheBackend() == CacheSettings.Backend.NONE) {
+      conditions.setTrue(
+          ConditionType.READY,
+          Reason.CACHE_DISABLED,
+          available + "\nspec.cache.backend is None: dashboards are slower and have no thumbnails");
+    } else if (warnings.isEmpty()) {
       conditions.setTrue(ConditionType.READY, Reason.AS_SPECIFIED, available);
     } else {
       conditions.setTrue(

@@ -51,13 +51,9 @@ final class WarehouseValidation {
           .ifPresent(problem -> problems.add("spec.database.external.url: " + problem));
     }
     ExternalService redis = spec.redis() == null ? null : spec.redis().external();
-    if (redis != null && !isParseable(() -> RedisConfig.parse(redis.url()))) {
-      problems.add(
-          "spec.redis.external.url: not a Redis URL; for example: "
-              + "redis://redis.analytics:6379, or rediss://redis.analytics:6379 over TLS, "
-              + "redis+sentinel://one:26379,two:26379/mymaster or "
-              + "redis+cluster://one:6379,two:6379");
-    }
+    checkRedisUrl(problems, "spec.redis.external.url", redis);
+    checkRedisUrl(
+        problems, "spec.cache.redis.url", spec.cache() == null ? null : spec.cache().redis());
     ExternalService search = spec.search() == null ? null : spec.search().external();
     if (search != null && !isParseable(() -> SearchConfig.parse(search.url()))) {
       problems.add(
@@ -135,6 +131,18 @@ final class WarehouseValidation {
         spec.redis(),
         "{external: {url: \"rediss://redis.analytics:6379\", secretRef: {name: lake-redis}}}");
     return missing;
+  }
+
+  private static void checkRedisUrl(
+      List<String> problems, String path, @Nullable ExternalService redis) {
+    if (redis != null && !isParseable(() -> RedisConfig.parse(redis.url()))) {
+      problems.add(
+          path
+              + ": not a Redis URL; for example: "
+              + "redis://redis.analytics:6379, or rediss://redis.analytics:6379 over TLS, "
+              + "redis+sentinel://one:26379,two:26379/mymaster or "
+              + "redis+cluster://one:6379,two:6379");
+    }
   }
 
   private static void addUnlessExternal(

@@ -15,6 +15,7 @@ class DisabledComponentsTest {
       textBlock =
           """
           {} | spec.redis spec.worker spec.search spec.mail spec.web.ingress
+          {cache: {backend: None}, redis: {managed: {}}, worker: {}} | spec.cache.backend spec.search spec.mail spec.web.ingress
           {redis: {managed: {}}, worker: {}, search: {managed: {}}} | spec.mail spec.web.ingress
           {mail: {host: m, from: a@b}, web: {ingress: {host: h}}, search: {external: {url: u}}} | spec.redis spec.worker
           {profile: Production, search: {managed: {}}, worker: {replicasMin: 0}} | spec.redis spec.worker.replicasMin spec.search.external spec.mail spec.web.ingress

@@ -24,7 +24,7 @@ class StoreCapabilitiesTest {
   private static final List<StoreCapabilityStatus> COMPLETE =
       List.of(new StoreCapabilityStatus("conditionalWrites", true, null));
 
-  private final Warehouse warehouse =
+  private Warehouse warehouse =
       Serialization.unmarshal(
           "metadata: {name: lake, namespace: test, uid: '1'}\nspec: {}", Warehouse.class);
 
@@ -40,6 +40,18 @@ class StoreCapabilitiesTest {
 
     assertThat(reconcile(COMPLETE))
         .contains("Ready True AsSpecified", "Degraded False AsSpecified");
+  }
+
+  @Test
+  void shouldReportADisabledCacheUnlessTheStoreIsLimited() {
+    warehouse =
+        Serialization.unmarshal(
+            "metadata: {name: lake, namespace: test, uid: '1'}\nspec: {cache: {backend: None}}",
+            Warehouse.class);
+
+    assertThat(reconcile(COMPLETE))
+        .contains("Ready True CacheDisabled", "Degraded False AsSpecified");
+    assertThat(reconcile(LIMITED)).contains("Ready True StoreLimited");
   }
 
   private List<String> reconcile(List<StoreCapabilityStatus> probed) {

@@ -24,6 +24,7 @@ import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,6 +95,53 @@ class WarehousePodsTest {
 
   private static Container main(PodTemplateSpec pod) {
     return pod.getSpec().getContainers().getFirst();
+  }
+
+  private static List<String> cacheVariables(PodTemplateSpec pod) {
+    return main(pod).getEnv().stream()
+        .filter(variable -> variable.getName().matches("WEIR_(SHARED_CACHE|REDIS)_.*"))
+        .map(variable -> variable.getName() + "=" + variable.getValue())
+        .toList();
+  }
+
+  @Test
+  void shouldLetGatewaysReachTheRedisOfTheQueueOnlyIfItHoldsTheCache() {
+    List<HasMetadata> objects =
+        objects(warehouse(ALL_COMPONENTS + "cache: {backend: Redis}"), DEFAULTS);
+
+    Map<String, PodTemplateSpec> pods = pods(objects);
+    assertThat(cacheVariables(pods.get("gateway")))
+        .contains("WEIR_SHARED_CACHE_BACKEND=REDIS")
+        .anyMatch(variable -> variable.startsWith("WEIR_REDIS_URL=redis://lake-redis"))
+        .isEqualTo(cacheVariables(pods.get("web")))
+        .isEqualTo(cacheVariables(pods.get("worker")));
+    assertThat(objects)
+        .filteredOn(object -> object instanceof NetworkPolicy)
+        .filteredOn(policy -> policy.getMetadata().getName().equals("lake-redis"))
+        .singleElement()
+        .asString()
+        .contains("component=gateway");
+    assertThat(cacheVariables(pods(ALL_COMPONENTS).get("gateway"))).isEmpty();
+  }
+
+  @Test
+  void shouldPassTheCachesOwnRedisAndItsSecret() {
+    Map<String, PodTemplateSpec> pods =
+        pods(
+            ALL_COMPONENTS
+                + "cache: {backend: Redis, redis: {url: 'redis://cache', secretRef: {name: login}}}");
+
+    assertThat(List.of("gateway", "web", "worker"))
+        .map(pods::get)
+        .allSatisfy(
+            pod -> {
+              assertThat(cacheVariables(pod))
+                  .contains("WEIR_SHARED_CACHE_REDIS_URL=redis://cache")
+                  .filteredOn(variable -> variable.startsWith("WEIR_REDIS_PREFIX="))
+                  .hasSize(1);
+              assertThat(main(pod).getVolumeMounts())
+                  .anyMatch(mount -> mount.getMountPath().equals("/etc/weir/cache-redis"));
+            });
   }
 
   @Test

@@ -1,7 +1,9 @@
 package dev.weir.server.app;
 
+import dev.weir.config.Role;
 import dev.weir.config.ServerConfig;
 import dev.weir.config.ServerSettings;
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.LiveConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.OutputGuard;
@@ -90,7 +92,14 @@ public class ServerBeans {
         gateway,
         new OutputGuard(components.meta()),
         () -> components.metadata().coordination().jobs(),
-        components::store);
+        components::store,
+        components.cache());
+  }
+
+  @Produces
+  @Singleton
+  SharedCache cache(ProcessComponents components) {
+    return components.cache();
   }
 
   @Produces
@@ -169,6 +178,7 @@ public class ServerBeans {
   WebConfig web(ServerSettings settings, @ConfigProperty(name = "quarkus.http.port") int port) {
     return WebConfig.standard(settings.publicUrl(port))
         .withSearch(settings.search())
+        .withDedicatedWorkers(settings.role() == Role.WEB && settings.config().jobsMax() == 0)
         .withMail(
             settings.config().mail().server().isPresent()
                 && settings.config().mail().from().isPresent());

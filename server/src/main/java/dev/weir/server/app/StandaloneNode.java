@@ -1,6 +1,7 @@
 package dev.weir.server.app;
 
 import dev.weir.config.ServerSettings;
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
@@ -25,6 +26,7 @@ import dev.weir.server.component.MetaComponent;
 import dev.weir.server.component.MetaConnection;
 import dev.weir.server.component.MetadataComponent;
 import dev.weir.server.component.ProcessComponents;
+import dev.weir.server.component.SharedCaches;
 import dev.weir.storage.ObjectStore;
 import dev.weir.web.catalog.CatalogAccess;
 import io.prometheus.client.CollectorRegistry;
@@ -47,6 +49,7 @@ public final class StandaloneNode implements ProcessComponents {
   private final DataDirectory folder;
   private final String adminToken;
   private final ObjectStore store;
+  private final SharedCache cache;
   private final MetadataComponent metadata;
   private final MetaComponent meta;
   private final GatewayComponent gateway;
@@ -72,6 +75,7 @@ public final class StandaloneNode implements ProcessComponents {
       String token = folder.ensureAdminToken();
       this.store =
           lifecycle.add(wrapStore.apply(StandaloneObjectStore.open(folder, settings.bucket())));
+      this.cache = lifecycle.add(SharedCaches.open(settings.sharedCache(), this::store, metrics));
       this.metadata =
           lifecycle.add(
               new MetadataComponent(
@@ -104,6 +108,7 @@ public final class StandaloneNode implements ProcessComponents {
                   settings,
                   new GatewayComponent.Adapters(
                       store,
+                      cache,
                       meta.service(),
                       caller -> metaNode().catalog(caller.tenant()),
                       metadata.history(),
@@ -158,6 +163,11 @@ public final class StandaloneNode implements ProcessComponents {
   @Override
   public ObjectStore store() {
     return store;
+  }
+
+  @Override
+  public SharedCache cache() {
+    return cache;
   }
 
   @Override

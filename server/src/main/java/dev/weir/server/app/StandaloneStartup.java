@@ -6,6 +6,7 @@ import dev.weir.client.npm.NpmFileCache;
 import dev.weir.config.Role;
 import dev.weir.config.ServerConfig;
 import dev.weir.config.ServerSettings;
+import dev.weir.contracts.config.CacheConfig;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.warehouse.OptionalComponent;
 import dev.weir.server.component.PodTraining;
@@ -161,6 +162,9 @@ public class StandaloneStartup {
     Set<OptionalComponent> enabled = EnumSet.noneOf(OptionalComponent.class);
     if (settings.redis() != null) {
       enabled.add(OptionalComponent.REDIS);
+    }
+    if (settings.sharedCache().backend() != CacheConfig.Backend.NONE) {
+      enabled.add(OptionalComponent.CACHE);
     }
     if (settings.search() != null) {
       enabled.add(OptionalComponent.SEARCH);

@@ -2,6 +2,7 @@ package dev.weir.server.component;
 
 import dev.weir.config.FlightPorts;
 import dev.weir.config.ServerSettings;
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.meta.MetaAuthenticator;
@@ -81,6 +82,7 @@ public final class GatewayComponent implements AutoCloseable {
    */
   public record Adapters(
       ObjectStore store,
+      SharedCache cache,
       MetaServiceBlockingStub meta,
       CatalogProvider catalogs,
       QueryHistory history,
@@ -138,7 +140,8 @@ public final class GatewayComponent implements AutoCloseable {
                               commands(
                                   config, scratch, imports, adapters, sessions, scheduler, metrics),
                           adapters.history()::record,
-                          metrics)));
+                          metrics,
+                          adapters.cache())));
       lifecycle.add(maintenance).start(engine::snapshotTimes);
       streams.tasks().register("stream", streamRunner(config, adapters, metrics));
       lifecycle.add(streams).start();

@@ -3,6 +3,7 @@ package dev.weir.server.component;
 import dev.weir.config.Role;
 import dev.weir.config.ServerConfig;
 import dev.weir.config.ServerSettings;
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.ComputeConfig;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.FileCacheStrategy;
@@ -142,6 +143,7 @@ public final class PodProcess implements ProcessComponents {
                 settings,
                 new GatewayComponent.Adapters(
                     store,
+                    cache(),
                     meta(),
                     caller -> catalog,
                     metadata().history(),
@@ -259,6 +261,11 @@ public final class PodProcess implements ProcessComponents {
   @Override
   public ObjectStore store() {
     return transports.store();
+  }
+
+  @Override
+  public SharedCache cache() {
+    return transports.cache();
   }
 
   @Override

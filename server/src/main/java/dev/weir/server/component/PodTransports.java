@@ -1,6 +1,7 @@
 package dev.weir.server.component;
 
 import dev.weir.config.ServerSettings;
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.component.KeepAlive;
@@ -34,6 +35,7 @@ final class PodTransports implements AutoCloseable {
   private final ComponentToken token;
   private final @Nullable ComponentTls tls;
   private final Supplier<ObjectStore> store;
+  private final Supplier<SharedCache> cache;
   private final Supplier<MetaConnection> meta;
   private final Supplier<RESTCatalog> catalog;
   private final Supplier<GatewayPods> gateways;
@@ -45,6 +47,8 @@ final class PodTransports implements AutoCloseable {
     this.tls = settings.tls();
     StorageConfig storage = StorageConfig.s3(settings.bucket().orElseThrow());
     this.store = lifecycle.addLazily(() -> ObjectStores.open(storage, "spec.storage.s3.region"));
+    this.cache =
+        lifecycle.addLazily(() -> SharedCaches.open(settings.sharedCache(), store, metrics));
     this.meta =
         lifecycle.addLazily(
             () -> MetaConnection.to(settings.config().meta().target().orElseThrow(), token, tls));
@@ -120,6 +124,10 @@ final class PodTransports implements AutoCloseable {
    */
   ObjectStore awaitStore() {
     return StartupRetry.untilAvailable("the object store", store);
+  }
+
+  SharedCache cache() {
+    return cache.get();
   }
 
   MetaConnection meta() {

@@ -1,5 +1,6 @@
 package dev.weir.server.component;
 
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.meta.MetaAuthenticator;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Authenticator;
@@ -45,6 +46,8 @@ public interface ProcessComponents extends AutoCloseable {
   CatalogAccess catalog();
 
   ObjectStore store();
+
+  SharedCache cache();
 
   /** Returns the metadata DB and the services built on it. */
   MetadataComponent metadata();

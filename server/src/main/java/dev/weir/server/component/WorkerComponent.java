@@ -53,8 +53,9 @@ public final class WorkerComponent {
             new ReportRunner.Dependencies(
                 ReportReaders.create(
                     gateway, database, new WarehouseSettingsCache(adapters.meta())),
-                new DocumentWriter(),
-                delivery)),
+                new DocumentWriter(adapters.cache()),
+                delivery),
+            adapters.cache()),
         metrics);
   }
 }

@@ -34,6 +34,7 @@ public final class ProcessResources {
   private static final Map<OptionalComponent, String> VARIABLES =
       Map.of(
           OptionalComponent.REDIS, PodEnvironment.REDIS_URL,
+          OptionalComponent.CACHE, PodEnvironment.SHARED_CACHE_BACKEND,
           OptionalComponent.SEARCH, PodEnvironment.SEARCH_URL,
           OptionalComponent.MAIL, PodEnvironment.MAIL_SERVER + " and " + PodEnvironment.MAIL_FROM);
 
@@ -56,6 +57,7 @@ public final class ProcessResources {
   private final String flightSqlUrl;
   private final @Nullable String postgresUrl;
   private final List<DisabledComponent> disabled;
+  private final Reason readyReason;
 
   /**
    * @param store holds the resources
@@ -82,6 +84,8 @@ public final class ProcessResources {
             .sorted(Map.Entry.comparingByKey())
             .map(component -> component.getKey().disabled(component.getValue()))
             .toList();
+    this.readyReason =
+        enabled.contains(OptionalComponent.CACHE) ? Reason.AS_SPECIFIED : Reason.CACHE_DISABLED;
     this.version = version;
     this.url = url;
     this.flightSqlUrl = flightSqlUrl;
@@ -144,7 +148,7 @@ public final class ProcessResources {
     } else {
       conditions.setTrue(
           ConditionType.READY,
-          lacking.isEmpty() ? Reason.AS_SPECIFIED : Reason.STORE_LIMITED,
+          lacking.isEmpty() ? readyReason : Reason.STORE_LIMITED,
           "served by this process, at "
               + url
               + disabledSuffix()

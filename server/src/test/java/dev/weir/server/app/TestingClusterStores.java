@@ -20,6 +20,7 @@ import dev.weir.server.component.GatewayComponent;
 import dev.weir.server.component.Lifecycle;
 import dev.weir.server.component.MetaComponent;
 import dev.weir.server.component.MetadataComponent;
+import dev.weir.server.component.SharedCaches;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.s3.S3ObjectStore;
@@ -164,6 +165,9 @@ final class TestingClusterStores implements AutoCloseable {
                   gatewaySettings,
                   new GatewayComponent.Adapters(
                       store,
+                      lifecycle.add(
+                          SharedCaches.open(
+                              gatewaySettings.sharedCache(), () -> store, new CollectorRegistry())),
                       meta(),
                       caller -> catalog(),
                       metadata.history(),

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,14 +61,16 @@ final class TestingLocal implements TestingQueryRunner, AutoCloseable {
    * @param store wraps the node's object store
    */
   TestingLocal(Path root, UnaryOperator<ObjectStore> store) throws IOException {
+    this(root, store, Map.of());
+  }
+
+  /** Starts the node with additional environment variables. */
+  TestingLocal(Path root, UnaryOperator<ObjectStore> store, Map<String, String> variables)
+      throws IOException {
+    Map<String, String> all = new HashMap<>(variables);
+    all.putAll(Map.of(PodEnvironment.DATA, root.toString(), "WEIR_FLIGHT_PORT", "0"));
     folder = DataDirectory.at(root);
-    node =
-        new StandaloneNode(
-            ServerSettings.of(
-                Map.of(PodEnvironment.DATA, root.toString(), "WEIR_FLIGHT_PORT", "0")),
-            metrics,
-            "test",
-            store);
+    node = new StandaloneNode(ServerSettings.of(all), metrics, "test", store);
   }
 
   StandaloneNode node() {

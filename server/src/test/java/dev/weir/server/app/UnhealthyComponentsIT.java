@@ -33,7 +33,8 @@ class UnhealthyComponentsIT {
                   () -> node.metaNode().catalog("default"),
                   node.metadata().database(),
                   node.metadata().coordination(),
-                  node.metadata().audit()));
+                  node.metadata().audit(),
+                  node.cache()));
       ComponentHealth parts = new ComponentHealth(Role.ALL, node, web);
       HealthzResource healthz = new HealthzResource(parts);
       ComponentReadinessCheck ready = new ComponentReadinessCheck(parts);

@@ -57,6 +57,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.apache.iceberg.catalog.Catalog;
 import org.apache.iceberg.io.FileIO;
 import org.duckdb.DuckDBDriver;
 import org.jspecify.annotations.Nullable;
@@ -242,6 +243,10 @@ final class TestingCluster implements TestingQueryRunner, AutoCloseable {
 
   MetaServiceBlockingStub meta() {
     return MetaServiceGrpc.newBlockingStub(channel);
+  }
+
+  Catalog catalog() {
+    return meta.catalog(ADMIN.tenant());
   }
 
   /** Returns the port of MetaService. */

@@ -10,6 +10,7 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.crds.WeirResource;
+import dev.weir.crds.warehouse.OptionalComponent;
 import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.crds.yaml.ResourceWriter;
 import dev.weir.meta.MetaNode;
@@ -42,7 +43,13 @@ class StandaloneSettingsIT {
     store = new ResourceStore(folder.resolve("resources"));
     process =
         new ProcessResources(
-            store, meta, "test", "http://127.0.0.1", "grpc://127.0.0.1", null, Set.of());
+            store,
+            meta,
+            "test",
+            "http://127.0.0.1",
+            "grpc://127.0.0.1",
+            null,
+            Set.of(OptionalComponent.CACHE));
   }
 
   @AfterEach
@@ -60,6 +67,19 @@ class StandaloneSettingsIT {
     store.put(document, null);
     return StandaloneReconciler.typed(
         store.find(new ResourceKey(kind, namespace, name)).orElseThrow());
+  }
+
+  @Test
+  void shouldReportADisabledCache() {
+    ProcessResources uncached =
+        new ProcessResources(
+            store, meta, "test", "http://127.0.0.1", "grpc://127.0.0.1", null, Set.of());
+
+    assertThat(
+            uncached
+                .apply(put("Warehouse", "default", "lake", "profile: Development"), Instant.now())
+                .conditions())
+        .anyMatch(ready -> ready.type().equals("Ready") && ready.reason().equals("CacheDisabled"));
   }
 
   private WeirResource<?, ?> cluster(String namespace, String name, int rowsMax) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.failsafe.Failsafe;
 import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.config.MetaConfig;
+import dev.weir.crds.warehouse.OptionalComponent;
 import dev.weir.crds.warehouse.StoreCapabilityStatus;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseStatus;
@@ -51,7 +52,7 @@ class StoreStatusIT {
               "http://127.0.0.1",
               "grpc://127.0.0.1",
               null,
-              Set.of());
+              Set.of(OptionalComponent.CACHE));
       Failsafe.with(
               RetryPolicy.builder().withDelay(Duration.ofMillis(100)).withMaxAttempts(600).build())
           .run(() -> assertThat(objects.capabilities()).isNotEmpty());

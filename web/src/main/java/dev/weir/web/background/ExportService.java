@@ -2,6 +2,8 @@ package dev.weir.web.background;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.cache.CacheKey;
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
@@ -17,8 +19,10 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.StatementDescription;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobQueue;
+import dev.weir.queue.JobState;
 import dev.weir.queue.NewJob;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.result.JobResultStore;
@@ -27,7 +31,9 @@ import dev.weir.web.api.job.JobResponse;
 import dev.weir.web.job.JobService;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +48,7 @@ public final class ExportService {
   private final OutputGuard guard;
   private final Supplier<JobQueue> jobs;
   private final Supplier<ObjectStore> store;
+  private final SharedCache cache;
 
   /**
    * Creates the service.
@@ -53,18 +60,21 @@ public final class ExportService {
       QueryGateway gateway,
       OutputGuard guard,
       Supplier<JobQueue> jobs,
-      Supplier<ObjectStore> store) {
+      Supplier<ObjectStore> store,
+      SharedCache cache) {
     this.gateway = gateway;
     this.guard = guard;
     this.jobs = jobs;
     this.store = store;
+    this.cache = cache;
   }
 
   /** An exported file's metadata and content. The caller must close the stream. */
   public record Content(ExportedFile file, InputStream bytes) {}
 
   /**
-   * Validates the query and submits an export job.
+   * Validates the query and submits an export job. Returns the caller's earlier job instead if its
+   * file has the same name and content.
    *
    * @throws WeirException BAD_REQUEST, QUEUE_FULL, STATEMENT_NOT_SUPPORTED if the statement is not
    *     a query, or any query error that is detectable without running it
@@ -79,11 +89,12 @@ public final class ExportService {
           "For example: {\"sql\": \"SELECT * FROM flights\", \"format\": \"PARQUET\"}");
     }
     QueryRequest query =
-        QueryRequest.of(caller, sql, Origin.of(Origin.Kind.REST))
+        QueryRequest.of(caller, sql, Origin.EXPORT)
             .withParameters(JsonParameters.convert(request.parameters()))
             .withDefaultNamespace(request.namespace())
             .withCluster(request.cluster());
-    String kind = gateway.describe(query).kind();
+    StatementDescription description = gateway.describe(query);
+    String kind = description.kind();
     if (!kind.equals("SELECT")) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
@@ -91,6 +102,13 @@ public final class ExportService {
           "Run the statement directly instead of exporting it.");
     }
     String name = fileName(request.name()) + "." + format.extension();
+    BackgroundExport export = new BackgroundExport(BackgroundQuery.of(query), format, name);
+    Optional<Job> earlier =
+        Optional.ofNullable(description.resultKey())
+            .flatMap(key -> findReusable(caller, export.cacheKey(caller, key)));
+    if (earlier.isPresent()) {
+      return JobResponse.of(earlier.get());
+    }
     String text = sql.strip().replaceAll("\\s+", " ");
     String subject = name + ": " + text.substring(0, Math.min(SUBJECT_CHARS, text.length()));
     return JobResponse.of(
@@ -101,8 +119,23 @@ public final class ExportService {
                     caller.id(),
                     BackgroundExport.JOB_KIND,
                     subject,
-                    InternalJson.write(
-                        JSON, new BackgroundExport(BackgroundQuery.of(query), format, name)))));
+                    InternalJson.write(JSON, export))));
+  }
+
+  private Optional<Job> findReusable(Caller caller, CacheKey key) {
+    return cache
+        .find(key)
+        .flatMap(id -> jobs.get().find(new String(id, StandardCharsets.UTF_8)))
+        .filter(job -> job.state() == JobState.SUCCEEDED && isDownloadable(caller, job));
+  }
+
+  private boolean isDownloadable(Caller caller, Job job) {
+    try {
+      open(caller, job.id()).bytes().close();
+      return true;
+    } catch (IOException | WeirException e) {
+      return false;
+    }
   }
 
   /**

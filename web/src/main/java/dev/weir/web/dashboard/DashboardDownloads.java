@@ -1,7 +1,5 @@
 package dev.weir.web.dashboard;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.ChartDataRequest;
 import dev.weir.content.dashboard.ChartMark;
@@ -13,17 +11,21 @@ import dev.weir.content.dashboard.FilterValue;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.PreparedChart;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.InternalJson;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.report.ReportFormat;
+import dev.weir.queue.NewJob;
+import dev.weir.report.document.ChartFileRequest;
 import dev.weir.report.document.Document;
 import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ChartRows;
 import dev.weir.report.rows.ReportCharts;
 import dev.weir.report.rows.ReportReader;
-import dev.weir.report.rows.ReportRows;
 import dev.weir.report.rows.ResultRows;
 import dev.weir.web.api.dashboard.DashboardPdfRequest;
 import java.time.Instant;
@@ -41,18 +43,21 @@ public final class DashboardDownloads {
   private final QueryGateway gateway;
   private final ReportReader reader;
   private final DocumentWriter writer;
+  private final RenderJobs jobs;
 
   public DashboardDownloads(
       DashboardLoader library,
       ChartCompiler compiler,
       QueryGateway gateway,
       ReportReader reader,
-      DocumentWriter writer) {
+      DocumentWriter writer,
+      RenderJobs jobs) {
     this.compiler = compiler;
     this.library = library;
     this.gateway = gateway;
     this.reader = reader;
     this.writer = writer;
+    this.jobs = jobs;
   }
 
   /**
@@ -99,27 +104,32 @@ public final class DashboardDownloads {
       PreparedChart prepared,
       @Nullable ChartDataRequest request,
       ReportFormat format) {
-    String name = chart.name();
-    // The writer names a sheet after its chart's title.
-    ObjectNode spec = JsonNodeFactory.instance.objectNode();
-    spec.putArray("charts").addObject().put("name", name).put("title", chart.title());
     QueryRequest limited = prepared.request();
     QueryRequest query =
         request == null || request.rowsMax() == null ? limited.withRowsMax(0) : limited;
-    ChartRows rows =
-        ResultRows.forFile(
-            gateway, query, ChartRunner.explained(gateway, prepared, () -> gateway.run(query)), 0);
-    return writer.write(
-        new ReportRows(
-            Objects.requireNonNullElse(chart.title(), name),
-            "",
-            "",
-            spec,
-            true,
-            Map.of(name, rows),
-            List.of(),
-            query.timeZone()),
-        format);
+    QueryHandle result = ChartRunner.explained(gateway, prepared, () -> gateway.run(query));
+    ChartRows rows = ResultRows.forFile(gateway, query, result, 0);
+    ChartFileRequest file =
+        new ChartFileRequest(
+            result.id(),
+            chart.name(),
+            chart.title(),
+            format,
+            query.timeZone().getId(),
+            rows.truncated(),
+            rows.totalRows());
+    Caller owner = query.caller();
+    if (!jobs.isAvailable(owner)) {
+      return writer.write(file.toRows(result), format);
+    }
+    NewJob job =
+        NewJob.of(
+            owner.tenant(),
+            owner.id(),
+            ChartFileRequest.JOB_KIND,
+            "Download of chart " + chart.name(),
+            InternalJson.write(JsonMappers.LENIENT, file));
+    return writer.write(file.toRows(result), format, () -> jobs.run(owner, job));
   }
 
   /**

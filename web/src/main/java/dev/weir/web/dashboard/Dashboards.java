@@ -10,8 +10,6 @@ import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.database.identity.ContentKind;
-import dev.weir.report.document.DocumentWriter;
-import dev.weir.report.rows.ReportReader;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.content.ContentStore;
 import dev.weir.web.model.FieldLister;
@@ -68,15 +66,8 @@ public record Dashboards(
 
   /** Creates the thumbnail service, which uses the report renderer. */
   public ThumbnailService thumbnails(
-      CatalogService catalog, OutputGuard guard, ReportReader reader, DocumentWriter writer) {
+      CatalogService catalog, OutputGuard guard, ThumbnailService.Rendering rendering) {
     return new ThumbnailService(
-        loader,
-        compiler.sources(),
-        catalog,
-        guard,
-        reports,
-        reader,
-        writer,
-        InstantSource.system());
+        loader, compiler.sources(), catalog, guard, rendering, InstantSource.system());
   }
 }

@@ -6,44 +6,45 @@ import dev.weir.content.ContentCache;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.SourceResolver;
+import dev.weir.contracts.cache.CacheKey;
+import dev.weir.contracts.cache.CachedValue;
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.hash.Sha256;
+import dev.weir.contracts.json.InternalJson;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.OutputAccess;
+import dev.weir.contracts.query.Ids;
 import dev.weir.database.content.ContentSummary;
-import dev.weir.database.content.StoredContent;
-import dev.weir.database.identity.ContentKey;
-import dev.weir.report.document.DocumentWriter;
-import dev.weir.report.rows.ChartSource;
-import dev.weir.report.rows.ReportReader;
-import dev.weir.report.rows.ReportRows;
+import dev.weir.queue.Locks;
+import dev.weir.queue.NewJob;
+import dev.weir.report.thumbnail.Thumbnail;
+import dev.weir.report.thumbnail.ThumbnailRenderer;
+import dev.weir.report.thumbnail.ThumbnailRequest;
 import dev.weir.web.catalog.CatalogService;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Renders and caches thumbnails for the dashboard list. A thumbnail is rendered from unfiltered
- * data, so it is served only to users without row filters or masks on its tables. Rendering is
- * single-threaded and asynchronous, triggered by a request after the dashboard or its data has
- * changed. Thread-safe.
+ * Serves the thumbnails of the dashboard list from memory or the shared cache. A thumbnail is
+ * rendered from unfiltered data, so it is served only to users without row filters or masks on its
+ * tables. A request for a missing or outdated thumbnail has it rendered asynchronously, by a worker
+ * if possible. Thread-safe.
  */
 public final class ThumbnailService implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(ThumbnailService.class);
-  private static final long CACHE_BYTES_MAX = 32L << 20;
+  private static final long MEMORY_BYTES_MAX = 32L << 20;
+  private static final int ENTRY_BYTES = 1_000;
   private static final int WAITING_MAX = 200;
 
   /**
@@ -52,20 +53,39 @@ public final class ThumbnailService implements AutoCloseable {
    */
   private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(10);
 
+  /** All web servers together submit at most one job for a thumbnail in this interval. */
+  private static final Duration JOB_INTERVAL = Duration.ofSeconds(15);
+
+  /** Owns the jobs, so that they are neither listed for a viewer nor count against their limit. */
+  private static final String JOB_OWNER = Ids.BUILT_IN_ADMIN;
+
+  /**
+   * The means of rendering and storing thumbnails.
+   *
+   * @param renderer renders in this process
+   * @param jobs renders on a worker
+   * @param locks keeps two web servers from rendering the same thumbnail
+   */
+  public record Rendering(
+      ThumbnailRenderer renderer, RenderJobs jobs, SharedCache cache, Locks locks) {}
+
   private final DashboardLoader loader;
   private final SourceResolver sources;
   private final CatalogService catalog;
   private final OutputGuard guard;
-  private final ChartSource charts;
-  private final ReportReader reader;
-  private final DocumentWriter writer;
+  private final Rendering rendering;
   private final InstantSource clock;
-  private final Cache<ContentKey, Thumbnail> cache =
+
+  private final Cache<CacheKey, CachedValue<Thumbnail>> memory =
       Caffeine.newBuilder()
-          .maximumWeight(CACHE_BYTES_MAX)
-          .weigher((ContentKey key, Thumbnail thumbnail) -> 500 + thumbnail.png().length)
+          .maximumWeight(MEMORY_BYTES_MAX)
+          .expireAfterWrite(CacheKey.Kind.THUMBNAIL.lifetime())
+          .weigher(
+              (CacheKey key, CachedValue<Thumbnail> value) -> ENTRY_BYTES + value.content().length)
           .build();
-  private final Set<ContentKey> waiting = ConcurrentHashMap.newKeySet();
+
+  private final Set<CacheKey> waiting = ConcurrentHashMap.newKeySet();
+
   private final ThreadPoolExecutor renderExecutor =
       new ThreadPoolExecutor(
           0,
@@ -80,119 +100,174 @@ public final class ThumbnailService implements AutoCloseable {
       SourceResolver sources,
       CatalogService catalog,
       OutputGuard guard,
-      ChartSource charts,
-      ReportReader reader,
-      DocumentWriter writer,
+      Rendering rendering,
       InstantSource clock) {
     this.loader = loader;
     this.sources = sources;
     this.catalog = catalog;
     this.guard = guard;
-    this.charts = charts;
-    this.reader = reader;
-    this.writer = writer;
+    this.rendering = rendering;
     this.clock = clock;
   }
 
   /**
-   * A cached thumbnail.
-   *
-   * @param versions the dashboard and its models; version numbers alone would also match later
-   *     objects of the same names
-   * @param tables the tables that were read
-   * @param state metadata locations of those tables
-   * @param access the permissions with which it was rendered
-   * @param png the image; empty if rendering failed
-   */
-  @SuppressWarnings(
-      "ArrayRecordComponent") // Instances are never compared, so it does not matter that arrays
-  // compare by identity.
-  private record Thumbnail(
-      List<ContentSummary> versions,
-      List<String> tables,
-      List<String> state,
-      OutputAccess access,
-      Instant renderedAt,
-      byte[] png) {}
-
-  /**
-   * Returns a dashboard's thumbnail as PNG. Returns empty if it is not rendered yet or the caller
-   * lacks unrestricted access to its tables.
+   * Returns a dashboard's latest thumbnail as PNG. Returns empty if it is not rendered yet, the
+   * cache is disabled, or the caller lacks unrestricted access to its tables.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
   public Optional<byte[]> find(Caller caller, String slug) {
     ContentCache.Entry<LoadedDashboard> dashboard = loader.load(caller, slug);
-    StoredContent stored = dashboard.stored();
-    Thumbnail cached = cache.getIfPresent(stored.key());
-    if (cached == null || !cached.versions().equals(versions(dashboard))) {
-      if (catalog.mayRead(caller, stored.summary().relations())) {
-        scheduleRender(caller, dashboard);
+    if (!rendering.cache().isEnabled()) {
+      return Optional.empty();
+    }
+    CacheKey key = key(dashboard);
+    OutputGuard.Check check = guard.forViewer(caller);
+    CachedValue<Thumbnail> cached = memory.getIfPresent(key);
+    if (cached == null || needsRendering(caller, check, cached)) {
+      cached = loadNewest(key, cached);
+      if (cached == null || needsRendering(caller, check, cached)) {
+        scheduleRender(caller, key, dashboard.stored().summary(), cached);
       }
-      return Optional.empty();
     }
-    if (!catalog.mayRead(caller, cached.tables())) {
-      return Optional.empty();
-    }
-    if (!guard.forViewer(caller).allows(cached.access())) {
-      // The caller may not see the cached image, so render a new one. This happens if a table was
-      // replaced, or if the image lists catalog objects as another user sees them.
-      scheduleRender(caller, dashboard);
-      return Optional.empty();
-    }
-    if (clock.instant().isAfter(cached.renderedAt().plus(REFRESH_INTERVAL))
-        && !cached.state().equals(catalog.listMetadataLocations(caller, cached.tables()))) {
-      scheduleRender(caller, dashboard);
-    }
-    return Optional.of(cached.png()).filter(png -> png.length > 0);
+    return Optional.ofNullable(cached)
+        .filter(found -> catalog.mayRead(caller, found.header().tables()))
+        .filter(found -> check.allows(found.header().access()))
+        .map(CachedValue::content)
+        .filter(png -> png.length > 0);
   }
 
-  private List<ContentSummary> versions(ContentCache.Entry<LoadedDashboard> dashboard) {
-    Stream<ContentSummary> models = sources.listModels(dashboard.parsed()).stream();
-    return Stream.concat(Stream.of(dashboard.stored().summary()), models).toList();
+  /** Version numbers alone would also match later objects of the same names. */
+  private CacheKey key(ContentCache.Entry<LoadedDashboard> dashboard) {
+    return CacheKey.of(
+        CacheKey.Kind.THUMBNAIL,
+        Stream.concat(
+                Stream.of(dashboard.stored().summary()),
+                sources.listModels(dashboard.parsed()).stream())
+            .flatMap(
+                content ->
+                    Stream.of(
+                        content.key(),
+                        content.id(),
+                        content.version(),
+                        content.updatedEpochMillis(),
+                        content.authorship()))
+            .map(String::valueOf)
+            .toArray(String[]::new));
   }
 
-  private void scheduleRender(Caller caller, ContentCache.Entry<LoadedDashboard> loaded) {
-    StoredContent dashboard = loaded.stored();
-    if (waiting.size() < WAITING_MAX && waiting.add(dashboard.key())) {
+  private @Nullable CachedValue<Thumbnail> loadNewest(
+      CacheKey key, @Nullable CachedValue<Thumbnail> known) {
+    return rendering
+        .cache()
+        .find(key, Thumbnail.class)
+        .map(shared -> remember(key, shared))
+        .orElse(known);
+  }
+
+  private CachedValue<Thumbnail> remember(CacheKey key, CachedValue<Thumbnail> thumbnail) {
+    return memory
+        .asMap()
+        .merge(key, thumbnail, (old, added) -> renderedAt(added) < renderedAt(old) ? old : added);
+  }
+
+  private static long renderedAt(CachedValue<Thumbnail> thumbnail) {
+    return thumbnail.header().renderedEpochMillis();
+  }
+
+  private boolean needsRendering(
+      Caller caller, OutputGuard.Check check, CachedValue<Thumbnail> cached) {
+    Thumbnail thumbnail = cached.header();
+    if (!catalog.mayRead(caller, thumbnail.tables())) {
+      return false;
+    }
+    if (!check.allows(thumbnail.access())) {
+      // A table was replaced, or the image lists catalog objects as another user sees them.
+      return true;
+    }
+    return clock.millis() > renderedAt(cached) + REFRESH_INTERVAL.toMillis()
+        && (cached.content().length == 0
+            || !thumbnail.state().equals(state(caller, thumbnail.tables())));
+  }
+
+  private String state(Caller caller, List<String> tables) {
+    List<String> locations = catalog.listMetadataLocations(caller, tables);
+    return Sha256.hex(locations.stream().sorted().collect(Collectors.joining("\n")));
+  }
+
+  private void scheduleRender(
+      Caller caller,
+      CacheKey key,
+      ContentSummary dashboard,
+      @Nullable CachedValue<Thumbnail> outdated) {
+    List<String> tables = outdated == null ? dashboard.relations() : outdated.header().tables();
+    if (!catalog.mayRead(caller, tables)) {
+      return;
+    }
+    ThumbnailRequest request =
+        new ThumbnailRequest(
+            key,
+            dashboard.key().slug(),
+            caller.id(),
+            tables,
+            state(caller, tables),
+            outdated == null ? 0 : renderedAt(outdated));
+    if (waiting.size() < WAITING_MAX && waiting.add(key)) {
       renderExecutor.execute(
           () -> {
             try {
-              cache.put(dashboard.key(), render(caller, dashboard, versions(loaded)));
+              if (rendering.jobs().submit(caller, job(caller, request)).isEmpty()) {
+                renderOnce(caller, request);
+              }
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();
             } finally {
-              waiting.remove(dashboard.key());
+              waiting.remove(key);
             }
           });
     }
   }
 
-  private Thumbnail render(Caller caller, StoredContent dashboard, List<ContentSummary> versions)
-      throws InterruptedException {
-    Instant now = clock.instant();
-    List<String> tables = dashboard.summary().relations();
-    byte[] png = {};
-    OutputAccess access = OutputAccess.PUBLIC;
+  private NewJob job(Caller caller, ThumbnailRequest request) {
+    return NewJob.of(
+            caller.tenant(),
+            JOB_OWNER,
+            ThumbnailRequest.JOB_KIND,
+            "Thumbnail of " + request.slug(),
+            InternalJson.write(JsonMappers.LENIENT, request))
+        .withPriority(NewJob.PRIORITY_SCHEDULED)
+        .withKey(request.key().path() + " " + clock.millis() / JOB_INTERVAL.toMillis());
+  }
+
+  /** Renders in this process, unless another web server is rendering into the shared cache. */
+  private void renderOnce(Caller caller, ThumbnailRequest request) throws InterruptedException {
+    Optional<Locks.Held> lock = Optional.empty();
     try {
-      ZonedDateTime asOf = now.atZone(ZoneOffset.UTC);
-      ReportRows rows =
-          reader.read(charts.load(caller, dashboard.key().slug(), Map.of(), asOf), asOf);
-      // The tables actually read are more accurate than those recorded when the dashboard was
-      // stored.
-      tables = rows.tables();
-      access = rows.access();
-      if (rows.failures() == 0 && catalog.mayRead(caller, tables)) {
-        png = writer.thumbnail(rows);
+      if (rendering.cache().isShared()) {
+        lock = rendering.locks().tryLock(request.key().path());
+        if (lock.isEmpty()) {
+          return;
+        }
       }
-    } catch (WeirException e) {
-      LOG.atDebug()
-          .addKeyValue("dashboard", dashboard.key().slug())
-          .addKeyValue("reason", e.getMessage())
-          .log("failed to render dashboard thumbnail");
+    } catch (WeirException unavailable) {
+      // The lock only avoids duplicate work.
     }
-    return new Thumbnail(
-        versions, tables, catalog.listMetadataLocations(caller, tables), access, now, png);
+    try {
+      rendering
+          .renderer()
+          .render(caller, request)
+          .ifPresent(thumbnail -> remember(request.key(), thumbnail));
+    } finally {
+      lock.ifPresent(ThumbnailService::release);
+    }
+  }
+
+  private static void release(Locks.Held lock) {
+    try {
+      lock.close();
+    } catch (WeirException unavailable) {
+      // Its lease expires.
+    }
   }
 
   @Override

@@ -29,6 +29,7 @@ final class QueryRequestEncoder {
             .setTimeoutMillis(request.timeoutMillis())
             .setRowsMax(request.rowsMax())
             .setUseCache(request.useCache())
+            .setOnlyIfRunning(request.onlyIfRunning())
             .setTimeZone(request.timeZone().getId());
     request.parameters().forEach(value -> builder.addParameters(value(value)));
     request.filters().forEach(filter -> builder.addFilters(filter(filter)));

@@ -1,6 +1,7 @@
 package dev.weir.web.report;
 
 import dev.weir.content.ContentCache;
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.UserDirectory;
@@ -41,7 +42,8 @@ public record Reports(
       MetadataDatabase database,
       JobQueue queue,
       UserDirectory users,
-      AuditLog audit) {}
+      AuditLog audit,
+      SharedCache cache) {}
 
   /** Creates the report services. */
   public static Reports create(
@@ -57,7 +59,7 @@ public record Reports(
     ReportSubscribers subscribers = new ReportSubscribers(database, ports.users());
     InstantSource clock = InstantSource.system();
     ReportReader reader = new ReportReader(gateway, dashboards, notebooks);
-    DocumentWriter writer = new DocumentWriter();
+    DocumentWriter writer = new DocumentWriter(ports.cache());
     ContentCache<Report> cache =
         new ContentCache<>(
             contents,

@@ -1,5 +1,6 @@
 package dev.weir.web.server;
 
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.LiveConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
@@ -37,10 +38,12 @@ public class WebBeans {
       CatalogAccess catalog,
       MetadataDatabase database,
       Coordination coordination,
-      AuditLog audit) {
+      AuditLog audit,
+      SharedCache cache) {
     return WebNode.start(
         config,
-        new WebNode.Ports(gateway, authenticator, meta, catalog, database, coordination, audit));
+        new WebNode.Ports(
+            gateway, authenticator, meta, catalog, database, coordination, audit, cache));
   }
 
   void stop(@Disposes WebNode node) {

@@ -1,5 +1,6 @@
 package dev.weir.web.server;
 
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.LiveConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.OutputGuard;
@@ -67,6 +68,12 @@ public class TestingBeans {
 
   @Produces
   @Singleton
+  SharedCache cache(WebNode.Ports ports) {
+    return ports.cache();
+  }
+
+  @Produces
+  @Singleton
   QueryHistory history(WebNode.Ports ports) {
     return new QueryHistory(ports::database, ports.audit());
   }
@@ -105,7 +112,8 @@ public class TestingBeans {
         coordination::jobs,
         () -> {
           throw new IllegalStateException("these tests do not write files");
-        });
+        },
+        SharedCache.disabled());
   }
 
   @Produces

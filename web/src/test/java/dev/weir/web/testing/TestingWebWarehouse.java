@@ -1,5 +1,7 @@
 package dev.weir.web.testing;
 
+import dev.weir.contracts.cache.MemoryCacheBackend;
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -12,6 +14,7 @@ import dev.weir.database.activity.AuditLog;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.database.DatabaseCoordination;
 import dev.weir.web.WebNode;
+import io.prometheus.client.CollectorRegistry;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -104,7 +107,11 @@ public final class TestingWebWarehouse implements AutoCloseable {
             () -> catalog,
             database,
             new DatabaseCoordination(database, QueueLimits.standard()),
-            new AuditLog(() -> database, InstantSource.system()));
+            new AuditLog(() -> database, InstantSource.system()),
+            new SharedCache(
+                new MemoryCacheBackend(32L << 20, InstantSource.system()),
+                InstantSource.system(),
+                new CollectorRegistry()));
     opened.add(ports);
     return ports;
   }

@@ -2,6 +2,7 @@ package dev.weir.worker.export;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
@@ -9,8 +10,10 @@ import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.BackgroundExport;
 import dev.weir.contracts.query.ExportFormat;
 import dev.weir.contracts.query.ExportedFile;
+import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.queue.Job;
 import dev.weir.report.file.FileOptions;
@@ -23,11 +26,13 @@ import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
 import dev.weir.worker.run.ResumableQuery;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs an export job, storing the complete result of a query as one file. Rows are streamed from
@@ -40,12 +45,17 @@ public final class ExportRunner implements JobHandler {
   private final QueryGateway gateway;
   private final JobAuthorResolver authors;
   private final Supplier<JobResultStore> results;
+  private final SharedCache cache;
 
   public ExportRunner(
-      QueryGateway gateway, JobAuthorResolver authors, Supplier<JobResultStore> results) {
+      QueryGateway gateway,
+      JobAuthorResolver authors,
+      Supplier<JobResultStore> results,
+      SharedCache cache) {
     this.gateway = gateway;
     this.authors = authors;
     this.results = results;
+    this.cache = cache;
   }
 
   @Override
@@ -58,9 +68,10 @@ public final class ExportRunner implements JobHandler {
     Job job = run.job();
     try {
       BackgroundExport export = InternalJson.read(JSON, job.arguments(), BackgroundExport.class);
+      QueryRequest request = JobQueries.request(export.query(), authors.load(run), job);
+      String resultKey = findResultKey(request);
       ResumableQuery.Outcome outcome =
-          new ResumableQuery(gateway, JobQueries.request(export.query(), authors.load(run), job))
-              .run(null, query -> await(query, run));
+          new ResumableQuery(gateway, request).run(null, query -> await(query, run));
       QueryStatus status = JobQueries.requireSuccess(outcome.status(), run);
       if (status.stats().truncated()) {
         throw new WeirException(
@@ -70,6 +81,12 @@ public final class ExportRunner implements JobHandler {
       }
       run.progress(-1, "writing %,d rows".formatted(status.stats().rowsReturned()));
       long bytes = storeFile(job.id(), outcome.query(), export.format());
+      // After a commit or a policy change, the file may not be the result that the key stands for.
+      if (resultKey != null && resultKey.equals(findResultKey(request))) {
+        cache.put(
+            export.cacheKey(request.caller(), resultKey),
+            job.id().getBytes(StandardCharsets.UTF_8));
+      }
       ObjectNode result =
           JSON.valueToTree(
               new ExportedFile(
@@ -81,6 +98,17 @@ public final class ExportRunner implements JobHandler {
       return result.set(ExportedFile.ACCESS_FIELD, JSON.valueToTree(status.access())).toString();
     } catch (IOException e) {
       throw StorageFailures.toWeirException("writing the export file", e);
+    }
+  }
+
+  /** Returns null if the file cannot be reused. Running the query reports any error. */
+  private @Nullable String findResultKey(QueryRequest request) {
+    try {
+      return cache.isAvailable()
+          ? gateway.describe(request.withOrigin(Origin.EXPORT)).resultKey()
+          : null;
+    } catch (WeirException e) {
+      return null;
     }
   }
 

@@ -102,7 +102,8 @@ final class ReportDispatch {
     }
     Document file =
         files.computeIfAbsent(
-            seen, one -> dependencies.writer().write(one, attempt.report.getSpec().format()));
+            seen,
+            one -> dependencies.writer().writeForDelivery(one, attempt.report.getSpec().format()));
     try {
       sender.send(delivery, attempt.envelope(attempt.alertText(delivery)), seen, file);
     } catch (WeirException e) {

@@ -236,6 +236,7 @@ abstract class AcceptanceSuite {
       assertThat(Jdbc.duckDb("SELECT unnest([count(*), sum(amount)::BIGINT]) FROM '" + file + "'"))
           .containsExactly(300L, 45_150L);
     }
+    CachedExports.verify(this);
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.StatementDescription;
@@ -39,8 +40,7 @@ final class QueryExecution implements AutoCloseable {
    *
    * @param sessions resolves table and view names
    * @param clusters run the queries; closed with this object
-   * @param shared the result cache in the object store, which outlives the process; null if
-   *     disabled
+   * @param shared the results in the shared cache; null to cache only in this gateway
    * @param allocator allocates the results of commands
    */
   QueryExecution(
@@ -137,6 +137,14 @@ final class QueryExecution implements AutoCloseable {
 
   /** Describes a statement's result from table schemas alone, without reading data files. */
   StatementDescription describe(QueryContext context, ClusterLimits limits) {
+    StatementDescription description = describeStatement(context, limits);
+    return context.origin().equals(Origin.EXPORT)
+            && parse(context.request()) instanceof StatementCache.QueryStatement query
+        ? description.withResultKey(selects.findResultKey(context, limits, query.parsed()))
+        : description;
+  }
+
+  private StatementDescription describeStatement(QueryContext context, ClusterLimits limits) {
     return switch (parse(context.request().sql(), limits.isTrino())) {
       case StatementCache.CommandStatement(Command command) ->
           limits.isTrino()

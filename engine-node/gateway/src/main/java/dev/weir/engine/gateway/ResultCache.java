@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches query results by {@link ResultKey}. Results are held in memory; those that were expensive
- * to compute or are requested again are also written to the object store. Bounded in bytes.
+ * to compute or are requested again are also written to the shared cache. Bounded in bytes.
  * Thread-safe.
  */
 final class ResultCache {
@@ -20,7 +20,7 @@ final class ResultCache {
   private static final int ENTRY_BYTES = 2_000;
 
   /**
-   * The execution time from which a result is written to the object store. Rerunning a faster query
+   * The execution time from which a result is written to the shared cache. Rerunning a faster query
    * costs no more than writing and reading its result.
    */
   private static final long EXPENSIVE_MICROS = 100_000;
@@ -74,7 +74,7 @@ final class ResultCache {
     if (bytesMax.getAsLong() != appliedBytesMax) {
       resize();
     }
-    return appliedBytesMax > 0;
+    return appliedBytesMax > 0 && (shared == null || shared.isEnabled());
   }
 
   private synchronized void resize() {
@@ -84,7 +84,7 @@ final class ResultCache {
   }
 
   /**
-   * Looks up a cached result in memory and then in the object store. Returns null on a miss;
+   * Looks up a cached result in memory and then in the shared cache. Returns null on a miss;
    * otherwise the caller must close the result.
    */
   @Nullable Entry load(ResultKey key) {
@@ -133,6 +133,15 @@ final class ResultCache {
         shared.offer(name, result, stats);
       }
     }
+  }
+
+  /**
+   * Returns a digest of the key and the engine build, or null without a shared cache.
+   *
+   * @param rowsMax the cluster's row limit, which is not checked again when an export is reused
+   */
+  @Nullable String digest(ResultKey key, long rowsMax) {
+    return shared == null ? null : shared.key(key.name() + "/" + rowsMax).digest();
   }
 
   /** Returns the size of the largest cacheable result. */

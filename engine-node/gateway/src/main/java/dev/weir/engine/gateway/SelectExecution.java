@@ -3,6 +3,7 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -87,6 +88,7 @@ final class SelectExecution {
     try {
       int lost = 0;
       while (true) {
+        requireRunningIfRequested(query);
         try {
           runOnce(query, task, target, rowsMax, key);
           return;
@@ -98,6 +100,18 @@ final class SelectExecution {
       }
     } finally {
       deadline.cancel(false);
+    }
+  }
+
+  /** Fails before the query enters the admission queue, which is what resumes a cluster. */
+  private void requireRunningIfRequested(TrackedQuery query) {
+    QueryRequest request = query.context().request();
+    if (request.onlyIfRunning() && clusters.find(request.cluster()).nodes().getAsInt() == 0) {
+      query.decline();
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE,
+          "the result is not cached, and cluster " + request.cluster() + " is not running",
+          "Try again while the cluster is running.");
     }
   }
 
@@ -252,6 +266,17 @@ final class SelectExecution {
     long limit = streamed ? 0 : config.result().rowsMax();
     long requested = context.request().rowsMax();
     return requested <= 0 ? limit : limit == 0 ? requested : Math.min(requested, limit);
+  }
+
+  /** Implements {@link StatementDescription#resultKey}. */
+  @Nullable String findResultKey(
+      QueryContext context, ClusterLimits limits, ParsedStatement statement) {
+    Resolution resolution = sessions.resolve(context, statement);
+    return isCacheable(context, statement, resolution)
+        ? cache.digest(
+            ResultKey.of(statement, context, limits, resolution, rowsMax(context, false)),
+            limits.resultRowsMax())
+        : null;
   }
 
   StatementDescription describe(QueryContext context, ParsedStatement statement) {

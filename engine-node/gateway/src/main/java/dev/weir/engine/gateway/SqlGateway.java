@@ -62,8 +62,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
    * @param clusters run the queries; closed with the gateway
    * @param commands runs statements that are not queries
    * @param spool stores results
-   * @param shared the result cache in the object store, which outlives the process; null if
-   *     disabled
+   * @param shared the results in the shared cache; null to cache only in this gateway
    * @param finished receives each statement when it finishes, on the statement's thread; must not
    *     block
    * @param allocator allocates all Arrow buffers

@@ -53,6 +53,7 @@ final class TrackedQuery implements QueryHandle {
   private volatile boolean rowCountsHidden;
   private volatile boolean singleRead;
   private volatile boolean read;
+  private volatile boolean declined;
   private volatile @Nullable String kind;
   private volatile Descriptor.History history = Descriptor.History.FULL;
   private volatile List<ResultColumn> columns = List.of();
@@ -156,9 +157,14 @@ final class TrackedQuery implements QueryHandle {
     use.auditAs(statement.audit().object(context));
   }
 
+  /** Records that the query does not run because its cluster is suspended, which is no failure. */
+  void decline() {
+    declined = true;
+  }
+
   /** Returns whether the history omits the query, or every idle Stream would cause writes. */
   boolean isPoll() {
-    return history == Descriptor.History.POLLED && failure == null;
+    return declined || (history == Descriptor.History.POLLED && failure == null);
   }
 
   void kind(String statementKind) {

@@ -103,8 +103,8 @@ public record EngineConfig(
    *
    * @param resultBytesMax total size of the result cache
    * @param resultEntryBytesMax size of the largest result that is cached
-   * @param sharedResultBytesMax total size of results cached in the object store, which gateways
-   *     share and which survive restarts; 0 disables this cache
+   * @param sharedResultBytesMax total size of the shared cache that a node opens in the object
+   *     store if it is given none
    * @param statementBytesMax total size of the syntax trees of cached statements
    * @param metadataBytesMax total JSON size of cached Iceberg metadata files
    * @param manifestFilesMax number of cached Iceberg manifest entries, one per data file
@@ -217,7 +217,7 @@ public record EngineConfig(
         new Caches(
             128 * MIB,
             8 * MIB,
-            2_000 * MIB,
+            CacheConfig.Backend.OBJECT_STORE.bytesMaxDefault(),
             64 * MIB,
             64 * MIB,
             200_000,

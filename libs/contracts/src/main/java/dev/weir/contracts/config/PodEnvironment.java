@@ -136,6 +136,15 @@ public final class PodEnvironment {
   /** Prefix of all Redis keys. Warehouses that share a Redis need different prefixes. */
   public static final String REDIS_PREFIX = "WEIR_REDIS_PREFIX";
 
+  /** The name of a {@link CacheConfig.Backend}. */
+  public static final String SHARED_CACHE_BACKEND = "WEIR_SHARED_CACHE_BACKEND";
+
+  /** Total size of the shared cache's entries. */
+  public static final String SHARED_CACHE_BYTES_MAX = "WEIR_SHARED_CACHE_BYTES_MAX";
+
+  /** URL of a Redis for the shared cache alone. If unset, it uses {@link #REDIS_URL}. */
+  public static final String SHARED_CACHE_REDIS_URL = "WEIR_SHARED_CACHE_REDIS_URL";
+
   /**
    * URL of the OpenSearch that holds the search index shared by all web servers: {@code
    * http://opensearch.analytics:9200}, or {@code https://} for TLS. If unset, each web server
@@ -250,6 +259,9 @@ public final class PodEnvironment {
    * CA, {@code ca.crt}. Read by web and worker pods.
    */
   public static final String REDIS_FOLDER = "/etc/weir/redis";
+
+  /** Like {@link #REDIS_FOLDER}, for {@link #SHARED_CACHE_REDIS_URL}. */
+  public static final String CACHE_REDIS_FOLDER = "/etc/weir/cache-redis";
 
   /**
    * Directory with the optional OpenSearch files {@code username}, {@code password} and, for a

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param contentRecheckMillis how long content is served from memory before the database is checked
  *     for changes by other web servers
  * @param mailConfigured whether workers can send email
+ * @param dedicatedWorkers whether jobs run in worker pods instead of this process
  */
 public record WebConfig(
     @Nullable SearchConfig search,
@@ -22,7 +23,8 @@ public record WebConfig(
     long sessionLifetimeMillis,
     long sessionRecheckMillis,
     long contentRecheckMillis,
-    boolean mailConfigured) {
+    boolean mailConfigured,
+    boolean dedicatedWorkers) {
 
   /** Default session lifetime: 30 days. */
   public static final long SESSION_LIFETIME_MILLIS_DEFAULT = 30L * 24 * 60 * 60 * 1000;
@@ -39,6 +41,7 @@ public record WebConfig(
         SESSION_LIFETIME_MILLIS_DEFAULT,
         SESSION_RECHECK_MILLIS_DEFAULT,
         CONTENT_RECHECK_MILLIS_DEFAULT,
+        false,
         false);
   }
 
@@ -50,7 +53,8 @@ public record WebConfig(
         sessionLifetimeMillis,
         sessionRecheckMillis,
         contentRecheckMillis,
-        mailConfigured);
+        mailConfigured,
+        dedicatedWorkers);
   }
 
   /** Returns a copy that specifies whether workers can send email. */
@@ -61,6 +65,18 @@ public record WebConfig(
         sessionLifetimeMillis,
         sessionRecheckMillis,
         contentRecheckMillis,
-        configured);
+        configured,
+        dedicatedWorkers);
+  }
+
+  public WebConfig withDedicatedWorkers(boolean dedicated) {
+    return new WebConfig(
+        search,
+        publicUrl,
+        sessionLifetimeMillis,
+        sessionRecheckMillis,
+        contentRecheckMillis,
+        mailConfigured,
+        dedicated);
   }
 }

@@ -23,6 +23,9 @@ public record Origin(Kind kind, @Nullable String name, @Nullable String part) {
    */
   public static final Origin POSTGRES = new Origin(Kind.FLIGHT_SQL, null, "postgres");
 
+  /** The origin with which an export asks for {@link StatementDescription#resultKey}. */
+  public static final Origin EXPORT = new Origin(Kind.REST, null, "export");
+
   /** The kinds of origin. */
   public enum Kind {
     DASHBOARD,

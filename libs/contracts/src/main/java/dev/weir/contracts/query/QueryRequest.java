@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *     return its row count; null if every submission commits. Set only by jobs
  * @param timeZone the session time zone, which determines {@code current_date} and every conversion
  *     between TIMESTAMPTZ and a local date or time
+ * @param onlyIfRunning true to fail with UNAVAILABLE instead of resuming a suspended cluster; a
+ *     cached result is still returned
  */
 public record QueryRequest(
     Caller caller,
@@ -44,7 +46,8 @@ public record QueryRequest(
     boolean useCache,
     @Nullable String parameterRows,
     @Nullable String writeId,
-    ZoneId timeZone) {
+    ZoneId timeZone,
+    boolean onlyIfRunning) {
 
   /** Creates a request in UTC, without a parameter file or write ID. */
   public QueryRequest(
@@ -73,7 +76,8 @@ public record QueryRequest(
         useCache,
         null,
         null,
-        ZoneOffset.UTC);
+        ZoneOffset.UTC,
+        false);
   }
 
   /** Creates a request with default settings and no parameters or filters. */
@@ -136,6 +140,10 @@ public record QueryRequest(
     return with(copy -> copy.timeoutMillis = millis);
   }
 
+  public QueryRequest withOnlyIfRunning(boolean replacement) {
+    return with(copy -> copy.onlyIfRunning = replacement);
+  }
+
   public QueryRequest withoutCache() {
     return with(copy -> copy.useCache = false);
   }
@@ -162,7 +170,8 @@ public record QueryRequest(
         copy.useCache,
         copy.parameterRows,
         copy.writeId,
-        copy.timeZone);
+        copy.timeZone,
+        copy.onlyIfRunning);
   }
 
   /** The components that a copy can change. */
@@ -181,5 +190,6 @@ public record QueryRequest(
     @Nullable String parameterRows = parameterRows();
     @Nullable String writeId = writeId();
     ZoneId timeZone = timeZone();
+    boolean onlyIfRunning = onlyIfRunning();
   }
 }

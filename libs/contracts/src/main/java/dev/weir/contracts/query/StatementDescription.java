@@ -1,5 +1,6 @@
 package dev.weir.contracts.query;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param tableColumns for each of those tables, the columns that the result may depend on; null if
  *     unknown
  * @param effect not part of the REST API
+ * @param resultKey a digest of everything that the result now depends on; null unless the result is
+ *     cacheable and the origin is {@link Origin#EXPORT}. Not part of the REST API
  */
 public record StatementDescription(
     String kind,
@@ -23,9 +26,26 @@ public record StatementDescription(
     List<String> parameterTypes,
     List<String> tables,
     @Nullable Map<String, List<String>> tableColumns,
-    StatementEffect effect) {
+    StatementEffect effect,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String resultKey) {
   /** Accepts a null effect, because a gateway may still run an earlier release. */
   public StatementDescription {
     effect = effect == null ? StatementEffect.ofEarlierRelease(kind) : effect;
+  }
+
+  /** Creates a description without a result key. */
+  public StatementDescription(
+      String kind,
+      List<ResultColumn> columns,
+      List<String> parameterTypes,
+      List<String> tables,
+      @Nullable Map<String, List<String>> tableColumns,
+      StatementEffect effect) {
+    this(kind, columns, parameterTypes, tables, tableColumns, effect, null);
+  }
+
+  public StatementDescription withResultKey(@Nullable String key) {
+    return new StatementDescription(
+        kind, columns, parameterTypes, tables, tableColumns, effect, key);
   }
 }

@@ -3,6 +3,7 @@ package dev.weir.report.document;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.report.ReportFormat;
 import dev.weir.report.image.ChartRenderer;
@@ -22,9 +23,38 @@ public final class DocumentWriter {
 
   private final ChartRenderer renderer = new ChartRenderer();
   private final TabularDocumentWriter tabularWriter = new TabularDocumentWriter();
+  private final DocumentCache cache;
+
+  /** Creates a writer that reuses the files in {@code cache} and adds its own. */
+  public DocumentWriter(SharedCache cache) {
+    this.cache = new DocumentCache(cache);
+  }
 
   /** Writes the report to a file named after its title. */
   public Document write(ReportRows report, ReportFormat format) {
+    return cache.load(report, format, () -> create(report, format));
+  }
+
+  /**
+   * Like {@link #write}, but a recent PNG of the same rows is reused although it shows an earlier
+   * timestamp, so that a report that is sent again has an identical image.
+   */
+  public Document writeForDelivery(ReportRows report, ReportFormat format) {
+    return format == ReportFormat.PNG
+        ? cache.load(report.withoutTimestamp(), format, () -> create(report, format))
+        : write(report, format);
+  }
+
+  /**
+   * Like {@link #write}, but lets another process write a missing file first.
+   *
+   * @param delegate runs only if the file is cacheable and not cached
+   */
+  public Document write(ReportRows report, ReportFormat format, Runnable delegate) {
+    return cache.load(report, format, delegate, () -> create(report, format));
+  }
+
+  private Document create(ReportRows report, ReportFormat format) {
     return switch (format) {
       case CSV -> tabularWriter.csv(report, name(report, "csv"));
       case EXCEL -> tabularWriter.excel(report, name(report, "xlsx"));

@@ -143,6 +143,30 @@ public final class ReportReader {
         .orElse(0);
   }
 
+  /**
+   * Reads a dashboard's current data with its default filters, from cached results or on a running
+   * cluster.
+   *
+   * @throws WeirException UNAVAILABLE if a chart would resume a cluster; see also {@link
+   *     #read(Report, Caller, Instant)}
+   */
+  public ReportRows readWithoutWaking(Caller caller, String dashboard, Instant now)
+      throws InterruptedException {
+    ZonedDateTime time = now.atZone(ZoneOffset.UTC);
+    ReportCharts all = dashboards.load(caller, dashboard, Map.of(), time);
+    Map<String, QueryRequest> queries = new LinkedHashMap<>(all.queries());
+    // The dashboard page pins no time, and a query that does has another result cache key.
+    queries.replaceAll((chart, query) -> query.withAsOf(null).withOnlyIfRunning(true));
+    return read(
+        new ReportCharts(all.title(), all.note(), all.link(), all.spec(), all.flow(), queries),
+        time);
+  }
+
+  /** Returns whether reading again later may succeed. */
+  public static boolean isTransient(WeirException failure) {
+    return TRANSIENT_ERRORS.contains(failure.code().name());
+  }
+
   /** Runs the queries of the given charts and returns the rows needed to render them. */
   public ReportRows read(ReportCharts charts, ZonedDateTime asOf) throws InterruptedException {
     return read(
@@ -193,7 +217,7 @@ public final class ReportReader {
     return new ReportRows(
         charts.title(),
         note
-            + "data as of "
+            + ReportRows.TIMESTAMP_PREFIX
             + TIMESTAMP_FORMAT.format(asOf)
             + " "
             + TimeZones.engineName(asOf.getZone()),

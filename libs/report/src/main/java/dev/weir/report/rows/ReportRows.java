@@ -29,6 +29,10 @@ public record ReportRows(
     List<String> tables,
     ZoneId zone,
     OutputAccess access) {
+
+  /** Starts the last part of a note. */
+  static final String TIMESTAMP_PREFIX = "data as of ";
+
   /** Creates report data that will not be stored and therefore needs no access check. */
   public ReportRows(
       String title,
@@ -40,6 +44,13 @@ public record ReportRows(
       List<String> tables,
       ZoneId zone) {
     this(title, note, link, spec, flow, charts, tables, zone, OutputAccess.PUBLIC);
+  }
+
+  /** Returns a copy whose note does not say when the data was read. */
+  public ReportRows withoutTimestamp() {
+    int start = note.lastIndexOf(TIMESTAMP_PREFIX);
+    String rest = start < 0 ? note : note.substring(0, start);
+    return new ReportRows(title, rest, link, spec, flow, charts, tables, zone, access);
   }
 
   /** Returns one message per failed chart. */

@@ -3,12 +3,16 @@ package dev.weir.report.document;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.cache.MemoryCacheBackend;
+import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.crds.report.ReportFormat;
 import dev.weir.report.rows.ChartRows;
 import dev.weir.report.rows.ReportRows;
+import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * write and search.
  */
 class DocumentWriterTest {
-  private static final DocumentWriter WRITER = new DocumentWriter();
+  private static final DocumentWriter WRITER = new DocumentWriter(SharedCache.disabled());
 
   private static Document html(boolean flow, ChartRows rows) throws IOException {
     String spec = "{\"charts\": [{\"name\": \"stock\", \"type\": \"Table\"}], \"layout\": []}";
@@ -63,6 +67,41 @@ class DocumentWriterTest {
     assertThat(digits).contains("of 30)").doesNotContain("…");
     assertThat(document.notices()).isEmpty();
     assertThat(document.name()).isEqualTo("stock-by-depot.html");
+  }
+
+  @Test
+  void shouldReuseTheImageOfAReportUntilItsRowsChange() throws IOException {
+    CollectorRegistry metrics = new CollectorRegistry();
+    InstantSource clock = InstantSource.system();
+    try (SharedCache cache =
+        new SharedCache(new MemoryCacheBackend(8 << 20, clock), clock, metrics)) {
+      DocumentWriter worker = new DocumentWriter(cache);
+      Document first = worker.writeForDelivery(stock("09:00", "[[1]]"), ReportFormat.PNG);
+
+      Document again =
+          new DocumentWriter(cache).writeForDelivery(stock("09:20", "[[1]]"), ReportFormat.PNG);
+
+      assertThat(again).usingRecursiveComparison().isEqualTo(first);
+      assertThat(worker.writeForDelivery(stock("09:20", "[[2]]"), ReportFormat.PNG).bytes())
+          .isNotEqualTo(first.bytes());
+      assertThat(worker.write(stock("09:20", "[[1]]"), ReportFormat.PNG).bytes())
+          .as("a download shows its own timestamp")
+          .isNotEqualTo(first.bytes());
+    }
+  }
+
+  private static ReportRows stock(String time, String rows) throws IOException {
+    String spec = "{\"charts\": [{\"name\": \"stock\", \"type\": \"Table\"}], \"layout\": []}";
+    List<ResultColumn> columns = List.of(new ResultColumn("n", "BIGINT", true));
+    return new ReportRows(
+        "Stock",
+        "data as of " + time,
+        "/",
+        new ObjectMapper().readTree(spec),
+        true,
+        Map.of("stock", new ChartRows(columns, rows, false, null, null, null)),
+        List.of(),
+        ZoneId.of("Asia/Tokyo"));
   }
 
   @Test

@@ -29,6 +29,6 @@ public class StrictJson implements ObjectMapperCustomizer {
   @JsonIgnoreProperties("access")
   private abstract static class WithoutAccess {}
 
-  @JsonIgnoreProperties("effect")
+  @JsonIgnoreProperties({"effect", "resultKey"})
   private abstract static class WithoutEffect {}
 }

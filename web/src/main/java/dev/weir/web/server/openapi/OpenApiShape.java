@@ -94,6 +94,8 @@ public class OpenApiShape implements OASFilter {
     if (description != null) {
       description.removeProperty("effect");
       description.removeRequired("effect");
+      description.removeProperty("resultKey");
+      description.removeRequired("resultKey");
     }
     List.of("StatementEffect", "OutputAccess", "Source", "Version", "Producer")
         .forEach(components::removeSchema);

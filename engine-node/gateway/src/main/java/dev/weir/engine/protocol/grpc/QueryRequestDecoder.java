@@ -45,6 +45,7 @@ final class QueryRequestDecoder {
               message.getTimeoutMillis(),
               message.getRowsMax(),
               message.getUseCache())
+          .withOnlyIfRunning(message.getOnlyIfRunning())
           .withWriteId(message.hasWriteId() ? message.getWriteId() : null)
           .withTimeZone(message.hasTimeZone() ? ZoneId.of(message.getTimeZone()) : ZoneOffset.UTC);
     } catch (DateTimeException | IllegalArgumentException e) {

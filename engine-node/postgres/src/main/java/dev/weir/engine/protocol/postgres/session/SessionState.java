@@ -141,7 +141,8 @@ public final class SessionState implements PgSession {
         true,
         null,
         null,
-        timeZone());
+        timeZone(),
+        false);
   }
 
   @Override

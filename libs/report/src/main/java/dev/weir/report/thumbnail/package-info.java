@@ -1,0 +1,5 @@
+/** Renders the thumbnails of dashboards into the shared cache. */
+@NullMarked
+package dev.weir.report.thumbnail;
+
+import org.jspecify.annotations.NullMarked;
