@@ -59,6 +59,18 @@ record Client(
     return send("GET", path, "");
   }
 
+  /** Returns the lines of a text file, or none if it is refused. */
+  List<String> download(String path) {
+    HttpResponse<String> file =
+        TestingApi.send(
+            new TestingApi(server.url().resolve("/api/v1/"), token).request(path).timeout(TIMEOUT));
+    log.add("    " + name + ": GET " + path + " -> " + file.statusCode());
+    if (restricted) {
+      Markers.checkNoSecret(file.body(), "the " + name);
+    }
+    return file.statusCode() == 200 ? file.body().lines().toList() : List.of();
+  }
+
   Response delete(String path) {
     return send("DELETE", path, "");
   }

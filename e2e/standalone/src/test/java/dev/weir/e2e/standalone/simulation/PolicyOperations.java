@@ -1,17 +1,14 @@
 package dev.weir.e2e.standalone.simulation;
 
 import java.util.List;
+import java.util.Map;
 
 /** Reads and renames by users with a row filter and masks. {@link Client} detects the leaks. */
 final class PolicyOperations {
   static final List<Operation> ALL =
       List.of(
           new Operation("updatePolicy", 8, (world, choices) -> world.policies.update()),
-          new Operation(
-              "readRestricted",
-              30,
-              (world, choices) ->
-                  world.conclusive = read(world.restrictedUser(choices), world.table(choices))),
+          new Operation("readRestricted", 30, PolicyOperations::readAndExport),
           new Operation("readHistoryRestricted", 20, PolicyOperations::readHistory),
           new Operation("readMetadataRestricted", 16, PolicyOperations::readMetadata),
           new Operation("renameTableRestricted", 3, PolicyOperations::renameTable),
@@ -36,6 +33,30 @@ final class PolicyOperations {
           "the filtered rows differ from the model");
     }
     return response.contains(Markers.OPEN);
+  }
+
+  /** The export has the same statement each time, so an earlier file is a candidate for reuse. */
+  private static void readAndExport(World world, Choices choices) {
+    Client user = world.restrictedUser(choices);
+    Table table = world.table(choices);
+    world.conclusive = read(user, table);
+    Response job =
+        user.post("exports", Map.of("sql", "SELECT * FROM " + table.sqlName(), "format", "CSV"));
+    if (!job.okOr(CLOSED)) {
+      return;
+    }
+    String id = job.text("/id");
+    Violation.await(
+        () -> user.get("jobs/" + id),
+        status -> status.text("/state").matches("SUCCEEDED|FAILED"),
+        "an export did not finish");
+    List<String> lines = user.download("exports/" + id + "/file");
+    if (!lines.isEmpty() && !table.backlog) {
+      Violation.checkRows(
+          lines.stream().skip(1).map(line -> line.split(",", 2)[0]).toList(),
+          table.state.render(List.of("id"), Row::isVisible),
+          "the exported rows differ from the model");
+    }
   }
 
   static Response readAt(World world, Table table, String point, Choices choices) {
