@@ -233,6 +233,7 @@ abstract class AcceptanceSuite {
       assertThat(Jdbc.duckDb("SELECT unnest([count(*), sum(amount)::BIGINT]) FROM '" + file + "'"))
           .containsExactly(300L, 45_150L);
     }
+    CachedExports.verify(this);
   }
 
   @Test

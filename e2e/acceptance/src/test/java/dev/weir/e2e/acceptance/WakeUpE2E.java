@@ -236,7 +236,7 @@ class WakeUpE2E {
   }
 
   private static void loadOrders(AcceptanceRestClient web) throws Exception {
-    Eventually.holds(() -> web.sql("SELECT 1"));
+    Eventually.holds(() -> web.sql("FROM range(1)"));
     web.sql("CREATE TABLE orders (id BIGINT PRIMARY KEY, amount BIGINT)");
     web.sql("INSERT INTO orders SELECT range, 1 FROM range(" + ROWS + ")");
   }

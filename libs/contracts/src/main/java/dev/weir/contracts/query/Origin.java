@@ -26,6 +26,9 @@ public record Origin(Kind kind, @Nullable String name, @Nullable String part) {
   /** The origin of the statements that Weir generates for a page for which a user waits. */
   public static final Origin WEB = new Origin(Kind.SYSTEM, null, "web");
 
+  /** The origin with which an export asks for {@link StatementDescription#resultKey}. */
+  public static final Origin EXPORT = new Origin(Kind.REST, null, "export");
+
   /** The kinds of origin. */
   public enum Kind {
     DASHBOARD,
