@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class ComputeClusterStatusFactory {
   private static final Duration TIME_TOLERANCE = Duration.ofSeconds(20);
 
-  /** How long an autoscaled cluster stays ready while it waits for its first node or a volume. */
+  /** How long an autoscaled cluster stays ready while a new node waits to start. */
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private final ComputeCluster cluster;
@@ -250,7 +250,8 @@ final class ComputeClusterStatusFactory {
    */
   private boolean isAvailable(
       ComputeWorkloads workloads, boolean suspended, @Nullable Finding cause) {
-    if (cause != null && !cause.temporary()) {
+    // A pod is unschedulable until a cluster autoscaler has added a Kubernetes node for it.
+    if (cause != null && !cause.temporary() && cause.reason() != Reason.UNSCHEDULABLE) {
       return false;
     }
     if (workloads.serves()) {

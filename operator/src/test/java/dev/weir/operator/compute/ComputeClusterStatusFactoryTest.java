@@ -62,7 +62,7 @@ class ComputeClusterStatusFactoryTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"UNSCHEDULABLE", "CRASH_LOOP", "IMAGE_PULL_FAILED"})
+  @EnumSource(names = {"CRASH_LOOP", "IMAGE_PULL_FAILED"})
   void shouldBeUnreadyFromAFailedScalingStepUntilItCompletes(Reason reason) {
     rollOut(1);
     assertThat(scale(2, 1)).isEqualTo("True Scaling");
@@ -97,6 +97,20 @@ class ComputeClusterStatusFactoryTest {
     now = now.plus(Duration.ofMinutes(2));
 
     assertThat(scale(nodes + 1, nodes)).isEqualTo("False VolumePending");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void shouldWaitForAKubernetesNodeOnlyForALimitedTime(int nodes) {
+    rollOut(nodes);
+    now = now.plus(Duration.ofHours(1));
+    cause = new Finding(Reason.UNSCHEDULABLE, "a pod cannot be scheduled");
+    assertThat(List.of(scale(nodes + 1, nodes), scale(nodes + 1, nodes)))
+        .containsOnly("True Scaling");
+
+    now = now.plus(Duration.ofMinutes(2));
+
+    assertThat(scale(nodes + 1, nodes)).isEqualTo("False Unschedulable");
   }
 
   @Test
