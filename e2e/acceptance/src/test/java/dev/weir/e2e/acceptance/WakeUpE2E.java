@@ -74,7 +74,7 @@ class WakeUpE2E {
         Stack.CLUSTER,
         """
         {"spec":{"node":{"resources":{"requests":{"cpu":"250m","memory":"1Gi"}}},
-         "autoscaling":{"max":2,"targetConcurrentQueries":1,"standby":{"after":"10s"}}}}
+         "autoscaling":{"max":2,"targetConcurrentQueries":1,"standby":{"after":"20s"}}}}
         """);
     try (AcceptanceRestClient web = connect(stack)) {
       loadOrders(web);
@@ -83,7 +83,7 @@ class WakeUpE2E {
       stack.patch(
           ComputeCluster.class,
           Stack.CLUSTER,
-          "{\"spec\":{\"autoscaling\":{\"suspendAfter\":\"50s\"}}}");
+          "{\"spec\":{\"autoscaling\":{\"suspendAfter\":\"100s\"}}}");
       suspend(stack);
       awaitCondition(stack, "Ready", "Idle");
       List<ComputeClusterStatus> statuses = new CopyOnWriteArrayList<>();
