@@ -518,28 +518,7 @@ abstract class AcceptanceSuite {
   @Test
   @Order(120)
   void shouldDeleteOrphanFiles() throws Exception {
-    String table = "/iceberg/v1/namespaces/default/tables/swept";
-    admin.sql("CREATE TABLE swept PRIMARY KEY (id) AS SELECT 1 AS id");
-    admin.sql(
-        "ALTER TABLE swept SET ('write.metadata.delete-after-commit.enabled' = 'true',"
-            + " 'write.metadata.previous-versions-max' = '1')");
-    try (AcceptanceRestClient catalog = AcceptanceRestClient.at(target.catalog(), adminToken)) {
-      String first = catalog.call("GET", table, null).at("/metadata/current-snapshot-id").asText();
-      admin.sql("TRUNCATE swept");
-      // An Iceberg client expires the first snapshot and leaves its files behind.
-      catalog.call(
-          "POST",
-          table,
-          """
-          {"requirements": [], "updates": [{"action": "remove-snapshots", "snapshot-ids": [%s]}]}"""
-              .formatted(first));
-    }
-    admin.sql("INSERT INTO swept VALUES (2)");
-
-    JsonNode result = admin.sql("VACUUM TABLE swept RETAIN 0 HOURS FORCE");
-
-    assertThat(result.at("/0/1").asInt()).as("data file, manifest and manifest list").isEqualTo(3);
-    assertThat(admin.sql("FROM swept")).hasToString("[[2]]");
+    OrphanFiles.vacuum(this, adminToken);
   }
 
   @Test
