@@ -132,14 +132,14 @@ groups:
           description: >-
             This includes reports and notebooks that were created in the web app. The error is on its Activity page, and in:
             kubectl weir -n {{ $labels.namespace }} jobs ls
-      # Queries and exports are excluded: their users see the error, and WeirQueriesFail covers a high failure rate.
+      # Queries, exports and rendering are excluded: their users see the error, and WeirQueriesFail covers a high failure rate.
       - alert: WeirJobsFail
         expr: >-
           sum by (namespace, warehouse, kind) (
-            increase(weir_jobs_total{end="failed", kind!~"report|notebook|query|export"}[1h])
-            and weir_jobs_total{end="failed", kind!~"report|notebook|query|export"} offset 1h
-            or weir_jobs_total{end="failed", kind!~"report|notebook|query|export"}
-            unless weir_jobs_total{end="failed", kind!~"report|notebook|query|export"} offset 1h
+            increase(weir_jobs_total{end="failed", kind!~"report|notebook|query|export|thumbnail|chart-file"}[1h])
+            and weir_jobs_total{end="failed", kind!~"report|notebook|query|export|thumbnail|chart-file"} offset 1h
+            or weir_jobs_total{end="failed", kind!~"report|notebook|query|export|thumbnail|chart-file"}
+            unless weir_jobs_total{end="failed", kind!~"report|notebook|query|export|thumbnail|chart-file"} offset 1h
           ) > 0
         for: 5m
         labels: { severity: warning }

@@ -17,12 +17,13 @@ public record QueryLimits(
         @Min(1)
         @Max(100000)
         @JsonPropertyDescription(
-            "Maximum number of queued queries on each gateway; further queries fail with QUEUE_FULL.")
+            "Maximum number of queued queries on each gateway; further queries fail with QUEUE_FULL. Users with few queued queries may exceed it by half.")
         Integer queueMax,
     @Default("8")
         @Min(1)
         @Max(1000)
-        @JsonPropertyDescription("Maximum number of concurrent queries per node.")
+        @JsonPropertyDescription(
+            "Maximum number of concurrent queries per node. One more may run for a user who has none running.")
         Integer concurrentQueriesMax,
     @Default("10m")
         @Pattern("^([0-9]+h)?([0-9]+m)?([0-9]+s)?$")

@@ -235,6 +235,7 @@ class ClusterLimitsIT {
       throws Exception {
     int normal = nice(Path.of("/proc/thread-self"));
     assumeTrue(normal < 19, "the tests already run at the lowest priority");
+    await(() -> NODES.getLast().running() == 0);
     limit(small -> small);
     List<QueryHandle> queries = new ArrayList<>();
     try {

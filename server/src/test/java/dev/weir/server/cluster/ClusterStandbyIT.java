@@ -2,11 +2,13 @@ package dev.weir.server.cluster;
 
 import static dev.weir.server.cluster.TestingCluster.await;
 import static dev.weir.server.testing.TestingQueryRunner.json;
+import static dev.weir.server.testing.TestingQueryRunner.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
+import dev.weir.contracts.query.QueryRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +53,9 @@ class ClusterStandbyIT {
         ComputeNode before = node(cluster);
         assertThat(before.getAccepting()).isTrue();
 
+        // And once the gateway knows of the standby, it declines the query of a thumbnail
+        await(() -> isDeclined(cluster));
+
         // When
         assertThat(json(cluster.run(QUERY + 1))).isEqualTo("[[499999,499999]]");
 
@@ -62,6 +67,12 @@ class ClusterStandbyIT {
         process.destroyForcibly().waitFor();
       }
     }
+  }
+
+  /** A query that is accepted ends the standby, so the next attempt waits for another. */
+  private static boolean isDeclined(TestingCluster cluster) {
+    QueryRequest query = request("FROM range(1)").withoutCache().withOnlyIfRunning(true);
+    return node(cluster).getStandby() && cluster.sql().submit(query).await().error() != null;
   }
 
   private static ComputeNode node(TestingCluster cluster) {

@@ -56,6 +56,11 @@ public final class ThumbnailService implements AutoCloseable {
   /** All web servers together submit at most one job for a thumbnail in this interval. */
   private static final Duration JOB_INTERVAL = Duration.ofSeconds(15);
 
+  /** A job stores nothing while the cluster is suspended, so its repetition must be limited. */
+  private static final Duration JOB_INTERVAL_MAX = Duration.ofMinutes(4);
+
+  private static final int BACKOFFS_MAX = 10_000;
+
   /** Owns the jobs, so that they are neither listed for a viewer nor count against their limit. */
   private static final String JOB_OWNER = Ids.BUILT_IN_ADMIN;
 
@@ -83,6 +88,12 @@ public final class ThumbnailService implements AutoCloseable {
           .weigher(
               (CacheKey key, CachedValue<Thumbnail> value) -> ENTRY_BYTES + value.content().length)
           .build();
+
+  /** The time before which the same request is not submitted as a job again. */
+  private record Backoff(long untilEpochMillis, long millis) {}
+
+  private final Cache<ThumbnailRequest, Backoff> backoffs =
+      Caffeine.newBuilder().maximumSize(BACKOFFS_MAX).build();
 
   private final Set<CacheKey> waiting = ConcurrentHashMap.newKeySet();
 
@@ -212,12 +223,22 @@ public final class ThumbnailService implements AutoCloseable {
             tables,
             state(caller, tables),
             outdated == null ? 0 : renderedAt(outdated));
+    Backoff backoff = backoffs.getIfPresent(request);
+    if (backoff != null && clock.millis() < backoff.untilEpochMillis()) {
+      return;
+    }
     if (waiting.size() < WAITING_MAX && waiting.add(key)) {
       renderExecutor.execute(
           () -> {
             try {
               if (rendering.jobs().submit(caller, job(caller, request)).isEmpty()) {
                 renderOnce(caller, request);
+              } else {
+                long millis =
+                    backoff == null
+                        ? JOB_INTERVAL.toMillis()
+                        : Math.min(JOB_INTERVAL_MAX.toMillis(), backoff.millis() * 2);
+                backoffs.put(request, new Backoff(clock.millis() + millis, millis));
               }
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();

@@ -107,7 +107,11 @@ final class SelectExecution {
   /** Fails before the query enters the admission queue, which is what resumes a cluster. */
   private void requireRunningIfRequested(TrackedQuery query) {
     QueryRequest request = query.context().request();
-    if (request.onlyIfRunning() && clusters.find(request.cluster()).nodes().getAsInt() == 0) {
+    if (!request.onlyIfRunning()) {
+      return;
+    }
+    Cluster cluster = clusters.find(request.cluster());
+    if (cluster.nodes().getAsInt() == 0 || cluster.runner().isInStandby()) {
       query.decline();
       throw new WeirException(
           ErrorCode.UNAVAILABLE,

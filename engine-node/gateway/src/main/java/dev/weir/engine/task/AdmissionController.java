@@ -183,10 +183,10 @@ public final class AdmissionController {
 
   /** Counts a query as running and returns its permit. The caller must hold the lock. */
   private Permit admit(Request request) {
-    shares.take(request.holder(), System.nanoTime());
+    boolean burst = shares.take(request.holder(), capacity(), System.nanoTime());
     Object resultKey = request.resultKey();
     boolean first = resultKey != null && runningKeys.add(resultKey);
-    return new SlotPermit(request.holder(), first ? resultKey : null);
+    return new SlotPermit(request.holder(), first ? resultKey : null, burst);
   }
 
   private Permit await(Waiter waiter, LongSupplier nanosLeft) throws InterruptedException {
@@ -201,7 +201,7 @@ public final class AdmissionController {
         }
         if (waiter.admitted.awaitNanos(Math.min(nanos, RECHECK_NANOS)) <= 0
             && waiter.permit == null
-            && shares.running() < capacity().slots()) {
+            && shares.hasRegularSlot(capacity())) {
           admitWaiting();
         }
       }
@@ -247,7 +247,7 @@ public final class AdmissionController {
             "the result of an identical running query",
             "Try again when that query has finished, or increase the statement timeout.");
       }
-      if (shares.running() < slots
+      if (shares.hasRegularSlot(capacity)
           && shares.isCapped(request.holder(), capacity, System.nanoTime())) {
         return new QueueWait(
             "a free slot; a user gets half of the cluster's " + slots + " while others are active",
@@ -382,9 +382,11 @@ public final class AdmissionController {
     private final Holder holder;
     private final @Nullable Object resultKey;
     private final boolean additional;
+    private final boolean burst;
     private boolean closed;
 
-    SlotPermit(Holder holder, @Nullable Object resultKey) {
+    SlotPermit(Holder holder, @Nullable Object resultKey, boolean burst) {
+      this.burst = burst;
       this.additional = shares.heldBy(holder) > 1;
       this.holder = holder;
       this.resultKey = resultKey;
@@ -426,7 +428,7 @@ public final class AdmissionController {
       try {
         if (!closed) {
           closed = true;
-          shares.release(holder);
+          shares.release(holder, burst);
           if (resultKey != null) {
             runningKeys.remove(resultKey);
           }

@@ -39,6 +39,9 @@ final class SlotShares {
   private final Map<Holder, Held> held = new HashMap<>();
   private int running;
 
+  /** The statements in burst slots. They stay there, or background work would never get a slot. */
+  private int bursts;
+
   /** The latest interactive start, and the latest of any other holder. */
   private @Nullable Start latest;
 
@@ -46,12 +49,17 @@ final class SlotShares {
 
   /** Returns whether the holder may start a statement. */
   boolean admits(Holder holder, Capacity capacity, long nowNanos) {
-    if (running < capacity.slots()) {
+    if (hasRegularSlot(capacity)) {
       return !isCapped(holder, capacity, nowNanos);
     }
     return running < capacity.slots() + capacity.nodes()
         && !holder.background()
         && !held.containsKey(holder);
+  }
+
+  /** Returns whether a slot other than a burst slot is free. */
+  boolean hasRegularSlot(Capacity capacity) {
+    return running - Math.min(bursts, capacity.nodes()) < capacity.slots();
   }
 
   /** Returns whether the holder must leave free slots to other principals. */
@@ -69,7 +77,10 @@ final class SlotShares {
     return other != null && nowNanos - other.nanos() < ACTIVE.toNanos();
   }
 
-  void take(Holder holder, long nowNanos) {
+  /** Takes a slot, and returns whether it is a burst slot. */
+  boolean take(Holder holder, Capacity capacity, long nowNanos) {
+    boolean burst = !hasRegularSlot(capacity);
+    bursts += burst ? 1 : 0;
     running++;
     held.merge(
         holder, new Held(1, nowNanos), (own, one) -> new Held(own.slots() + 1, own.sinceNanos()));
@@ -79,9 +90,11 @@ final class SlotShares {
       }
       latest = new Start(holder, nowNanos);
     }
+    return burst;
   }
 
-  void release(Holder holder) {
+  void release(Holder holder, boolean burst) {
+    bursts -= burst ? 1 : 0;
     running--;
     held.computeIfPresent(
         holder,

@@ -86,6 +86,11 @@ public interface StatementRunner extends AutoCloseable {
     return Optional.of(local.run(limits.definition()));
   }
 
+  /** Returns whether every node was in standby when last listed, which a statement would end. */
+  default boolean isInStandby() {
+    return false;
+  }
+
   /** Returns the nodes that own a table. By default that is this process. */
   default ClusterDirectory.Owners owners(String tableUuid, int replication) {
     return ClusterDirectory.Owners.LOCAL;

@@ -47,6 +47,7 @@ public final class YieldingSink implements BatchSink, AutoCloseable {
   private boolean stalled;
   private long stalledSinceNanos;
   private boolean endPending;
+  private boolean finished;
 
   public YieldingSink(
       BatchSink sink,
@@ -100,6 +101,7 @@ public final class YieldingSink implements BatchSink, AutoCloseable {
   /** Frees the slot and then sends the rows that are on disk. Call it after the query succeeded. */
   public void finish() throws IOException {
     slot.close();
+    finished = true;
     boolean unused = sendOverflow(() -> false);
     if (endPending) {
       sink.end();
@@ -110,6 +112,10 @@ public final class YieldingSink implements BatchSink, AutoCloseable {
   private boolean sendOverflow(BooleanSupplier mustYield) throws IOException {
     while (overflow != null && !overflow.isEmpty()) {
       checkCancelled();
+      if (!finished && slot.isContended()) {
+        // A slow reader could otherwise hold the slot for the whole spool, beyond the deadline.
+        canceller.check();
+      }
       VectorSchemaRoot head = overflow.element();
       headRowsSent = send(head, headRowsSent, mustYield);
       if (headRowsSent < head.getRowCount()) {

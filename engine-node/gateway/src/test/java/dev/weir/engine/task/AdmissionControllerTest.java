@@ -52,12 +52,29 @@ class AdmissionControllerTest {
     AdmissionController.Permit ofBob = bob.get();
     first.close();
 
-    // Bob's query has moved to a regular slot, which frees the burst slot again.
-    assertThat(admission.queued()).isEqualTo(1);
-    admission.acquire("eve", null, () -> 0).close();
-    ofBob.close();
     ada.get().close();
+    ofBob.close();
     second.close();
+  }
+
+  @Test
+  void shouldNotStarveBackgroundWorkThroughTheBurstSlot() throws Exception {
+    AdmissionController admission = new AdmissionController(1, 10);
+    AdmissionController.Permit regular = admission.acquire("ada", null, () -> LONG_NANOS);
+    AdmissionController.Permit burst = admission.acquire("bob", null, () -> LONG_NANOS);
+    Future<AdmissionController.Permit> job = enqueue(admission, new Request("sam", true, null));
+
+    for (int i = 0; i < 3; i++) {
+      Future<AdmissionController.Permit> next = enqueue(admission, new Request("ada", false, null));
+      regular.close();
+      regular = next.get();
+    }
+    Future<AdmissionController.Permit> last = enqueue(admission, new Request("ada", false, null));
+    regular.close();
+
+    job.get().close();
+    last.get().close();
+    burst.close();
   }
 
   @Test

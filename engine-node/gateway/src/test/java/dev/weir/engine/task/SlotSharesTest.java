@@ -34,9 +34,9 @@ class SlotSharesTest {
 
   @Test
   void shouldHalveASustainedLoadOnlyWhileAnotherPrincipalIsActive() {
-    shares.take(ADA, 0);
-    shares.take(BOB, SUSTAINED);
-    shares.release(BOB);
+    shares.take(ADA, TWO_NODES, 0);
+    shares.take(BOB, TWO_NODES, SUSTAINED);
+    shares.release(BOB, false);
 
     assertThat(takeAll(ADA, SUSTAINED)).isEqualTo(3);
     assertThat(takeAll(ADA, SUSTAINED + SlotShares.ACTIVE.toNanos())).isEqualTo(4);
@@ -44,17 +44,17 @@ class SlotSharesTest {
 
   @Test
   void shouldNotHalveAShortLoadSuchAsTheChartsOfADashboard() {
-    shares.take(BOB, 0);
-    shares.release(BOB);
+    shares.take(BOB, TWO_NODES, 0);
+    shares.release(BOB, false);
 
     assertThat(takeAll(ADA, SUSTAINED)).isEqualTo(8);
   }
 
   @Test
   void shouldNotHalveALoadForBackgroundWork() {
-    shares.take(ADA, 0);
-    shares.take(JOBS, SUSTAINED);
-    shares.release(JOBS);
+    shares.take(ADA, TWO_NODES, 0);
+    shares.take(JOBS, TWO_NODES, SUSTAINED);
+    shares.release(JOBS, false);
 
     assertThat(takeAll(ADA, SUSTAINED)).isEqualTo(7);
   }
@@ -62,7 +62,7 @@ class SlotSharesTest {
   private int takeAll(Holder holder, long nowNanos) {
     int taken = 0;
     while (shares.admits(holder, TWO_NODES, nowNanos)) {
-      shares.take(holder, nowNanos);
+      shares.take(holder, TWO_NODES, nowNanos);
       taken++;
     }
     return taken;

@@ -145,6 +145,7 @@ public final class SharedCache implements AutoCloseable {
       try {
         return Optional.of(response.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
       } catch (InterruptedException e) {
+        response.cancel(true);
         Thread.currentThread().interrupt();
         return Optional.empty();
       } catch (ExecutionException e) {

@@ -18,10 +18,7 @@ import org.redisson.client.codec.ByteArrayCodec;
 public final class RedisCacheBackend implements CacheBackend {
   private static final String FIND = "return redis.call('GET', KEYS[1] .. 'cache:' .. ARGV[1])";
 
-  /**
-   * An expired entry stays in the totals until it is evicted. Evicting before writing lets a full
-   * Redis free the cache's memory.
-   */
+  /** An expired entry stays in the totals until it is evicted. */
   private static final String PUT =
       """
       local key, value, lifetime, now = ARGV[1], ARGV[2], ARGV[3], ARGV[4]

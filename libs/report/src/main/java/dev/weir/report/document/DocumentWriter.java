@@ -40,9 +40,10 @@ public final class DocumentWriter {
    * timestamp, so that a report that is sent again has an identical image.
    */
   public Document writeForDelivery(ReportRows report, ReportFormat format) {
-    return format == ReportFormat.PNG
-        ? cache.load(report.withoutTimestamp(), format, () -> create(report, format))
-        : write(report, format);
+    // PDF and HTML must show the current timestamp, so a cached one would never be reused.
+    return format == ReportFormat.PDF || format == ReportFormat.HTML
+        ? create(report, format)
+        : cache.load(report.withoutTimestamp(), format, () -> create(report, format));
   }
 
   /**

@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -101,17 +103,17 @@ final class FileCache implements DataFileLocator, FileStreamer, AutoCloseable {
       EngineConfig.Caches sizes,
       PeerCaches peers,
       FileCacheMetrics metrics) {
-    FileCache cache =
-        new FileCache(
-            store,
-            folder,
-            disk,
-            sizes,
-            Executors.newFixedThreadPool(
-                sizes.fileFetchesMax(),
-                Thread.ofPlatform().daemon().name("file-fetch-", 0).factory()),
-            peers,
-            metrics);
+    ThreadPoolExecutor fetches =
+        new ThreadPoolExecutor(
+            sizes.fileFetchesMax(),
+            sizes.fileFetchesMax(),
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().daemon().name("file-fetch-", 0).factory());
+    // A thread inherits the CPU priority of its creator, which a query may have had lowered.
+    fetches.prestartAllCoreThreads();
+    FileCache cache = new FileCache(store, folder, disk, sizes, fetches, peers, metrics);
     cache.folder.restore(cache.space::restore);
     cache.fitDisk();
     cache.maintenance.start();

@@ -135,6 +135,14 @@ final class ComputeNodePool implements AutoCloseable {
     return accepting;
   }
 
+  /** Returns whether there are nodes that accept queries, and all of them are in standby. */
+  synchronized boolean isInStandby() {
+    return accepting > 0
+        && nodes.values().stream()
+            .filter(NodeState::isAccepting)
+            .allMatch(node -> node.registration.getStandby());
+  }
+
   /** Reloads the node list from the meta service unless it was loaded within the last second. */
   void refreshIfStale() {
     if (System.nanoTime() - refreshedNanos >= FRESH_NANOS) {

@@ -132,6 +132,11 @@ final class RemoteRunner implements StatementRunner {
   }
 
   @Override
+  public boolean isInStandby() {
+    return nodes.isInStandby();
+  }
+
+  @Override
   public ClusterDirectory.Owners owners(String tableUuid, int replication) {
     return new ClusterDirectory.Owners(nodes.owners(tableUuid, replication), nodes.preloads());
   }
