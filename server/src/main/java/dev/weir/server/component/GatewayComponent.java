@@ -243,7 +243,7 @@ public final class GatewayComponent implements AutoCloseable {
                 () ->
                     new DependencyFinder(
                             new ContentRepository(adapters.database().get()), engine().gateway())
-                        .list(caller.tenant(), removal, DependencyWarnings.STATEMENT_TIMEOUT),
+                        .list(caller, removal, DependencyWarnings.STATEMENT_TIMEOUT),
                 content -> content.mayRead(caller),
                 DependencyWarnings.STATEMENT_TIMEOUT));
   }

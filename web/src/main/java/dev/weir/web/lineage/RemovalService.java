@@ -45,7 +45,7 @@ public final class RemovalService {
           new Removal(
               List.of(target.table()),
               target.column() == null ? Map.of() : Map.of(target.column(), Removal.DROPPED));
-      List<Dependent> users = dependents.list(caller.tenant(), removal, SEARCH_TIMEOUT);
+      List<Dependent> users = dependents.list(caller, removal, SEARCH_TIMEOUT);
       if (users.isEmpty() && target.column() == null) {
         // Content that is broken already can be repaired only while its table exists.
         users = dependents.listReaders(caller.tenant(), target.table());

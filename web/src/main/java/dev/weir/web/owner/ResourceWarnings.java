@@ -56,7 +56,7 @@ public record ResourceWarnings(
                         .map(
                             removal ->
                                 dependents.list(
-                                    admin.tenant(), removal, DependencyWarnings.RESOURCE_TIMEOUT))
+                                    admin, removal, DependencyWarnings.RESOURCE_TIMEOUT))
                         .orElse(List.of()),
                 ResourceWarnings::isVisible,
                 DependencyWarnings.RESOURCE_TIMEOUT);

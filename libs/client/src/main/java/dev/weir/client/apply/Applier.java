@@ -178,7 +178,6 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
       }
       String error = health == null ? null : health.error();
       T status = kind.status(resource, outcome.facts(), conditions.toList(), generation, error);
-
       return new ApplyResult(
           status,
           (health != null && health.stale())

@@ -6,8 +6,10 @@ import dev.weir.content.query.ModelStatements;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableName;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.Removal;
@@ -60,15 +62,23 @@ public final class DependencyFinder {
   /**
    * Lists the content that dropping or renaming tables, views or columns breaks.
    *
+   * @param author the user who makes the change
    * @param timeout after this time, the remaining candidates are assumed to possibly break
    */
-  public List<Dependent> list(String tenant, Removal removal, Duration timeout) {
+  public List<Dependent> list(Caller author, Removal removal, Duration timeout) {
+    String tenant = author.tenant();
     List<ContentSummary> all = listAll(tenant).toList();
     if (all.isEmpty()) {
       return List.of();
     }
-    Search search = new Search(tenant, removal, source -> source, timeout);
+    Search search = new Search(author, removal, source -> source, timeout);
     Set<String> tables = search.listBaseTables(removal);
+    // The recorded relations omit those of filters, and of cells that were invalid or have
+    // parameters.
+    Set<ContentKey> candidates = new HashSet<>();
+    removal
+        .relations()
+        .forEach(name -> candidates.addAll(content.listContaining(tenant, unqualified(name))));
     // Models come first, and may have gained a table since a dashboard on them was stored.
     Set<String> models = new HashSet<>();
     for (ContentSummary summary : all) {
@@ -80,13 +90,11 @@ public final class DependencyFinder {
       if (reads && kind == ContentKind.MODEL) {
         models.add(summary.id());
       }
-      // The recorded relations omit those of filters, and of cells that were invalid or have
-      // parameters.
-      if (reads || kind != ContentKind.MODEL) {
+      if (reads || (kind != ContentKind.MODEL && candidates.contains(summary.key()))) {
         content
             .find(summary.key())
             .filter(stored -> reads || mentions(stored.resource(), removal.relations()))
-            .ifPresent(search::inspect);
+            .ifPresent(stored -> search.inspect(stored, reads));
       }
     }
     return search.finish();
@@ -96,13 +104,15 @@ public final class DependencyFinder {
   public List<Dependent> list(ContentSummary model, QuerySource next, Duration timeout) {
     Search search =
         new Search(
-            model.key().tenant(),
+            service(model.key().tenant()),
             null,
             source -> model.key().slug().equals(source.model()) ? next : source,
             timeout);
     new ContentReferences(content)
         .listReferrers(ContentKind.DASHBOARD, model)
-        .forEach(dashboard -> content.find(dashboard.key()).ifPresent(search::inspect));
+        .forEach(
+            dashboard ->
+                content.find(dashboard.key()).ifPresent(stored -> search.inspect(stored, true)));
     return search.finish();
   }
 
@@ -118,10 +128,19 @@ public final class DependencyFinder {
     return KINDS.stream().flatMap(kind -> content.list(tenant, kind).stream());
   }
 
+  /** Returns the built-in administrator, who can analyze the queries of every user. */
+  private static Caller service(String tenant) {
+    return new Caller(tenant, Ids.BUILT_IN_ADMIN, "Weir", List.of(), true);
+  }
+
+  private static String unqualified(String name) {
+    return name.substring(name.lastIndexOf('.') + 1);
+  }
+
   /** Returns whether the text contains one of the names, without its qualifier, as a word. */
   private static boolean mentions(String text, Collection<String> names) {
     return names.stream()
-        .map(name -> Pattern.quote(name.substring(name.lastIndexOf('.') + 1)))
+        .map(name -> Pattern.quote(unqualified(name)))
         // In a stored resource, a line break or tab before the name is escaped.
         .map(name -> Pattern.compile("(?iu)(?:(?<!\\w)|(?<=\\\\[nrt]))" + name + "(?!\\w)"))
         .anyMatch(word -> word.matcher(text).find());
@@ -132,6 +151,7 @@ public final class DependencyFinder {
     private final @Nullable Removal removal;
     private final ContentStatements before;
     private final ContentStatements after;
+    private final ContentStatements asAuthor;
     private final long deadlineNanos;
     private final Map<ContentKey, Dependent> found = new LinkedHashMap<>();
 
@@ -139,17 +159,18 @@ public final class DependencyFinder {
     private final Map<ContentKey, Set<String>> parts = new HashMap<>();
 
     Search(
-        String tenant,
+        Caller author,
         @Nullable Removal removal,
         UnaryOperator<QuerySource> models,
         Duration timeout) {
-      // The built-in administrator can analyze the queries of every user.
-      Caller service = new Caller(tenant, "admin", "Weir", List.of(), true);
+      Caller service = service(author.tenant());
+      Caller sessionless = author.withSession(null).withTransaction(null);
       SourceResolver sources = SourceResolver.current(content);
-      this.tenant = tenant;
+      this.tenant = author.tenant();
       this.removal = removal;
       this.before = new ContentStatements(service, sources, gateway::describe, source -> source);
       this.after = new ContentStatements(service, sources, gateway::describe, models);
+      this.asAuthor = new ContentStatements(sessionless, sources, gateway::describe, models);
       this.deadlineNanos = System.nanoTime() + timeout.toNanos();
     }
 
@@ -174,14 +195,23 @@ public final class DependencyFinder {
       }
     }
 
-    void inspect(StoredContent stored) {
-      List<Statement> current = before.of(stored);
-      List<Statement> changed = after.of(stored);
+    /**
+     * Records an object if the change breaks it.
+     *
+     * @param reads whether its recorded relations are affected
+     */
+    void inspect(StoredContent stored, boolean reads) {
+      // A notebook can be saved with any SQL. With more privileges than the author has, the result
+      // would reveal whether a guessed table or column exists.
+      boolean restricted =
+          stored.key().kind() == ContentKind.NOTEBOOK && !asAuthor.caller().admin();
+      List<Statement> current = (restricted ? asAuthor : before).of(stored);
+      List<Statement> changed = restricted ? current : after.of(stored);
       for (int i = 0; i < current.size(); i++) {
         Effect effect =
             System.nanoTime() - deadlineNanos > 0
                 ? Effect.POSSIBLE
-                : predict(current.get(i), changed.get(i));
+                : predict(current.get(i), changed.get(i), reads, restricted);
         if (effect != Effect.NONE) {
           add(stored.summary(), effect == Effect.CERTAIN);
           Set<String> broken = parts.computeIfAbsent(stored.key(), key -> new HashSet<>());
@@ -198,10 +228,20 @@ public final class DependencyFinder {
           (first, second) -> first.certain() ? first : second);
     }
 
-    private Effect predict(Statement current, Statement changed) {
+    /**
+     * Predicts the effect on one query.
+     *
+     * @param restricted whether a missing table may be one that the author cannot see
+     */
+    private Effect predict(
+        Statement current, Statement changed, boolean reads, boolean restricted) {
       boolean predicted = true;
       try {
         QueryRequest request = changed.request().get();
+        // Describing a PIVOT reads rows, which must not happen on behalf of a change.
+        if (StatusText.mayPivot(request.sql())) {
+          return mayUseUnanalyzed(request.sql(), reads) ? Effect.POSSIBLE : Effect.NONE;
+        }
         if (changed.accepts(
             removal == null
                 ? gateway.describe(request)
@@ -222,14 +262,24 @@ public final class DependencyFinder {
         }
         return mayUse(request.sql(), description) ? Effect.POSSIBLE : Effect.NONE;
       } catch (WeirException e) {
+        boolean denied =
+            e.code() == ErrorCode.PERMISSION_DENIED || e.code() == ErrorCode.TABLE_NOT_FOUND;
         // A query that is invalid already is not broken by this change.
-        return e.code().httpStatus() >= 500 ? Effect.POSSIBLE : Effect.NONE;
+        return e.code().httpStatus() >= 500 || (restricted && reads && denied)
+            ? Effect.POSSIBLE
+            : Effect.NONE;
       }
     }
 
     private static boolean isInconclusive(WeirException failure) {
       return failure.code().httpStatus() >= 500
           || failure.code() == ErrorCode.STATEMENT_NOT_SUPPORTED;
+    }
+
+    private boolean mayUseUnanalyzed(String sql, boolean reads) {
+      return removal == null
+          || ((reads || mentions(sql, removal.relations()))
+              && (removal.columns().isEmpty() || mentions(sql, removal.columns().keySet())));
     }
 
     /** Falls back on lineage for a write, a Trino query, or a gateway of an earlier release. */

@@ -136,6 +136,21 @@ public final class ContentRepository {
         });
   }
 
+  /** Lists the keys of the objects whose resource contains a string, ignoring case. */
+  public List<ContentKey> listContaining(String tenant, String text) {
+    return database.transact(
+        connection ->
+            JdbcStatements.list(
+                connection,
+                "SELECT kind, slug FROM content WHERE tenant = ?"
+                    + " AND POSITION(LOWER(?) IN LOWER(resource)) > 0",
+                row ->
+                    new ContentKey(
+                        tenant, ContentKind.find(row.getString(1)).orElseThrow(), row.getString(2)),
+                tenant,
+                text));
+  }
+
   /**
    * Stores a new object as version 1.
    *
