@@ -184,7 +184,8 @@ spec:
                 properties:
                   concurrentQueriesMax:
                     default: 8
-                    description: Maximum number of concurrent queries per node.
+                    description: Maximum number of concurrent queries per node. One
+                      more may run for a user who has none running.
                     maximum: 1000.0
                     minimum: 1.0
                     type: integer
@@ -199,7 +200,8 @@ spec:
                   queueMax:
                     default: 1000
                     description: Maximum number of queued queries on each gateway;
-                      further queries fail with QUEUE_FULL.
+                      further queries fail with QUEUE_FULL. Users with few queued
+                      queries may exceed it by half.
                     maximum: 100000.0
                     minimum: 1.0
                     type: integer

@@ -54,7 +54,11 @@ class ClusterStandbyIT {
         assertThat(before.getAccepting()).isTrue();
 
         // And once the gateway knows of the standby, it declines the query of a thumbnail
-        await(() -> isDeclined(cluster));
+        // (an accepted query ends the standby, so each attempt waits for the next)
+        QueryRequest thumbnail = request("FROM range(1)").withoutCache().withOnlyIfRunning(true);
+        do {
+          await(() -> node(cluster).getStandby());
+        } while (cluster.sql().submit(thumbnail).await().error() == null);
 
         // When
         assertThat(json(cluster.run(QUERY + 1))).isEqualTo("[[499999,499999]]");
@@ -67,12 +71,6 @@ class ClusterStandbyIT {
         process.destroyForcibly().waitFor();
       }
     }
-  }
-
-  /** A query that is accepted ends the standby, so the next attempt waits for another. */
-  private static boolean isDeclined(TestingCluster cluster) {
-    QueryRequest query = request("FROM range(1)").withoutCache().withOnlyIfRunning(true);
-    return node(cluster).getStandby() && cluster.sql().submit(query).await().error() != null;
   }
 
   private static ComputeNode node(TestingCluster cluster) {
