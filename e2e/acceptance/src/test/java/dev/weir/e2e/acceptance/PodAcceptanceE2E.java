@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,21 @@ class PodAcceptanceE2E extends AcceptanceSuite {
   @Order(308)
   void shouldKeepTheGatewaysMemoryFlatDuringALargeWrite() throws Exception {
     ClusterWrites.keepTheGatewaysMemoryFlat(this, pods);
+  }
+
+  @Test
+  @Order(309)
+  void shouldServeQueriesWhileTheCachesRedisIsStopped() throws Exception {
+    FutureTask<Void> replacement = new FutureTask<>(() -> pods.replace("redis"), null);
+    Thread.ofPlatform().start(replacement);
+
+    for (int i = 0; !replacement.isDone(); i++) {
+      // Each statement runs twice, because a repeated result is written to the cache.
+      String sql = "SELECT count(*) + " + i / 2 + " FROM orders WHERE id <= 100";
+      assertThat(admin.sql(sql).at("/0/0").asInt()).isEqualTo(100 + i / 2);
+    }
+
+    replacement.get();
   }
 
   @Test

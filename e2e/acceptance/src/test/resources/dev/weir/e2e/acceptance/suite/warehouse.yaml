@@ -5,6 +5,7 @@ spec:
   profile: Development
   defaultComputeClusterRef: { name: default }
   redis: { managed: { size: 1Gi } }
+  cache: { backend: Redis }
   worker: { replicasMin: 1, replicasMax: 1 }
 ---
 apiVersion: weir.dev/v1alpha1
