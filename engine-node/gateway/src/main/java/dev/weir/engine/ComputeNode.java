@@ -136,7 +136,8 @@ public final class ComputeNode implements AutoCloseable {
         dependencies.meta(),
         components.load(),
         compute.cache(),
-        new TableAffinity(dependencies.meta(), config.cluster(), address));
+        new TableAffinity(dependencies.meta(), config.cluster(), address),
+        server::isInStandby);
   }
 
   /** Returns the port that the node listens on. */

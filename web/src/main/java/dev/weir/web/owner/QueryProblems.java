@@ -28,8 +28,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Finds the queries of managed objects that no longer match their tables. It runs no query, and
- * reuses a result until the object or a definition changes. Callers must be administrators.
+ * Finds the queries of managed objects that no longer match their tables. It only describes them,
+ * and reuses a result until the object or a definition changes. Callers must be administrators.
  * Thread-safe.
  */
 public final class QueryProblems {

@@ -107,7 +107,7 @@ public final class LocalRunner implements StatementRunner {
       try {
         session.claim(task.cluster());
         watcher.canceller().enterSession(session::cancel);
-        watch.permitInterrupt(session::cancel, sink::hasOutput);
+        watch.permitInterrupt(session::cancel, sink::output);
         watcher.planned(PlanTotals.of(session.plan()), session::percent);
         if (task.statement().mode() != Dialect.Mode.RUN) {
           CommandRows.write(explainer.explain(session, task, watcher::completed), allocator, sink);

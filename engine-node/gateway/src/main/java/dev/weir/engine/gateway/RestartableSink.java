@@ -1,5 +1,6 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.engine.execution.memory.MemoryWatch.Output;
 import dev.weir.engine.result.BatchSink;
 import java.io.IOException;
 import org.apache.arrow.vector.VectorSchemaRoot;
@@ -9,7 +10,7 @@ import org.apache.arrow.vector.types.pojo.Schema;
 final class RestartableSink implements BatchSink {
   private final BatchSink sink;
   private boolean started;
-  private volatile boolean hasOutput;
+  private volatile Output output = Output.NONE;
 
   RestartableSink(BatchSink sink) {
     this.sink = sink;
@@ -17,7 +18,12 @@ final class RestartableSink implements BatchSink {
 
   /** Returns whether rows or the end of the result have been written. */
   boolean hasOutput() {
-    return hasOutput;
+    return output != Output.NONE;
+  }
+
+  /** May be called from any thread. */
+  Output output() {
+    return output;
   }
 
   @Override
@@ -30,19 +36,22 @@ final class RestartableSink implements BatchSink {
 
   @Override
   public void batch(VectorSchemaRoot batch) throws IOException {
-    hasOutput = true;
+    output = Output.SENDING;
     sink.batch(batch);
+    output = Output.STARTED;
   }
 
   @Override
   public int offer(VectorSchemaRoot batch, int from, long waitNanos) throws IOException {
-    hasOutput = true;
-    return sink.offer(batch, from, waitNanos);
+    output = Output.SENDING;
+    int next = sink.offer(batch, from, waitNanos);
+    output = Output.STARTED;
+    return next;
   }
 
   @Override
   public void end() throws IOException {
-    hasOutput = true;
+    output = Output.SENDING;
     sink.end();
   }
 }

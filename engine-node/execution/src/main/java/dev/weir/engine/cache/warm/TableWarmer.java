@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,7 @@ public final class TableWarmer implements AutoCloseable {
   private final TablePrefetcher prefetcher;
   private final FileCacheStrategy strategy;
   private final Supplier<BiPredicate<String, Integer>> affinity;
+  private final BooleanSupplier paused;
 
   /**
    * The metadata location of each prefetched table, by table UUID. Accessed only by the timer
@@ -55,11 +57,13 @@ public final class TableWarmer implements AutoCloseable {
       MetaServiceBlockingStub meta,
       TablePrefetcher prefetcher,
       FileCacheStrategy strategy,
-      Supplier<BiPredicate<String, Integer>> affinity) {
+      Supplier<BiPredicate<String, Integer>> affinity,
+      BooleanSupplier paused) {
     this.meta = meta;
     this.prefetcher = prefetcher;
     this.strategy = strategy;
     this.affinity = affinity;
+    this.paused = paused;
   }
 
   /**
@@ -68,18 +72,23 @@ public final class TableWarmer implements AutoCloseable {
    * @param strategy what to prefetch; must not be LOAD_ON_DEMAND
    * @param affinity supplies a predicate that tests, for a table's UUID and replication factor,
    *     whether this node currently owns the table
+   * @param paused whether the node is in standby, whose released caches prefetching would refill
    */
   public static TableWarmer start(
       MetaServiceBlockingStub meta,
       TablePrefetcher prefetcher,
       FileCacheStrategy strategy,
-      Supplier<BiPredicate<String, Integer>> affinity) {
-    TableWarmer warmer = new TableWarmer(meta, prefetcher, strategy, affinity);
+      Supplier<BiPredicate<String, Integer>> affinity,
+      BooleanSupplier paused) {
+    TableWarmer warmer = new TableWarmer(meta, prefetcher, strategy, affinity, paused);
     warmer.timer.startNow();
     return warmer;
   }
 
   private void poll() {
+    if (paused.getAsBoolean()) {
+      return;
+    }
     BiPredicate<String, Integer> owned = affinity.get();
     Map<String, String> now = new HashMap<>();
     Map<String, Integer> factors = new HashMap<>();

@@ -12,6 +12,7 @@ import java.lang.invoke.MethodHandles;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -71,6 +72,8 @@ final class MappingFilter {
   static void install(MemoryCeiling ceiling, Runnable release, AtomicLong refusals)
       throws ReflectiveOperationException {
     MappingFilter filter = new MappingFilter(ceiling, release, refusals);
+    // Starts the thread while there is room for its stack, and with the normal CPU priority.
+    filter.releases.execute(() -> {});
     // Loads the classes of both paths now, rather than while the allocator holds a lock.
     boolean unusedFits = filter.fits(0);
     long unusedFailure = filter.map(0, 0, 0, 0, -1, 0);
@@ -94,11 +97,13 @@ final class MappingFilter {
     if (fits(size)) {
       return true;
     }
+    Future<?> released = releases.submit(release);
     try {
-      releases.submit(release).get(RELEASE_MILLIS, TimeUnit.MILLISECONDS);
+      released.get(RELEASE_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
+      released.cancel(false);
       LOG.debug("cannot release cached memory", e);
     }
     if (fits(size)) {

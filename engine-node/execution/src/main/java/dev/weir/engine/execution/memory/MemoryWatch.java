@@ -1,7 +1,7 @@
 package dev.weir.engine.execution.memory;
 
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,10 +11,20 @@ import org.jspecify.annotations.Nullable;
  * interrupt. Thread-safe.
  */
 public final class MemoryWatch implements AutoCloseable {
+  /** The state of a query's result. */
+  public enum Output {
+    /** No rows have been sent, so the query can run again. */
+    NONE,
+    /** The query is computing further rows, and is interrupted only as a last resort. */
+    STARTED,
+    /** The query waits for its reader. It neither allocates nor notices an interrupt. */
+    SENDING
+  }
+
   private final Consumer<MemoryWatch> onClose;
   private final Consumer<Boolean> onSuspicion;
   private @Nullable Runnable interrupt;
-  private BooleanSupplier hasOutput = () -> false;
+  private Supplier<Output> output = () -> Output.NONE;
   private volatile boolean interrupted;
   private boolean suspected;
   private boolean closed;
@@ -24,15 +34,10 @@ public final class MemoryWatch implements AutoCloseable {
     this.onSuspicion = onSuspicion;
   }
 
-  /**
-   * Lets the guard interrupt the statement. The callbacks must not block.
-   *
-   * @param hasOutput whether rows have been sent, in which case the statement cannot run again and
-   *     is interrupted only as a last resort
-   */
-  public synchronized void permitInterrupt(Runnable interrupt, BooleanSupplier hasOutput) {
+  /** Lets the guard interrupt the statement. The callbacks must not block. */
+  public synchronized void permitInterrupt(Runnable interrupt, Supplier<Output> output) {
     this.interrupt = interrupt;
-    this.hasOutput = hasOutput;
+    this.output = output;
   }
 
   /** Returns whether the guard has interrupted the statement. */
@@ -42,7 +47,7 @@ public final class MemoryWatch implements AutoCloseable {
 
   /** Returns whether the statement has ignored an interrupt since memory became short. */
   synchronized boolean explainsGrowth() {
-    return interrupted && suspected;
+    return interrupted && suspected && output.get() != Output.SENDING;
   }
 
   /**
@@ -55,8 +60,9 @@ public final class MemoryWatch implements AutoCloseable {
     if (closed || interrupted) {
       return;
     }
-    suspect(!explained);
-    interrupted = interrupt != null && !explained && !(first && hasOutput.getAsBoolean());
+    Output state = output.get();
+    suspect(!explained && state != Output.SENDING);
+    interrupted = interrupt != null && suspected && !(first && state == Output.STARTED);
   }
 
   /** Reacts to memory that has returned below the ceiling. */

@@ -17,7 +17,7 @@ class MemoryWatchTest {
 
   @Test
   void shouldSuspectAQueryUntilItStops() {
-    watch.permitInterrupt(() -> events.add("interrupt"), () -> false);
+    watch.permitInterrupt(() -> events.add("interrupt"), () -> MemoryWatch.Output.NONE);
 
     grow(true, false);
     grow(false, true);
@@ -29,7 +29,7 @@ class MemoryWatchTest {
 
   @Test
   void shouldSpareAQueryWhileAnotherExplainsTheGrowth() {
-    watch.permitInterrupt(() -> events.add("interrupt"), () -> false);
+    watch.permitInterrupt(() -> events.add("interrupt"), () -> MemoryWatch.Output.NONE);
 
     grow(false, true);
 
@@ -38,7 +38,7 @@ class MemoryWatchTest {
 
   @Test
   void shouldInterruptAQueryWithOutputLast() {
-    watch.permitInterrupt(() -> events.add("interrupt"), () -> true);
+    watch.permitInterrupt(() -> events.add("interrupt"), () -> MemoryWatch.Output.STARTED);
 
     grow(true, false);
     grow(false, true);
@@ -46,6 +46,17 @@ class MemoryWatchTest {
 
     grow(false, false);
     assertThat(events).containsExactly(true, false, true, "interrupt");
+  }
+
+  @Test
+  void shouldIgnoreAQueryThatWaitsForItsReader() {
+    watch.permitInterrupt(() -> events.add("interrupt"), () -> MemoryWatch.Output.SENDING);
+
+    grow(true, false);
+    grow(false, false);
+
+    assertThat(events).isEmpty();
+    assertThat(watch.explainsGrowth()).isFalse();
   }
 
   @Test

@@ -147,6 +147,7 @@ public final class RemoteClusters implements Clusters {
     Cluster cluster = clusters.computeIfAbsent(definitions.resolve(name), this::open).cluster();
     boolean isTrino = definitions.limits(cluster.name()).isTrino();
     cluster.expected().add(delay, isTrino ? TRINO_STARTUP : NATIVE_STARTUP);
+    lookedUp.run();
   }
 
   @Override
