@@ -610,7 +610,7 @@ abstract class AcceptanceSuite {
   @Test
   @Order(218)
   void shouldFailEachOversizedQueryAlone() throws Exception {
-    OversizedQueries.verify(this);
+    OversizedQueries.exceedMemoryAndStack(this);
   }
 
   @Test

@@ -36,6 +36,13 @@ class PodAcceptanceE2E extends AcceptanceSuite {
   }
 
   @Test
+  @Tag("long")
+  @Order(219)
+  void shouldFailASortThatExceedsTheVolumeAlone() throws Exception {
+    OversizedQueries.exceedSpillLimit(this);
+  }
+
+  @Test
   @Order(300)
   void shouldRunJobsInTheWorkerPodAndLeaveNoPortForward() throws Exception {
     assertThat(admin.call("GET", "/api/v1/jobs?state=SUCCEEDED", null).findValuesAsText("worker"))

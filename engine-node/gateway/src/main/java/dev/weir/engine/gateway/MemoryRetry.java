@@ -9,6 +9,8 @@ import dev.weir.engine.task.QueryCanceller;
 import dev.weir.engine.task.StatementRunner.Watcher;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -19,20 +21,28 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class MemoryRetry {
   /**
-   * A query that reaches DuckDB's own limit is repeated only if it has run for less than this. A
-   * longer one has probably used the memory itself.
+   * A query that reaches DuckDB's limits is repeated only if it has run for less than this, and an
+   * older query was running. Otherwise it has probably used the memory itself.
    */
-  private static final long SHORT_ATTEMPT_NANOS = Duration.ofSeconds(2).toNanos();
+  private static final long SHORT_ATTEMPT_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** How long a second attempt waits for another query to end and free its memory. */
-  private static final long RELIEF_NANOS = Duration.ofSeconds(1).toNanos();
+  /**
+   * How long such a query waits for the older ones, which can continue at the limits for a time.
+   */
+  private static final Duration POOL_RELIEF = Duration.ofSeconds(15);
+
+  /** The same after a lack of process memory, which ends the query that caused it at once. */
+  private static final Duration PROCESS_RELIEF = Duration.ofSeconds(1);
 
   /** How long a second attempt waits for another, which may be long or have a stalled reader. */
   private static final long TURN_NANOS = Duration.ofSeconds(5).toNanos();
 
   private final Lock secondAttempts = new ReentrantLock(true);
+
+  /** The numbers of the running attempts, which increase with their start. */
+  private final NavigableSet<Long> running = new TreeSet<>();
+
   private long started;
-  private long ended;
 
   /** One execution of a query. */
   @FunctionalInterface
@@ -51,12 +61,13 @@ final class MemoryRetry {
    * @param sink the sink of the attempts; a query that has sent rows is not repeated
    */
   void run(Watcher watcher, RestartableSink sink, Attempt attempt) throws IOException {
-    if (succeeds(watcher, sink, attempt, true)) {
+    Duration relief = runOnce(watcher, sink, attempt, true);
+    if (relief.isZero()) {
       return;
     }
-    boolean locked = awaitTurn(watcher.canceller());
+    boolean locked = awaitTurn(watcher.canceller(), relief);
     try {
-      boolean unused = succeeds(watcher, sink, attempt, false);
+      Duration unused = runOnce(watcher, sink, attempt, false);
     } finally {
       if (locked) {
         secondAttempts.unlock();
@@ -64,14 +75,16 @@ final class MemoryRetry {
     }
   }
 
-  private boolean succeeds(Watcher watcher, RestartableSink sink, Attempt attempt, boolean first)
+  /** Returns zero on success, or how long to wait for other queries before a second attempt. */
+  private Duration runOnce(Watcher watcher, RestartableSink sink, Attempt attempt, boolean first)
       throws IOException {
     long startNanos = System.nanoTime();
-    long endedBefore = start();
+    long number = start();
+    boolean besideOlder = hasOlder(number);
     MemoryWatch watch = MemoryGuard.watch(watcher::suspected);
     try (watch) {
       attempt.run(watch);
-      return true;
+      return Duration.ZERO;
     } catch (WeirException e) {
       boolean repeatable = first && !sink.hasOutput();
       if (lackedProcessMemory(e, watch)) {
@@ -79,37 +92,38 @@ final class MemoryRetry {
         if (!repeatable) {
           throw DuckErrors.nodeMemoryExceeded(e);
         }
-      } else if (!repeatable
-          || e.code() != ErrorCode.OUT_OF_MEMORY
-          || System.nanoTime() - startNanos > SHORT_ATTEMPT_NANOS
-          || ranAlone(endedBefore)) {
-        throw e;
+        return PROCESS_RELIEF;
       }
-      return false;
+      if (repeatable
+          && besideOlder
+          && e.code() == ErrorCode.OUT_OF_MEMORY
+          && System.nanoTime() - startNanos < SHORT_ATTEMPT_NANOS) {
+        return POOL_RELIEF;
+      }
+      throw e;
     } finally {
-      end();
+      end(number);
     }
   }
 
-  /** Counts an attempt, and returns the number of attempts that have ended. */
   private synchronized long start() {
-    started++;
-    return ended;
+    running.add(++started);
+    return started;
   }
 
-  private synchronized boolean ranAlone(long endedBefore) {
-    return started == endedBefore + 1;
+  private synchronized boolean hasOlder(long number) {
+    return running.lower(number) != null;
   }
 
-  private synchronized void end() {
-    ended++;
+  private synchronized void end(long number) {
+    running.remove(number);
     notifyAll();
   }
 
-  private boolean awaitTurn(QueryCanceller canceller) {
+  private boolean awaitTurn(QueryCanceller canceller, Duration relief) {
     try {
       canceller.enterWait();
-      awaitRelief();
+      awaitRunning(relief);
       return secondAttempts.tryLock(TURN_NANOS, TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       throw new WeirException(ErrorCode.CANCELLED, "the query was interrupted", null, e);
@@ -118,11 +132,11 @@ final class MemoryRetry {
     }
   }
 
-  /** Waits until as many attempts have ended as are running now. */
-  private synchronized void awaitRelief() throws InterruptedException {
-    long awaited = started;
-    long deadline = System.nanoTime() + RELIEF_NANOS;
-    while (ended < awaited && deadline - System.nanoTime() > 0) {
+  /** Waits until the attempts that are running now have ended and freed their memory. */
+  private synchronized void awaitRunning(Duration timeout) throws InterruptedException {
+    long next = started + 1;
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (hasOlder(next) && deadline - System.nanoTime() > 0) {
       TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
     }
   }

@@ -1,0 +1,72 @@
+package dev.weir.engine.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.task.PlanTotals;
+import dev.weir.engine.task.QueryCanceller;
+import dev.weir.engine.task.RunTotals;
+import dev.weir.engine.task.StatementRunner;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.function.DoubleSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class MemoryRetryTest {
+  private final MemoryRetry retry = new MemoryRetry();
+  private final List<String> events = new CopyOnWriteArrayList<>();
+
+  @Test
+  void shouldRepeatASmallQueryAfterTheOlderQueryThatFilledTheMemoryHasFailed() throws Exception {
+    FutureTask<Void> small =
+        new FutureTask<>(
+            () -> {
+              run(
+                  watch -> {
+                    events.add("small");
+                    if (events.size() == 1) {
+                      throw outOfMemory();
+                    }
+                  });
+              return null;
+            });
+
+    assertThatThrownBy(
+            () ->
+                run(
+                    watch -> {
+                      Thread waiting = Thread.ofPlatform().start(small);
+                      while (events.isEmpty() || waiting.getState() != Thread.State.TIMED_WAITING) {
+                        Thread.yield();
+                      }
+                      events.add("large");
+                      throw outOfMemory();
+                    }))
+        .isInstanceOf(WeirException.class);
+
+    small.get();
+    assertThat(events).containsExactly("small", "large", "small");
+  }
+
+  private void run(MemoryRetry.Attempt attempt) throws IOException {
+    retry.run(new TestingWatcher(new QueryCanceller(null)), new RestartableSink(null), attempt);
+  }
+
+  private static WeirException outOfMemory() {
+    return new WeirException(ErrorCode.OUT_OF_MEMORY, "the statement exceeds its memory");
+  }
+
+  private record TestingWatcher(QueryCanceller canceller) implements StatementRunner.Watcher {
+    @Override
+    public void planned(PlanTotals totals, DoubleSupplier percent) {}
+
+    @Override
+    public void completed(RunTotals totals) {}
+  }
+}
