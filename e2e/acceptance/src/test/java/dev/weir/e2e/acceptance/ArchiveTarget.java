@@ -52,7 +52,10 @@ final class ArchiveTarget implements AcceptanceTarget {
   }
 
   private void start() {
-    weir.and("up", "--detach", "--port", String.valueOf(port)).run("start Weir");
+    // The server ends before its optimizing compiler has repaid its CPU time.
+    weir.with("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
+        .and("up", "--detach", "--port", String.valueOf(port))
+        .run("start Weir");
   }
 
   @Override

@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.build.BuildCache;
 import dev.weir.build.HostCommand;
+import dev.weir.build.InputHash;
 import dev.weir.dist.Checkout;
 import dev.weir.dist.StandaloneArchive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The release archive of this build, unpacked as the README describes. Built once per JVM. */
+/**
+ * The release archive of this build, unpacked as the README describes. The tiers of one build share
+ * it, because writing it takes minutes on a busy machine.
+ */
 final class UnpackedArchive {
   private static final Path CLONE = Path.of(System.getProperty("weir.root"));
   private static final Pattern UNPACK = Pattern.compile("```sh archive\n(.*?)```", Pattern.DOTALL);
@@ -25,6 +30,11 @@ final class UnpackedArchive {
   static synchronized Path folder() throws IOException {
     if (folder == null) {
       Path parent = Path.of("target", "unpacked archive").toAbsolutePath();
+      Path stamp = parent.resolve("inputs-" + hashInputs());
+      if (Files.exists(stamp)) {
+        folder = Path.of(Files.readString(stamp));
+        return folder;
+      }
       HostCommand.of("rm", "-rf", parent.toString()).run("delete the previous archive");
       Path archive =
           StandaloneArchive.ofHost(new Checkout(CLONE), BuildCache.ofUser()).write(parent);
@@ -38,8 +48,23 @@ final class UnpackedArchive {
                   .strip());
       assertThat(unpacked).hasFileName(archive.getFileName().toString().replace(".tar.gz", ""));
       Files.delete(archive);
+      Files.writeString(stamp, unpacked.toString());
       folder = unpacked;
     }
     return folder;
+  }
+
+  private static String hashInputs() {
+    InputHash hash = new InputHash().add(CLONE.toString()).add(Runtime.version().toString());
+    List.of(
+            "server/target/quarkus-app",
+            "dist/src/main",
+            "libs/build/src/main",
+            "cli/src/main/launch",
+            "examples")
+        .forEach(directory -> hash.addFolder(CLONE.resolve(directory)));
+    List.of("README.md", "LICENSE", "kubectl-weir")
+        .forEach(file -> hash.addFile(CLONE.resolve(file)));
+    return hash.value();
   }
 }

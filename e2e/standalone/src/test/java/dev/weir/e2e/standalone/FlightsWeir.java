@@ -26,7 +26,7 @@ final class FlightsWeir implements ParameterResolver {
       try {
         Path folder = Files.createTempDirectory("weir-flights");
         Shared shared = new Shared(folder, new RunningWeir(folder.resolve("data")));
-        shared.weir.up(APPLIED.toArray(String[]::new));
+        shared.weir.upWithQuickCompiler(APPLIED.toArray(String[]::new));
         return shared;
       } catch (IOException e) {
         throw new UncheckedIOException(e);

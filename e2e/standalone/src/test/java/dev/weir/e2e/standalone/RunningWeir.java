@@ -95,6 +95,16 @@ public final class RunningWeir implements AutoCloseable {
     return succeed(all.toArray(String[]::new));
   }
 
+  /** Like {@link #up}, for a server that ends before the optimizing compiler would pay off. */
+  void upWithQuickCompiler(String... args) {
+    variables.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
+    try {
+      up(args);
+    } finally {
+      variables.remove("JAVA_TOOL_OPTIONS");
+    }
+  }
+
   /** Runs a command that must succeed. */
   public Outcome succeed(String... args) {
     Outcome outcome = run(args);

@@ -6,6 +6,12 @@ spec:
   defaultComputeClusterRef: { name: default }
   redis: { managed: { size: 1Gi } }
   cache: { backend: Redis }
+  # The pods end before their optimizing compiler has repaid its CPU time.
+  podTemplate:
+    spec:
+      containers:
+        - name: main
+          env: [{ name: JAVA_TOOL_OPTIONS, value: "-XX:TieredStopAtLevel=1" }]
   worker: { replicasMin: 1, replicasMax: 1 }
 ---
 apiVersion: weir.dev/v1alpha1
