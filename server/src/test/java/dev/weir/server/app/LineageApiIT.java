@@ -193,6 +193,31 @@ class LineageApiIT {
         .containsExactly("the dashboard 'Where'.");
   }
 
+  @Test
+  void shouldWarnOfTheContentThatAReplacementBreaks() {
+    // Given
+    admin.succeed("CREATE SCHEMA dock");
+    admin.succeed("CREATE TABLE dock.crates (id INT, weight INT, label VARCHAR, spare INT[])");
+    admin.succeed("CREATE TABLE dock.other (n INT)");
+    admin.succeed("CREATE VIEW dock.ids AS SELECT id, id + 1 AS next FROM dock.crates");
+    putDashboard("dock-sum", "Sum", "SELECT sum(weight) AS s FROM dock.crates", "");
+    putDashboard("dock-label", "Label", "SELECT count(label) AS s FROM dock.crates", "");
+    putDashboard("dock-id", "Id", "SELECT sum(id) AS s FROM dock.ids", "");
+    putDashboard("dock-next", "Next", "SELECT sum(next) AS s FROM dock.ids", "");
+    String replace = "CREATE OR REPLACE TABLE dock.crates ";
+
+    // Then
+    assertThat(listBroken(admin, replace + "AS SELECT * EXCLUDE (spare) FROM dock.crates"))
+        .isEmpty();
+    assertThat(listBroken(admin, replace + "(id BIGINT, weight DATE, label VARCHAR)"))
+        .containsExactly("the dashboard 'Sum'.");
+    assertThat(listBroken(admin, replace + "AS SELECT id, weight FROM dock.crates"))
+        .containsExactly("the dashboard 'Label'.");
+    assertThat(
+            listBroken(admin, "CREATE OR REPLACE VIEW dock.ids AS SELECT n AS id FROM dock.other"))
+        .containsExactly("the dashboard 'Next'.");
+  }
+
   private static List<String> listBroken(TestingApi api, String sql) {
     return api.succeed(sql)
         .path("warnings")

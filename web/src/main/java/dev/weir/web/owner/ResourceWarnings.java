@@ -8,7 +8,6 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.Removal;
-import dev.weir.contracts.query.ResultColumn;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.table.DynamicSpec;
 import dev.weir.crds.table.Table;
@@ -16,14 +15,10 @@ import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.Sharing;
 import dev.weir.database.identity.ContentKind;
-import dev.weir.web.api.catalog.CatalogColumn;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.chart.QueryChecks;
 import dev.weir.web.model.ModelService;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -75,33 +70,28 @@ public record ResourceWarnings(
   /** Compares the columns of a dynamic table with those of its new query. */
   private Optional<Removal> findRemoval(Caller admin, String object, DynamicSpec dynamic) {
     TableName table = TableName.of(object, "");
-    List<String> current =
+    List<Removal.Column> current =
         catalog.findColumns(admin, table.namespace(), table.name()).orElse(List.of()).stream()
-            .map(CatalogColumn::name)
+            .map(column -> new Removal.Column(column.name(), column.type()))
             .toList();
-    List<String> next = current.isEmpty() ? List.of() : describe(admin, dynamic);
-    List<String> lost = current.stream().filter(name -> !next.contains(name)).toList();
-    if (next.isEmpty() || lost.isEmpty()) {
-      return Optional.empty();
-    }
-    // Treating the new columns as renamed ones retains the width of SELECT *.
-    Iterator<String> added = next.stream().filter(name -> !current.contains(name)).iterator();
-    Map<String, String> columns = new HashMap<>();
-    lost.forEach(name -> columns.put(name, added.hasNext() ? added.next() : Removal.DROPPED));
-    return Optional.of(
-        new Removal(List.of(catalog.findName(admin, table.namespace(), table.name())), columns));
+    List<Removal.Column> next = current.isEmpty() ? List.of() : describe(admin, dynamic);
+    return next.isEmpty()
+        ? Optional.empty()
+        : Removal.ofReplacement(
+            catalog.findName(admin, table.namespace(), table.name()), current, next);
   }
 
   /** Returns no columns for an invalid query, which leaves the table unchanged. */
-  private List<String> describe(Caller admin, DynamicSpec dynamic) {
+  private List<Removal.Column> describe(Caller admin, DynamicSpec dynamic) {
     return new QueryChecks(
             gateway::describe,
             admin,
             ApiGroup.DEFAULT_NAMESPACE,
             dynamic.computeClusterRef(),
             Origin.of(Origin.Kind.SYSTEM))
-        .describe("spec.dynamic.query", "the query", dynamic.query())
-        .map(description -> description.columns().stream().map(ResultColumn::name).toList())
-        .orElse(List.of());
+        .describe("spec.dynamic.query", "the query", dynamic.query()).stream()
+            .flatMap(description -> description.columns().stream())
+            .map(column -> new Removal.Column(column.name(), column.type()))
+            .toList();
   }
 }

@@ -168,16 +168,20 @@ public final class RemoteGateway implements QueryGateway {
 
   @Override
   public StatementDescription describeAfter(Removal removal, QueryRequest request) {
-    DescribeAfterRequest encoded =
+    DescribeAfterRequest.Builder encoded =
         DescribeAfterRequest.newBuilder()
             .setStatement(QueryRequestEncoder.encode(request))
             .addAllRelations(removal.relations())
-            .putAllColumns(removal.columns())
-            .build();
+            .putAllColumns(removal.columns());
+    if (removal.replacement() != null) {
+      for (Removal.Column column : removal.replacement().after()) {
+        encoded.addReplacementBuilder().setName(column.name()).setType(column.type());
+      }
+    }
     return failover.execute(
         request.caller(),
         true,
-        gateway -> GatewayResponses.description(gateway.describeAfter(encoded).getJson()));
+        gateway -> GatewayResponses.description(gateway.describeAfter(encoded.build()).getJson()));
   }
 
   /**

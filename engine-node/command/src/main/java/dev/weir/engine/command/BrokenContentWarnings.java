@@ -2,40 +2,109 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Removal;
 import dev.weir.contracts.query.RemovalWarnings;
 import dev.weir.engine.analyzer.command.ColumnCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.command.Target;
 import dev.weir.engine.analyzer.command.WarehouseCommand;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.write.table.CatalogProvider;
+import dev.weir.engine.write.table.IcebergCatalogCalls;
 import dev.weir.engine.write.table.TableAccess;
+import dev.weir.types.SqlTypeNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.apache.iceberg.Schema;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns a statement that drops or renames a table, view or column that content uses. Thread-safe.
+ * Warns a statement that drops, renames or replaces a table, view or column that content uses.
+ * Thread-safe.
  */
-record BrokenContentWarnings(TableAccess access, RemovalWarnings content) {
+record BrokenContentWarnings(
+    TableAccess access, CatalogProvider catalogs, RemovalWarnings content) {
   private static final Logger LOG = LoggerFactory.getLogger(BrokenContentWarnings.class);
 
-  /** Returns the warnings of a statement that has not run yet. Never fails. */
-  List<String> list(WarehouseCommand command, QueryContext context) {
+  /**
+   * Inspects a statement that has not run yet. Never fails.
+   *
+   * @return supplies the warnings once the statement has succeeded
+   */
+  Supplier<List<String>> prepare(WarehouseCommand command, QueryContext context) {
+    // The new columns of a replacement are known only after its query has run.
+    Optional<Definition> replaced =
+        attempt(() -> findReplaced(command, context).flatMap(name -> load(name, context)));
+    if (replaced.isPresent()) {
+      return () -> list(() -> compare(replaced.get(), context), context);
+    }
+    List<String> warnings = list(() -> findRemoval(command, context), context);
+    return () -> warnings;
+  }
+
+  private List<String> list(Supplier<Optional<Removal>> change, QueryContext context) {
+    return attempt(change)
+        .filter(removal -> !removal.relations().isEmpty())
+        .map(removal -> content.list(context.caller(), removal))
+        .orElse(List.of());
+  }
+
+  private static <T> Optional<T> attempt(Supplier<Optional<T>> lookup) {
     try {
-      return findRemoval(command, context)
-          .filter(removal -> !removal.relations().isEmpty())
-          .map(removal -> content.list(context.caller(), removal))
-          .orElse(List.of());
+      return lookup.get();
     } catch (WeirException e) {
       // The statement resolves the same names, and reports the failure if it recurs.
-      LOG.debug("cannot resolve the relations that a statement removes", e);
-      return List.of();
+      LOG.debug("cannot resolve the relations that a statement changes", e);
+      return Optional.empty();
     }
+  }
+
+  private static Optional<TableIdentifier> findReplaced(
+      WarehouseCommand command, QueryContext context) {
+    if (command instanceof TableCommand.CreateView view && view.orReplace()) {
+      return Optional.of(TableAccess.qualified(view.name(), context));
+    }
+    return command.descriptor().target() instanceof Target.Table table
+            && table.change() == Target.Change.REPLACE
+        ? Optional.of(TableAccess.qualified(table.name(), context))
+        : Optional.empty();
+  }
+
+  private record Definition(TableIdentifier name, List<Removal.Column> columns) {}
+
+  private Optional<Definition> load(TableIdentifier name, QueryContext context) {
+    return findChangeable(name, context).map(relation -> load(relation, context.caller()));
+  }
+
+  private Definition load(Relation relation, Caller caller) {
+    TableIdentifier name = TableAccess.identifier(relation);
+    Schema schema =
+        relation.getKind() == RelationKind.VIEW
+            ? IcebergCatalogCalls.call(
+                "load the view " + name, () -> catalogs.views(caller).loadView(name).schema())
+            : catalogs.loadTable(name, caller).schema();
+    return new Definition(
+        name,
+        schema.columns().stream()
+            .map(
+                column -> new Removal.Column(column.name(), SqlTypeNames.forDisplay(column.type())))
+            .toList());
+  }
+
+  private Optional<Removal> compare(Definition before, QueryContext context) {
+    return load(before.name(), context)
+        .flatMap(
+            after ->
+                Removal.ofReplacement(before.name().toString(), before.columns(), after.columns()));
   }
 
   private Optional<Removal> findRemoval(WarehouseCommand command, QueryContext context) {
@@ -73,9 +142,15 @@ record BrokenContentWarnings(TableAccess access, RemovalWarnings content) {
     return dropped;
   }
 
-  /** Skips a relation that only this session sees, or that the caller cannot change. */
   private Optional<Removal> find(
       TableIdentifier name, Map<String, String> columns, QueryContext context) {
+    return findChangeable(name, context)
+        .map(
+            relation -> new Removal(List.of(TableAccess.identifier(relation).toString()), columns));
+  }
+
+  /** Skips a relation that only this session sees, or that the caller cannot change. */
+  private Optional<Relation> findChangeable(TableIdentifier name, QueryContext context) {
     return access
         .find(name, context)
         .filter(relation -> !relation.getScoped())
@@ -83,9 +158,7 @@ record BrokenContentWarnings(TableAccess access, RemovalWarnings content) {
             relation ->
                 relation.getPolicy().getPrivilegesList().stream()
                     .anyMatch(
-                        privilege -> privilege == Privilege.ALTER || privilege == Privilege.DROP))
-        .map(
-            relation -> new Removal(List.of(TableAccess.identifier(relation).toString()), columns));
+                        privilege -> privilege == Privilege.ALTER || privilege == Privilege.DROP));
   }
 
   private List<String> listRelations(Namespace namespace, QueryContext context) {

@@ -49,6 +49,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.iceberg.catalog.TableIdentifier;
 
 /** Parses statements that are not queries and dispatches each to the handler for its kind. */
@@ -123,7 +124,7 @@ public final class CommandDispatcher implements CommandRunner {
       StreamHandlers streaming,
       RemovalWarnings removals) {
     this.access = new TableAccess(meta);
-    this.brokenContent = new BrokenContentWarnings(access, removals);
+    this.brokenContent = new BrokenContentWarnings(access, catalogs, removals);
     QueryColumns queries = new QueryColumns(sessions);
     ViewStatements views = new ViewStatements(catalogs, access, queries);
     this.writes = data.scheduled();
@@ -209,9 +210,9 @@ public final class CommandDispatcher implements CommandRunner {
     TransactionStatements.requireAllowed(statement, context.caller());
     ScopeAudit.amend(statement, context, access, progress.usage());
     List<Ownership> edited = managed.list(statement.target(), context);
-    List<String> broken = brokenContent.list(command, context);
+    Supplier<List<String>> broken = brokenContent.prepare(command, context);
     CommandOutput output = execute(command, statement, context, progress);
-    broken.forEach(progress::warn);
+    broken.get().forEach(progress::warn);
     if (statement.target() instanceof Target.Table table && table.change().affectsPolicies()) {
       TableIdentifier name =
           table.change().creates() ? TableAccess.qualified(table.name(), context) : table.name();

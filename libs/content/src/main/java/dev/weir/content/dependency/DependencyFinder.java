@@ -60,7 +60,7 @@ public final class DependencyFinder {
   }
 
   /**
-   * Lists the content that dropping or renaming tables, views or columns breaks.
+   * Lists the content that dropping, renaming or replacing tables, views or columns breaks.
    *
    * @param author the user who makes the change
    * @param timeout after this time, the remaining candidates are assumed to possibly break
@@ -86,7 +86,11 @@ public final class DependencyFinder {
       boolean reads =
           tables.isEmpty()
               || !Collections.disjoint(summary.relations(), tables)
-              || !Collections.disjoint(summary.identity().references().values(), models);
+              || !Collections.disjoint(summary.identity().references().values(), models)
+              // A replaced view may have had other base tables.
+              || (kind == ContentKind.MODEL
+                  && removal.replacement() != null
+                  && candidates.contains(summary.key()));
       if (reads && kind == ContentKind.MODEL) {
         models.add(summary.id());
       }
@@ -179,9 +183,10 @@ public final class DependencyFinder {
      * tables. Empty for a view without any.
      */
     Set<String> listBaseTables(Removal removed) {
-      // Only tables lose columns, and the readers of a namespace name its views or read its tables.
+      // Only tables are altered, and the readers of a namespace name its views or read its tables.
       Set<String> tables = new HashSet<>(removed.relations());
-      if (removed.relations().size() > 1 || !removed.columns().isEmpty()) {
+      boolean altered = !removed.columns().isEmpty() && removed.replacement() == null;
+      if (removed.relations().size() > 1 || altered) {
         return tables;
       }
       try {
@@ -240,7 +245,7 @@ public final class DependencyFinder {
         QueryRequest request = changed.request().get();
         // Describing a PIVOT reads rows, which must not happen on behalf of a change.
         if (StatusText.mayPivot(request.sql())) {
-          return mayUseUnanalyzed(request.sql(), reads) ? Effect.POSSIBLE : Effect.NONE;
+          return predictUnanalyzed(request.sql(), reads);
         }
         if (changed.accepts(
             removal == null
@@ -253,7 +258,13 @@ public final class DependencyFinder {
       }
       try {
         QueryRequest request = current.request().get();
-        StatementDescription description = gateway.describe(request);
+        Optional<Removal> undo = Optional.ofNullable(removal).flatMap(Removal::findUndo);
+        if (undo.isPresent() && !predicted) {
+          return predictUnanalyzed(request.sql(), reads);
+        }
+        // A replacement may have taken effect already.
+        StatementDescription description =
+            undo.isEmpty() ? gateway.describe(request) : gateway.describeAfter(undo.get(), request);
         if (!current.accepts(description)) {
           return Effect.NONE;
         }
@@ -276,10 +287,12 @@ public final class DependencyFinder {
           || failure.code() == ErrorCode.STATEMENT_NOT_SUPPORTED;
     }
 
-    private boolean mayUseUnanalyzed(String sql, boolean reads) {
-      return removal == null
-          || ((reads || mentions(sql, removal.relations()))
-              && (removal.columns().isEmpty() || mentions(sql, removal.columns().keySet())));
+    private Effect predictUnanalyzed(String sql, boolean reads) {
+      boolean mayUse =
+          removal == null
+              || ((reads || mentions(sql, removal.relations()))
+                  && (removal.columns().isEmpty() || mentions(sql, removal.columns().keySet())));
+      return mayUse ? Effect.POSSIBLE : Effect.NONE;
     }
 
     /** Falls back on lineage for a write, a Trino query, or a gateway of an earlier release. */

@@ -3,26 +3,61 @@ package dev.weir.contracts.query;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A planned change that removes names from the catalog, by dropping or renaming. Immutable.
+ * A change that removes names from the catalog, by dropping, renaming or replacing. Immutable.
  *
  * @param relations tables and views as {@code namespace.table}, spelled as in the catalog
  * @param columns the new name of each column that the relations lose, or {@link #DROPPED}; empty if
  *     the relations themselves are removed
+ * @param replacement null unless the relation is replaced
  */
-public record Removal(List<String> relations, Map<String, String> columns) {
+public record Removal(
+    List<String> relations, Map<String, String> columns, @Nullable Replacement replacement) {
   /** The new name of a column that is dropped. */
   public static final String DROPPED = "";
+
+  /** A column with its SQL type. */
+  public record Column(String name, String type) {}
+
+  /**
+   * All columns of a replaced relation, which do not depend on whether the change has been made.
+   */
+  public record Replacement(List<Column> before, List<Column> after) {}
 
   public Removal {
     relations = List.copyOf(relations);
     columns = Map.copyOf(columns);
   }
 
+  /** Creates a removal that replaces no relation. */
+  public Removal(List<String> relations, Map<String, String> columns) {
+    this(relations, columns, null);
+  }
+
   /** Returns the removal of whole tables or views. */
   public static Removal ofRelations(List<String> relations) {
     return new Removal(relations, Map.of());
+  }
+
+  /** Returns the replacement of a relation; empty if every column retains its name and type. */
+  public static Optional<Removal> ofReplacement(
+      String relation, List<Column> before, List<Column> after) {
+    Map<String, String> lost =
+        before.stream()
+            .filter(column -> !after.contains(column))
+            .collect(Collectors.toMap(Column::name, column -> DROPPED));
+    return lost.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Removal(List.of(relation), lost, new Replacement(before, after)));
+  }
+
+  /** Returns the change that restores the columns of a replaced relation. */
+  public Optional<Removal> findUndo() {
+    return Optional.ofNullable(replacement)
+        .map(done -> new Removal(relations, columns, new Replacement(done.after(), done.before())));
   }
 
   /** Returns the name of a column after the change; empty if it is dropped. */

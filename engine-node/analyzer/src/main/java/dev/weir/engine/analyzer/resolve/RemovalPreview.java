@@ -4,10 +4,16 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Removal;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.types.IcebergTypeMapping;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types.NestedField;
 
 /** Applies a planned {@link Removal} to a resolution, which is then only described. Stateless. */
@@ -43,7 +49,13 @@ public final class RemovalPreview {
           "Change the query first.");
     }
     // An earlier snapshot retains its columns.
-    if (!(relation instanceof ResolvedTable table) || !table.pin().equals(Pin.NOW)) {
+    if (!relation.pin().equals(Pin.NOW)) {
+      return relation;
+    }
+    if (removal.replacement() != null) {
+      return toEmptyTable(relation, removal.replacement().after());
+    }
+    if (!(relation instanceof ResolvedTable table)) {
       return relation;
     }
     List<NestedField> columns =
@@ -60,5 +72,21 @@ public final class RemovalPreview {
         table.metadata(),
         new Schema(columns),
         table.snapshot());
+  }
+
+  /** A table can stand in for a view, because describing a query needs only the columns. */
+  private static ResolvedTable toEmptyTable(
+      ResolvedRelation relation, List<Removal.Column> columns) {
+    AtomicInteger nestedIds = new AtomicInteger(columns.size());
+    List<NestedField> fields = new ArrayList<>();
+    for (Removal.Column column : columns) {
+      Type type = IcebergTypeMapping.derived(column.name(), column.type(), nestedIds);
+      fields.add(NestedField.optional(fields.size() + 1, column.name(), type));
+    }
+    TableMetadata metadata =
+        TableMetadata.newTableMetadata(
+            new Schema(fields), PartitionSpec.unpartitioned(), "preview", Map.of());
+    return new ResolvedTable(
+        relation.name(), relation.policy(), relation.pin(), metadata, metadata.schema(), null);
   }
 }

@@ -147,7 +147,15 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
     accept(
         client,
         () -> {
-          Removal removal = new Removal(request.getRelationsList(), request.getColumnsMap());
+          List<Removal.Column> columns =
+              request.getReplacementList().stream()
+                  .map(column -> new Removal.Column(column.getName(), column.getType()))
+                  .toList();
+          Removal removal =
+              new Removal(
+                  request.getRelationsList(),
+                  request.getColumnsMap(),
+                  columns.isEmpty() ? null : new Removal.Replacement(List.of(), columns));
           QueryRequest query = QueryRequestDecoder.request(request.getStatement());
           return DescriptionDocument.newBuilder()
               .setJson(json(gateway.describeAfter(removal, query)))
