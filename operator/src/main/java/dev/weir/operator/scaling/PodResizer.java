@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lowers and restores the requests of running pods through the {@code resize} subresource. Limits
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * workload's template, so Kubernetes replaces no pod. Thread-safe.
  */
 public final class PodResizer {
+  private static final Logger LOG = LoggerFactory.getLogger(PodResizer.class);
+
   /**
    * Records the CPU and memory requests to restore. The workload's template cannot supply them: it
    * may be of a later revision, and an admission controller may have changed the pod.
@@ -61,7 +65,9 @@ public final class PodResizer {
         return obstacle;
       }
       // First, so that the requests can be restored if the operator stops between the two writes.
-      annotate(pod, "cpu=%s,memory=%s".formatted(full.cpu(), full.memory()));
+      if (!annotate(pod, "cpu=%s,memory=%s".formatted(full.cpu(), full.memory()))) {
+        return Optional.of(PodRequests.unavailable("the API server did not annotate the pod"));
+      }
     }
     return resize(pod, lowered);
   }
@@ -71,7 +77,8 @@ public final class PodResizer {
     Optional<PodRequests> recorded = findRecorded(pod);
     Optional<Problem> problem = recorded.flatMap(full -> resize(pod, full));
     if (recorded.isPresent() && problem.isEmpty()) {
-      annotate(pod, null);
+      // The next reconcile removes an annotation that remains.
+      boolean unused = annotate(pod, null);
     }
     return problem;
   }
@@ -84,12 +91,19 @@ public final class PodResizer {
         : Optional.empty();
   }
 
-  private void annotate(Pod pod, @Nullable String value) {
+  /** Returns false on a failure, which occurs if the pod has been deleted meanwhile. */
+  private boolean annotate(Pod pod, @Nullable String value) {
     String patch =
         "{\"metadata\":{\"annotations\":{\"%s\":%s}}}"
             .formatted(ANNOTATION, value == null ? "null" : '"' + value + '"');
-    var unused = client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+    try {
+      var unused = client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+    } catch (KubernetesClientException e) {
+      LOG.debug("cannot annotate a pod: pod={}", pod.getMetadata().getName(), e);
+      return false;
+    }
     metrics.recordWrite("Pod", "apply");
+    return true;
   }
 
   private Optional<Problem> resize(Pod pod, PodRequests requests) {

@@ -68,16 +68,19 @@ public final class GatewayInspector {
    */
   public List<ClusterDirectory.Cluster> clusters() {
     return clusters.definitions().names().stream()
-        .map(name -> clusters.find(name).demand())
-        .map(
-            demand ->
-                new ClusterDirectory.Cluster(
-                    demand.cluster(),
-                    demand.nodes(),
-                    demand.nodes() > 0 ? "Running" : "Suspended",
-                    demand.running(),
-                    demand.queued()))
+        .map(name -> describe(clusters.find(name)))
         .toList();
+  }
+
+  private static ClusterDirectory.Cluster describe(Cluster cluster) {
+    DemandSnapshot demand = cluster.demand();
+    String active = cluster.runner().isInStandby() ? "Standby" : "Running";
+    return new ClusterDirectory.Cluster(
+        demand.cluster(),
+        demand.nodes(),
+        demand.nodes() > 0 ? active : "Suspended",
+        demand.running(),
+        demand.queued());
   }
 
   /**
