@@ -42,6 +42,15 @@ groups:
           description: >-
             Its Ready condition gives the cause and the remedy:
             kubectl -n {{ $labels.resource_namespace }} describe {{ $labels.kind }}.weir.dev {{ $labels.name }}
+      - alert: WeirContentIsBroken
+        expr: max by (kind, resource_namespace, name) (weir_operator_resource_degraded{reason="QueryInvalid"}) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "A query of {{ $labels.kind }} {{ $labels.resource_namespace }}/{{ $labels.name }} no longer matches its tables."
+          description: >-
+            Its Degraded condition names the query and the cause:
+            kubectl -n {{ $labels.resource_namespace }} describe {{ $labels.kind }}.weir.dev {{ $labels.name }}
       - alert: WeirScheduledRunFails
         expr: max by (kind, resource_namespace, name) (weir_operator_last_run_failed) > 0
         for: 5m

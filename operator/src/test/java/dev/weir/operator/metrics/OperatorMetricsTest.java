@@ -64,8 +64,15 @@ class OperatorMetricsTest {
         new ReportStatus(List.of(degraded), null, null, null, null, null, null, null, null));
 
     metrics.failedRuns().track("Report", () -> Stream.of(report));
+    metrics.unreadyResources().track(() -> Stream.of(report));
 
     assertThat(metrics.failedRuns().collect().getFirst().samples).isEmpty();
+    assertThat(
+            registry.getSampleValue(
+                "weir_operator_resource_degraded",
+                new String[] {"kind", "resource_namespace", "name", "reason"},
+                new String[] {"Report", "default", "daily", "QueryInvalid"}))
+        .isEqualTo(1);
   }
 
   /** Checks docs/reference/metrics.md, against which alerts and dashboards are validated. */
