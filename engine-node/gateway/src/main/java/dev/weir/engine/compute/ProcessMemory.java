@@ -1,10 +1,6 @@
 package dev.weir.engine.compute;
 
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
+import dev.weir.engine.execution.memory.Libc;
 import java.util.function.BooleanSupplier;
 
 /** Returns this process's unused memory to the operating system. Thread-safe. */
@@ -24,24 +20,7 @@ final class ProcessMemory {
       System.gc();
     }
     if (idle.getAsBoolean()) {
-      Linker.nativeLinker()
-          .defaultLookup()
-          .find("malloc_trim")
-          .ifPresent(ProcessMemory::trimArenas);
-    }
-  }
-
-  private static void trimArenas(MemorySegment function) {
-    MethodHandle trim =
-        Linker.nativeLinker()
-            .downcallHandle(
-                function, FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG));
-    try {
-      int unused = (int) trim.invokeExact(0L);
-    } catch (RuntimeException | Error e) {
-      throw e;
-    } catch (Throwable e) {
-      throw new IllegalStateException("unexpected checked exception from a native call", e);
+      Libc.trimArenas();
     }
   }
 }

@@ -1,12 +1,9 @@
 package dev.weir.engine.gateway;
 
-import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import dev.weir.contracts.tracing.Tracing;
+import dev.weir.engine.execution.memory.Libc;
 import java.io.IOException;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,8 +25,6 @@ final class DisposableThread {
 
   /** Gives the thread about a tenth of the CPU time of another thread; see sched(7). */
   private static final int NICE_INCREMENT = 10;
-
-  private static final int PRIO_PROCESS = 0;
 
   /** The work of the thread. */
   @FunctionalInterface
@@ -109,27 +104,9 @@ final class DisposableThread {
     if (id == 0) {
       return false;
     }
-    try {
-      int nice = (int) Libc.GET_PRIORITY.invokeExact(PRIO_PROCESS, id);
-      if ((int) Libc.SET_PRIORITY.invokeExact(PRIO_PROCESS, id, nice + NICE_INCREMENT) != 0) {
-        LOG.warn("the kernel refused to lower the CPU priority of a query: thread={}", id);
-      }
-    } catch (Throwable e) {
-      LOG.warn("cannot lower the CPU priority of a query: thread={}", id, e);
+    if (!Libc.lowerPriority(id, NICE_INCREMENT)) {
+      LOG.warn("the kernel refused to lower the CPU priority of a query: thread={}", id);
     }
     return true;
-  }
-
-  /** Linked on first use. On Linux, these functions apply to one thread. */
-  private static final class Libc {
-    static final MethodHandle GET_PRIORITY =
-        link("getpriority", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
-    static final MethodHandle SET_PRIORITY =
-        link("setpriority", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT));
-
-    private static MethodHandle link(String name, FunctionDescriptor signature) {
-      Linker linker = Linker.nativeLinker();
-      return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), signature);
-    }
   }
 }
