@@ -50,6 +50,11 @@ final class PolicyOperations {
         () -> user.get("jobs/" + id),
         status -> status.text("/state").matches("SUCCEEDED|FAILED"),
         "an export did not finish");
+    Response finished = user.get("jobs/" + id);
+    Violation.check(
+        finished.text("/state").equals("SUCCEEDED") || !world.conclusive,
+        "the export of a readable table failed",
+        finished);
     List<String> lines = user.download("exports/" + id + "/file");
     if (!lines.isEmpty() && !table.backlog) {
       Violation.checkRows(
