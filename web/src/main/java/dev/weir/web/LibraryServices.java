@@ -3,10 +3,13 @@ package dev.weir.web;
 import dev.weir.content.dependency.DependencyFinder;
 import dev.weir.contracts.config.SearchConfig;
 import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.console.ConsoleRepository;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.database.lineage.ContentUseRepository;
+import dev.weir.database.notebook.NotebookRunRepository;
+import dev.weir.database.report.ReportRunRepository;
 import dev.weir.web.catalog.CatalogDefinitions;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.catalog.DynamicTableReader;
@@ -15,6 +18,7 @@ import dev.weir.web.content.ContentStore;
 import dev.weir.web.content.UseScores;
 import dev.weir.web.home.AttentionFinder;
 import dev.weir.web.home.HomeService;
+import dev.weir.web.owner.ActivityRevisions;
 import dev.weir.web.owner.OwnershipService;
 import dev.weir.web.owner.QueryProblems;
 import dev.weir.web.owner.ResourceWarnings;
@@ -52,10 +56,19 @@ public record LibraryServices(
     SearchServer server = search == null ? null : new OpenSearchIndex(search, clock);
     RecipientInspector recipients =
         new RecipientInspector(shared.users(), catalog, ports.gateway());
+    CatalogDefinitions definitions =
+        new CatalogDefinitions(shared.meta(), catalog, new DynamicTableReader(ports.meta()));
+    ActivityRevisions activity =
+        new ActivityRevisions(
+            new MetaStreamCalls(ports.meta()),
+            definitions,
+            new NotebookRunRepository(database),
+            new ReportRunRepository(database),
+            clock);
     QueryProblems problems =
         new QueryProblems(
             ports.gateway(),
-            new CatalogDefinitions(shared.meta(), catalog, new DynamicTableReader(ports.meta())),
+            definitions,
             shared.repository(),
             Map.of(
                 ContentKind.DASHBOARD, content.dashboards().service()::listQueryProblems,
@@ -84,7 +97,12 @@ public record LibraryServices(
             ports.audit(),
             clock),
         new OwnershipService(
-            shared.owners(), shared.meta(), shared.repository(), stores.managed(), problems),
+            shared.owners(),
+            shared.meta(),
+            shared.repository(),
+            stores.managed(),
+            problems,
+            activity),
         new ResourceWarnings(
             ports.gateway(),
             catalog,

@@ -43,6 +43,8 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
   /** The delay before retrying a deletion that the Warehouse did not complete. */
   private static final Duration DELETE_RETRY = Duration.ofSeconds(5);
 
+  private static final Duration FAILURE_POLL = Duration.ofSeconds(30);
+
   /** How often a pending deletion checks a hibernating Warehouse, in addition to the watch. */
   private static final Duration HIBERNATION_POLL = Duration.ofMinutes(1);
 
@@ -96,20 +98,18 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
               interim -> StatusPatch.interim(context, resource, interim, empty));
     }
     T status = statusType.cast(applied.status());
-    // Also keep polling after ApplyFailed and PermissionDenied. A restarting Warehouse can cause
-    // both temporarily, and the next poll then clears them.
-    boolean polled =
-        applied.isReady()
-            || applied.hasReason(Reason.APPLY_FAILED)
-            || applied.hasReason(Reason.PERMISSION_DENIED);
-    Duration poll = polled ? pollDelay(resource, status, now) : null;
+    // A restarting Warehouse can cause both failures temporarily, and the next poll clears them.
+    boolean failed =
+        applied.hasReason(Reason.APPLY_FAILED) || applied.hasReason(Reason.PERMISSION_DENIED);
+    Duration whileReady = applied.isReady() ? pollDelay(resource, status, now) : null;
+    Duration poll = failed ? FAILURE_POLL : whileReady;
     return StatusPatch.of(
         context, resource, status, empty, applied.retry() ? RetryDelay.after(status, now) : poll);
   }
 
   /**
-   * Returns the delay before the Warehouse is polled for changes that no watch reports, or null to
-   * wait for the next resync.
+   * Returns the delay before a ready resource is reconciled again, or null to wait for a change
+   * that {@link DriftEvents} reports.
    *
    * @param resource the resource with its previous status
    */

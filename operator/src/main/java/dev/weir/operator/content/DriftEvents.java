@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An event source that triggers the reconcile of a content resource whose object or owner has
- * changed in its Warehouse. Each Warehouse is polled on its own thread, so that an unresponsive one
- * delays no other.
+ * An event source that triggers the reconcile of a content resource whose object, owner or activity
+ * has changed in its Warehouse. Each Warehouse is polled on its own thread, so that an unresponsive
+ * one delays no other.
  */
 final class DriftEvents<R extends WeirResource<?, ?>> extends AbstractEventSource<Void, R> {
   private static final Logger LOG = LoggerFactory.getLogger(DriftEvents.class);

@@ -10,6 +10,7 @@ import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Duration;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** Reconciles Reports. */
 @ControllerConfiguration(
@@ -36,7 +37,7 @@ public final class ReportReconciler extends ContentReconciler<Report, ReportSpec
   }
 
   @Override
-  Duration pollDelay(Report resource, ReportStatus status, Instant now) {
+  @Nullable Duration pollDelay(Report resource, ReportStatus status, Instant now) {
     return RunDelay.after(status.nextRunTime(), now);
   }
 }

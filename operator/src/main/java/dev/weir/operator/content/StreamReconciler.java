@@ -22,9 +22,6 @@ import java.util.Optional;
     fieldManager = Labels.OPERATOR,
     finalizerName = ContentReconciler.FINALIZER)
 public final class StreamReconciler extends ContentReconciler<Stream, StreamSpec, StreamStatus> {
-  /** Each poll of an active Stream writes its status, so this bounds the load on the API server. */
-  private static final Duration POLL = Duration.ofSeconds(15);
-
   private static final Duration RELEASE_POLL = Duration.ofSeconds(5);
 
   private final WarehouseApis apis;
@@ -40,11 +37,6 @@ public final class StreamReconciler extends ContentReconciler<Stream, StreamSpec
         .getSecondaryResource(Warehouse.class)
         .ifPresent(warehouse -> StreamSecrets.sync(context.getClient(), resource, warehouse));
     return super.reconcile(resource, context);
-  }
-
-  @Override
-  Duration pollDelay(Stream resource, StreamStatus status, Instant now) {
-    return POLL;
   }
 
   @Override

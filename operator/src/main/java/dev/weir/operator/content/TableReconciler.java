@@ -11,8 +11,10 @@ import dev.weir.operator.apply.Labels;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Reconciles Tables, and loads a table's source file while the table is empty. */
 @ControllerConfiguration(
@@ -29,8 +31,6 @@ public final class TableReconciler extends ContentReconciler<Table, TableSpec, T
   /** How often the row count is refreshed while it changes. */
   private static final Duration CHANGING_POLL = Duration.ofSeconds(5);
 
-  private static final Duration IDLE_POLL = Duration.ofSeconds(30);
-
   private final LoadFileFetcher files;
   private final Semaphore loads = new Semaphore(LOADS_MAX);
 
@@ -44,8 +44,9 @@ public final class TableReconciler extends ContentReconciler<Table, TableSpec, T
   }
 
   @Override
-  Duration pollDelay(Table table, TableStatus status, Instant now) {
-    return status.equals(table.getStatus()) ? IDLE_POLL : CHANGING_POLL;
+  @Nullable Duration pollDelay(Table table, TableStatus status, Instant now) {
+    TableStatus before = table.getStatus();
+    return before != null && Objects.equals(before.rows(), status.rows()) ? null : CHANGING_POLL;
   }
 
   @Override

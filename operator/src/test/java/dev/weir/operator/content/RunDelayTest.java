@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RunDelayTest {
 
   @ParameterizedTest
-  @CsvSource({"PT10S, PT15S", "PT0S, PT5S", "-PT1H, PT5S", "PT28S, PT30S", "P30D, PT30S"})
+  @CsvSource({"PT10S, PT15S", "PT0S, PT5S", "-PT1H, PT5S", "PT9M, PT9M5S", "P30D,"})
   void shouldPollAfterTheExpectedEndOfTheRun(Duration untilRun, Duration delay) {
     Instant now = Instant.parse("2026-01-01T07:00:00Z");
 
@@ -19,7 +19,7 @@ class RunDelayTest {
   }
 
   @Test
-  void shouldPollWithoutASchedule() {
-    assertThat(RunDelay.after(null, Instant.EPOCH)).isEqualTo(Duration.ofSeconds(30));
+  void shouldNotPollWithoutASchedule() {
+    assertThat(RunDelay.after(null, Instant.EPOCH)).isNull();
   }
 }

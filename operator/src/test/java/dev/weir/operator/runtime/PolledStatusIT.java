@@ -124,17 +124,18 @@ class PolledStatusIT {
     for (String collection : List.of("reports", "notebooks")) {
       String path = "/api/v1/" + collection + "/" + namespace + "~it";
       web.set(path, "/resource/status", "lastRunTime", new TextNode("2026-01-01T07:00:00Z"));
-      // Set the next run time in the past, so that the operator polls at its fastest rate.
-      web.set(path, "/resource/status", "nextRunTime", new TextNode("2026-01-02T07:00:00Z"));
       web.set(path, "/resource/status", "lastRunState", new TextNode(state));
       web.set(path, "/resource/status", "lastError", error);
+    }
+    for (String kind : List.of("REPORT", "NOTEBOOK")) {
+      web.set("/api/v1/owners/" + kind + "/revisions", "", namespace + "~it", new TextNode(state));
     }
   }
 
   @Test
   @Tag("long")
   void shouldFollowTheRowCountAndWriteNothingWhileItIsUnchanged() throws Exception {
-    // Given a table that matches its spec
+    // Given a table that matches its spec, in a Warehouse that is too old to report revisions
     String path = "/api/v1/catalog/default/it";
     Serialization.unmarshal(
             """

@@ -37,7 +37,7 @@ public final class ReconcileLoop implements AutoCloseable {
    */
   private static final long RESYNC_DELAY_MILLIS = 5_000;
 
-  /** How often the statuses of ready resources, such as row counts, are refreshed. */
+  /** How often the statuses that drift detection does not cover are refreshed. */
   private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(30);
 
   private final ResourceStore store;

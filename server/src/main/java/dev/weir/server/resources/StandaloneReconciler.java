@@ -110,16 +110,11 @@ public final class StandaloneReconciler implements ResourceReconciler {
 
   @Override
   public Optional<JsonNode> refresh(StoredResource resource) {
-    WeirResource<?, ?> typed = typed(resource);
-    if (typed instanceof Warehouse warehouse && process.isStale(warehouse)) {
-      return Optional.of(JSON.valueToTree(process.apply(warehouse, Instant.now())));
-    }
-    if (!(typed instanceof Table table)) {
-      return Optional.empty();
-    }
-    return Optional.of(appliers.count(table, Instant.now()))
-        .filter(ApplyResult::isReady)
-        .map(applied -> JSON.valueToTree(applied.status()));
+    return resource.key().kind().equals(Kind.WAREHOUSE.text())
+            && typed(resource) instanceof Warehouse warehouse
+            && process.isStale(warehouse)
+        ? Optional.of(JSON.valueToTree(process.apply(warehouse, Instant.now())))
+        : Optional.empty();
   }
 
   @Override

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Applies Streams in standalone mode, and reconciles each again after a few seconds so that its
- * status follows the source. Thread-safe.
+ * Applies Streams in standalone mode, and reconciles one again after a few seconds while it is not
+ * ready or its status changes. Drift detection covers an idle Stream. Thread-safe.
  */
 final class StandaloneStreams {
   private static final long STARTING_POLL_MILLIS = 500;
@@ -34,7 +34,8 @@ final class StandaloneStreams {
 
   ApplyResult apply(ResourceKey key, Stream stream) {
     ApplyResult applied = appliers.apply(stream, Instant.now());
-    if (scheduled.add(key)) {
+    boolean idle = applied.isReady() && applied.status().equals(stream.getStatus());
+    if (!idle && scheduled.add(key)) {
       long delay = applied.hasReason(Reason.PROGRESSING) ? STARTING_POLL_MILLIS : POLL_MILLIS;
       CompletableFuture.delayedExecutor(delay, TimeUnit.MILLISECONDS)
           .execute(

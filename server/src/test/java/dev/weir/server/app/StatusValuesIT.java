@@ -198,6 +198,32 @@ class StatusValuesIT {
         .anyMatch(warning -> warning.contains("the model 'M"));
   }
 
+  @Test
+  void shouldChangeRevisionsWithActivity() {
+    setUp("activerevisions");
+    apply("Notebook", "#", "title: T, schedule: {cron: '0 7 1 1 *'}, " + cell("SELECT 1"));
+    apply("Table", "#1", "tableName: #_d, dynamic: {targetLag: 1 day, query: 'FROM #'}");
+    String spec = report("sql: SELECT 1", "bucket: {prefix: reports/#}").replace("true", "false");
+    apply("Report", "#", "title: T, " + spec);
+    String notebook = revision("NOTEBOOK", "#");
+    String report = revision("REPORT", "#");
+    String table = revision("TABLE", "default.#_d");
+
+    access.runNotebook("#");
+    access.runReport(access.named("/api/v1/reports/#"));
+    access.sql("UPDATE # SET pay = pay + 1");
+
+    assertThat(revision("NOTEBOOK", "#")).isNotEqualTo(notebook);
+    assertThat(revision("REPORT", "#")).isNotEqualTo(report);
+    TestingAccess.await("the lag", () -> !revision("TABLE", "default.#_d").equals(table));
+  }
+
+  private String revision(String kind, String object) {
+    return ok(access.admin.get("/api/v1/owners/" + kind + "/revisions"))
+        .get(access.named(object))
+        .asText();
+  }
+
   private List<String> listInvalid() {
     return applied.stream()
         .filter(

@@ -9,7 +9,6 @@ import dev.weir.web.api.catalog.RelationType;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,12 +56,15 @@ public final class CatalogDefinitions {
     return load(admin).digest();
   }
 
-  /** Returns the folded names of the dynamic tables. */
-  public Set<String> listDynamicTables(Caller admin) {
+  /** Returns the ID of each dynamic table's definition, by the folded name of the table. */
+  public Map<String, String> listDynamicTables(Caller admin) {
     return load(admin).definitions().entrySet().stream()
         .filter(table -> !table.getValue().dynamicId().isEmpty())
-        .map(table -> Ownership.fold(table.getKey()))
-        .collect(Collectors.toSet());
+        .collect(
+            Collectors.toMap(
+                table -> Ownership.fold(table.getKey()),
+                table -> table.getValue().dynamicId(),
+                (first, second) -> first));
   }
 
   /** Finds the definition of a dynamic table, named {@code namespace.table}. */

@@ -40,14 +40,17 @@ public final class OwnershipService {
   private final ContentRepository content;
   private final ManagedTrash trash;
   private final QueryProblems problems;
+  private final ActivityRevisions activity;
 
   public OwnershipService(
       OwnershipStore owners,
       MetaServiceCalls meta,
       ContentRepository content,
       ManagedTrash trash,
-      QueryProblems problems) {
+      QueryProblems problems,
+      ActivityRevisions activity) {
     this.problems = problems;
+    this.activity = activity;
     this.owners = owners;
     this.meta = meta;
     this.content = content;
@@ -100,14 +103,17 @@ public final class OwnershipService {
 
   /**
    * Returns a revision for each managed object, by folded name. It changes with the object, with
-   * its owner, and with the definitions that its queries depend on.
+   * its owner, with its activity, and with the definitions that its queries depend on.
    */
   public Map<String, String> listRevisions(Caller caller, ManagedKind kind) {
-    Map<String, String> versions = listVersions(caller, kind);
-    Map<String, String> revisions = new HashMap<>();
     List<Ownership> records = owners.list(caller.tenant(), kind);
-    UnaryOperator<String> dependencies =
-        records.isEmpty() ? object -> "" : problems.loadRevisions(caller, kind);
+    if (records.isEmpty()) {
+      return Map.of();
+    }
+    Map<String, String> versions = listVersions(caller, kind);
+    activity.list(caller, kind).forEach((name, last) -> versions.merge(name, last, String::concat));
+    UnaryOperator<String> dependencies = problems.loadRevisions(caller, kind);
+    Map<String, String> revisions = new HashMap<>();
     for (Ownership record : records) {
       String object = Ownership.fold(record.object());
       revisions.put(

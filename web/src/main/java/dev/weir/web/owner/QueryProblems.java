@@ -83,7 +83,7 @@ public final class QueryProblems {
    */
   UnaryOperator<String> loadRevisions(Caller admin, ManagedKind kind) {
     if (kind == ManagedKind.TABLE) {
-      Set<String> dynamic = definitions.listDynamicTables(admin);
+      Set<String> dynamic = definitions.listDynamicTables(admin).keySet();
       String revision = loadRevision(admin, kind);
       return table -> dynamic.contains(table) ? revision : "";
     }

@@ -133,13 +133,6 @@ public final class ContentAppliers {
   }
 
   /**
-   * Returns the status of a ready table with its current row, byte and file counts. Writes nothing.
-   */
-  public ApplyResult count(Table table, Instant now) {
-    return TABLES.attempt(table, lookup, now, applied -> TableKind.count(api, applied));
-  }
-
-  /**
    * Returns the status of a resource whose warehouse does not exist or is not reachable yet.
    *
    * @param reason the reason for the conditions

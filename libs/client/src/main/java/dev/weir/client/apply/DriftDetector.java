@@ -13,15 +13,19 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Finds the resources of one kind and warehouse whose objects or owners have changed, or the
- * definitions that their queries depend on. A poll is one request, whatever the number of
+ * Finds the resources of one kind and warehouse whose objects, owners or activity have changed, or
+ * the definitions that their queries depend on. A poll is one request, whatever the number of
  * resources, and writes nothing. Not thread-safe.
  */
 public final class DriftDetector {
   /** The time between polls. Two of them fit into the 30 seconds in which drift is reverted. */
   public static final Duration INTERVAL = Duration.ofSeconds(10);
 
+  /** A warehouse of an earlier release reports no revisions, so every nth poll returns all. */
+  private static final int FALLBACK_POLLS = 3;
+
   private final ManagedKind kind;
+  private int pollsWithoutRevisions;
   private JsonNode revisions = RestClient.object();
   private Set<String> repeated = Set.of();
 
@@ -37,7 +41,13 @@ public final class DriftDetector {
    * @throws dev.weir.contracts.error.WeirException if the warehouse does not respond
    */
   public <R extends WeirResource<?, ?>> List<R> poll(RestClient api, Supplier<List<R>> resources) {
-    JsonNode now = api.find(Claim.OWNERS + "/" + kind + "/revisions").orElse(revisions);
+    JsonNode now = api.find(Claim.OWNERS + "/" + kind + "/revisions").orElse(null);
+    if (now == null) {
+      pollsWithoutRevisions = (pollsWithoutRevisions + 1) % FALLBACK_POLLS;
+      return pollsWithoutRevisions == 0
+          ? resources.get().stream().filter(ApplyResult::isApplied).toList()
+          : List.of();
+    }
     Set<String> changed = new HashSet<>();
     now.fieldNames().forEachRemaining(changed::add);
     revisions.fieldNames().forEachRemaining(changed::add);

@@ -88,11 +88,6 @@ final class TableKind implements KindApplier<Table, TableStatus> {
         : rejected(resource, stored, plan);
   }
 
-  /** Returns the current row, byte and file counts of an applied table, without changing it. */
-  static ApplyOutcome<TableStatus> count(RestClient api, Table resource) {
-    return describe(api, resource, api.get(path(resource)));
-  }
-
   private static ApplyOutcome<TableStatus> describe(
       RestClient api, Table resource, JsonNode stored) {
     ApplyOutcome<TableStatus> outcome =

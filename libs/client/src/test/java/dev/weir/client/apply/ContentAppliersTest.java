@@ -155,18 +155,6 @@ class ContentAppliersTest extends AppliersFixture {
   }
 
   @Test
-  void shouldCountTheRowsOfATableWithoutAWrite() throws IOException {
-    Table table = (Table) add("flights/table.yaml").getFirst().resource();
-    String path = "/api/v1/catalog/default/" + table.getMetadata().getName();
-    server.set(path, "{\"rows\": 42}");
-
-    ApplyResult applied = appliers.count(table, NOW);
-
-    assertThat(condition(applied, "Ready").message()).isEqualTo("42 rows");
-    assertThat(server.takeCalls()).containsExactly("GET " + path);
-  }
-
-  @Test
   void shouldTreatEquivalentStoredSpecsAsUnchanged() throws IOException {
     // Given
     Dashboard dashboard = (Dashboard) add("flights/dashboard.yaml").getFirst().resource();

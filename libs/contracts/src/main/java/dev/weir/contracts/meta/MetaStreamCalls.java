@@ -3,9 +3,12 @@ package dev.weir.contracts.meta;
 import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ListRecordsRequest;
+import dev.weir.contracts.meta.v1.ListRecordsResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.MetaStreamServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaStreamServiceGrpc.MetaStreamServiceBlockingStub;
+import dev.weir.contracts.meta.v1.StoredRecord;
 import dev.weir.contracts.task.Retries;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -73,6 +76,21 @@ public final class MetaStreamCalls {
           .filter(failure -> failure.code() == ErrorCode.COMMIT_STATE_UNKNOWN)
           .findFirst()
           .orElse(last);
+    }
+  }
+
+  /** Lists all records of a kind, sorted by name. Fails like {@link #call}. */
+  public List<StoredRecord> listRecords(String tenant, String kind) {
+    List<StoredRecord> records = new ArrayList<>();
+    ListRecordsRequest.Builder request =
+        ListRecordsRequest.newBuilder().setTenant(tenant).setKind(kind);
+    while (true) {
+      ListRecordsResponse page = call(stub -> stub.listRecords(request.build()));
+      records.addAll(page.getRecordsList());
+      if (!page.getMore()) {
+        return records;
+      }
+      request.setAfter(records.getLast().getName());
     }
   }
 

@@ -60,12 +60,21 @@ public final class NotebookRunRepository {
 
   /** Returns the end time of each notebook's latest run, by slug, if that run failed. */
   public Map<String, Long> listFailureTimes(String tenant) {
+    return listEndTimes(tenant, " AND state = 'FAILED'");
+  }
+
+  /** Returns the end time of each notebook's latest run, by slug. */
+  public Map<String, Long> listEndTimes(String tenant) {
+    return listEndTimes(tenant, "");
+  }
+
+  private Map<String, Long> listEndTimes(String tenant, String condition) {
     return database
         .transact(
             connection ->
                 JdbcStatements.list(
                     connection,
-                    "SELECT slug, ended_at FROM notebook_run WHERE tenant = ? AND state = 'FAILED'",
+                    "SELECT slug, ended_at FROM notebook_run WHERE tenant = ?" + condition,
                     row -> Map.entry(row.getString(1), row.getLong(2)),
                     tenant))
         .stream()

@@ -4,6 +4,8 @@ import dev.weir.database.MetadataDatabase;
 import dev.weir.database.jdbc.AccessJson;
 import dev.weir.database.jdbc.JdbcStatements;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Stores the recent runs of each report. Thread-safe. */
 public final class ReportRunRepository {
@@ -45,6 +47,20 @@ public final class ReportRunRepository {
                 },
                 tenant,
                 slug));
+  }
+
+  /** Returns the time at which a run of each report last ended, by slug. */
+  public Map<String, Long> listEndTimes(String tenant) {
+    return database
+        .transact(
+            connection ->
+                JdbcStatements.list(
+                    connection,
+                    "SELECT slug, MAX(ended_at) FROM report_run WHERE tenant = ? GROUP BY slug",
+                    row -> Map.entry(row.getString(1), row.getLong(2)),
+                    tenant))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /** Stores a run, replacing the record of an earlier attempt of the same job. */

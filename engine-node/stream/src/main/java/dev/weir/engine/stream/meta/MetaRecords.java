@@ -8,7 +8,6 @@ import dev.weir.contracts.meta.v1.ListRecordsRequest;
 import dev.weir.contracts.meta.v1.ListRecordsResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.StoredRecord;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -61,16 +60,7 @@ public final class MetaRecords {
 
   /** Returns the records of a kind, sorted by name. */
   public List<Entry> list(String kind) {
-    List<Entry> entries = new ArrayList<>();
-    ListRecordsRequest.Builder request = listing(kind);
-    while (true) {
-      ListRecordsResponse page = load(request);
-      page.getRecordsList().forEach(record -> entries.add(entryOf(record)));
-      if (!page.getMore()) {
-        return entries;
-      }
-      request.setAfter(entries.getLast().name());
-    }
+    return meta.listRecords(tenant, kind).stream().map(MetaRecords::entryOf).toList();
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.meta.StreamRecordKinds;
 import dev.weir.contracts.task.Retries;
 import dev.weir.engine.stream.meta.ChangeFeed;
 import dev.weir.engine.stream.meta.MetaRecords;
@@ -17,8 +18,8 @@ import java.util.stream.Collectors;
 
 /** Stores the definitions and states of Streams in meta. Thread-safe. */
 final class StreamRecords {
-  static final String DEFINITION = "stream";
-  static final String STATE = "stream-status";
+  static final String DEFINITION = StreamRecordKinds.DEFINITION;
+  static final String STATE = StreamRecordKinds.STATE;
   private static final RetryPolicy<Object> CONFLICTS = Retries.on(ErrorCode.COMMIT_CONFLICT, 10);
 
   private final MetaRecords records;

@@ -1,0 +1,9 @@
+package dev.weir.contracts.meta;
+
+/** The kinds of the records in meta that describe a Stream. A record has its Stream's name. */
+public final class StreamRecordKinds {
+  public static final String DEFINITION = "stream";
+  public static final String STATE = "stream-status";
+
+  private StreamRecordKinds() {}
+}
