@@ -1,6 +1,5 @@
 package dev.weir.engine.gateway;
 
-
 import dev.weir.contracts.tracing.Tracing;
 import dev.weir.engine.execution.memory.Libc;
 import java.io.IOException;

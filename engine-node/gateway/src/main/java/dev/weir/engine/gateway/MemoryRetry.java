@@ -10,6 +10,7 @@ import dev.weir.engine.task.StatementRunner.Watcher;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -21,20 +22,18 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class MemoryRetry {
   /**
-   * A query that reaches DuckDB's limits is repeated only if it has run for less than this, and an
-   * older query was running. Otherwise it has probably used the memory itself.
+   * A query that reaches DuckDB's limits is repeated only if it has run for less than this, beside
+   * another query. Otherwise it has probably used the memory itself.
    */
   private static final long SHORT_ATTEMPT_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /**
-   * How long such a query waits for the older ones, which can continue at the limits for a time.
-   */
+  /** How long such a query waits for the others, which can continue at the limits for a time. */
   private static final Duration POOL_RELIEF = Duration.ofSeconds(15);
 
-  /** The same after a lack of process memory, which ends the query that caused it at once. */
+  /** The wait after a lack of process memory, which ends the query that caused it at once. */
   private static final Duration PROCESS_RELIEF = Duration.ofSeconds(1);
 
-  /** How long a second attempt waits for another, which may be long or have a stalled reader. */
+  /** The minimum wait for another second attempt, which may be long or have a stalled reader. */
   private static final long TURN_NANOS = Duration.ofSeconds(5).toNanos();
 
   private final Lock secondAttempts = new ReentrantLock(true);
@@ -43,6 +42,9 @@ final class MemoryRetry {
   private final NavigableSet<Long> running = new TreeSet<>();
 
   private long started;
+
+  /** The number of attempts that have reached DuckDB's limits. */
+  private long shortages;
 
   /** One execution of a query. */
   @FunctionalInterface
@@ -61,13 +63,13 @@ final class MemoryRetry {
    * @param sink the sink of the attempts; a query that has sent rows is not repeated
    */
   void run(Watcher watcher, RestartableSink sink, Attempt attempt) throws IOException {
-    Duration relief = runOnce(watcher, sink, attempt, true);
-    if (relief.isZero()) {
+    Optional<Duration> relief = runOnce(watcher, sink, attempt, true);
+    if (relief.isEmpty()) {
       return;
     }
-    boolean locked = awaitTurn(watcher.canceller(), relief);
+    boolean locked = awaitTurn(watcher.canceller(), relief.get());
     try {
-      Duration unused = runOnce(watcher, sink, attempt, false);
+      var unused = runOnce(watcher, sink, attempt, false);
     } finally {
       if (locked) {
         secondAttempts.unlock();
@@ -75,16 +77,17 @@ final class MemoryRetry {
     }
   }
 
-  /** Returns zero on success, or how long to wait for other queries before a second attempt. */
-  private Duration runOnce(Watcher watcher, RestartableSink sink, Attempt attempt, boolean first)
-      throws IOException {
+  /** Returns empty on success, or how long to wait for other queries before a second attempt. */
+  private Optional<Duration> runOnce(
+      Watcher watcher, RestartableSink sink, Attempt attempt, boolean first) throws IOException {
     long startNanos = System.nanoTime();
     long number = start();
     boolean besideOlder = hasOlder(number);
+    long earlierShortages = countShortages();
     MemoryWatch watch = MemoryGuard.watch(watcher::suspected);
     try (watch) {
       attempt.run(watch);
-      return Duration.ZERO;
+      return Optional.empty();
     } catch (WeirException e) {
       boolean repeatable = first && !sink.hasOutput();
       if (lackedProcessMemory(e, watch)) {
@@ -92,13 +95,13 @@ final class MemoryRetry {
         if (!repeatable) {
           throw DuckErrors.nodeMemoryExceeded(e);
         }
-        return PROCESS_RELIEF;
+        return Optional.of(PROCESS_RELIEF);
       }
-      if (repeatable
-          && besideOlder
-          && e.code() == ErrorCode.OUT_OF_MEMORY
-          && System.nanoTime() - startNanos < SHORT_ATTEMPT_NANOS) {
-        return POOL_RELIEF;
+      if (e.code() == ErrorCode.OUT_OF_MEMORY) {
+        boolean contended = recordShortage(earlierShortages) || besideOlder;
+        if (repeatable && contended && System.nanoTime() - startNanos < SHORT_ATTEMPT_NANOS) {
+          return Optional.of(POOL_RELIEF);
+        }
       }
       throw e;
     } finally {
@@ -109,6 +112,15 @@ final class MemoryRetry {
   private synchronized long start() {
     running.add(++started);
     return started;
+  }
+
+  private synchronized long countShortages() {
+    return shortages;
+  }
+
+  /** Returns whether another attempt is running, or has reached the limits since the count. */
+  private synchronized boolean recordShortage(long earlierCount) {
+    return shortages++ > earlierCount || running.size() > 1;
   }
 
   private synchronized boolean hasOlder(long number) {
@@ -124,7 +136,7 @@ final class MemoryRetry {
     try {
       canceller.enterWait();
       awaitRunning(relief);
-      return secondAttempts.tryLock(TURN_NANOS, TimeUnit.NANOSECONDS);
+      return secondAttempts.tryLock(Math.max(TURN_NANOS, relief.toNanos()), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       throw new WeirException(ErrorCode.CANCELLED, "the query was interrupted", null, e);
     } finally {

@@ -54,6 +54,30 @@ class MemoryRetryTest {
     assertThat(events).containsExactly("small", "large", "small");
   }
 
+  @Test
+  void shouldRepeatAQueryWhoseMemoryAYoungerQueryUsed() throws Exception {
+    run(
+        watch -> {
+          events.add("small");
+          if (events.size() == 1) {
+            assertThatThrownBy(this::runLargeOnce).isInstanceOf(WeirException.class);
+            throw outOfMemory();
+          }
+        });
+
+    assertThat(events).containsExactly("small", "large", "small");
+  }
+
+  /** Runs a query that has no second attempt, because it is cancelled while it waits for it. */
+  private void runLargeOnce() throws IOException {
+    run(
+        watch -> {
+          events.add("large");
+          Thread.currentThread().interrupt();
+          throw outOfMemory();
+        });
+  }
+
   private void run(MemoryRetry.Attempt attempt) throws IOException {
     retry.run(new TestingWatcher(new QueryCanceller(null)), new RestartableSink(null), attempt);
   }
