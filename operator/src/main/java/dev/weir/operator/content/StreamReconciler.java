@@ -2,6 +2,7 @@ package dev.weir.operator.content;
 
 import dev.weir.client.apply.ApplyResult;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.crds.stream.KafkaSource;
 import dev.weir.crds.stream.Stream;
 import dev.weir.crds.stream.StreamSpec;
 import dev.weir.crds.stream.StreamStatus;
@@ -15,6 +16,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reconciles Streams. A deleted Stream remains until the Warehouse has released its source. */
 @ControllerConfiguration(
@@ -22,6 +24,9 @@ import java.util.Optional;
     fieldManager = Labels.OPERATOR,
     finalizerName = ContentReconciler.FINALIZER)
 public final class StreamReconciler extends ContentReconciler<Stream, StreamSpec, StreamStatus> {
+  /** No watch reports a change to the Secrets of a Kafka source. */
+  private static final Duration SECRET_POLL = Duration.ofSeconds(30);
+
   private static final Duration RELEASE_POLL = Duration.ofSeconds(5);
 
   private final WarehouseApis apis;
@@ -37,6 +42,14 @@ public final class StreamReconciler extends ContentReconciler<Stream, StreamSpec
         .getSecondaryResource(Warehouse.class)
         .ifPresent(warehouse -> StreamSecrets.sync(context.getClient(), resource, warehouse));
     return super.reconcile(resource, context);
+  }
+
+  @Override
+  @Nullable Duration pollDelay(Stream resource, StreamStatus status, Instant now) {
+    KafkaSource kafka = resource.getSpec().kafka();
+    return kafka != null && (kafka.sasl() != null || kafka.tlsSecretRef() != null)
+        ? SECRET_POLL
+        : null;
   }
 
   @Override

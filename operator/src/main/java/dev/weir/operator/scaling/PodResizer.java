@@ -17,8 +17,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lowers and restores the requests of running pods through the {@code resize} subresource. Limits
@@ -26,8 +24,6 @@ import org.slf4j.LoggerFactory;
  * workload's template, so Kubernetes replaces no pod. Thread-safe.
  */
 public final class PodResizer {
-  private static final Logger LOG = LoggerFactory.getLogger(PodResizer.class);
-
   /**
    * Records the CPU and memory requests to restore. The workload's template cannot supply them: it
    * may be of a later revision, and an admission controller may have changed the pod.
@@ -65,8 +61,10 @@ public final class PodResizer {
         return obstacle;
       }
       // First, so that the requests can be restored if the operator stops between the two writes.
-      if (!annotate(pod, "cpu=%s,memory=%s".formatted(full.cpu(), full.memory()))) {
-        return Optional.of(PodRequests.unavailable("the API server did not annotate the pod"));
+      Optional<Problem> refusal =
+          annotate(pod, "cpu=%s,memory=%s".formatted(full.cpu(), full.memory()));
+      if (refusal.isPresent()) {
+        return refusal;
       }
     }
     return resize(pod, lowered);
@@ -78,7 +76,7 @@ public final class PodResizer {
     Optional<Problem> problem = recorded.flatMap(full -> resize(pod, full));
     if (recorded.isPresent() && problem.isEmpty()) {
       // The next reconcile removes an annotation that remains.
-      boolean unused = annotate(pod, null);
+      var unused = annotate(pod, null);
     }
     return problem;
   }
@@ -91,19 +89,21 @@ public final class PodResizer {
         : Optional.empty();
   }
 
-  /** Returns false on a failure, which occurs if the pod has been deleted meanwhile. */
-  private boolean annotate(Pod pod, @Nullable String value) {
+  /** Returns the cause of a failure, such as a pod that has been deleted meanwhile. */
+  private Optional<Problem> annotate(Pod pod, @Nullable String value) {
     String patch =
         "{\"metadata\":{\"annotations\":{\"%s\":%s}}}"
             .formatted(ANNOTATION, value == null ? "null" : '"' + value + '"');
     try {
       var unused = client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
     } catch (KubernetesClientException e) {
-      LOG.debug("cannot annotate a pod: pod={}", pod.getMetadata().getName(), e);
-      return false;
+      String cause = e.getStatus() == null ? "no response" : e.getStatus().getMessage();
+      return Optional.of(
+          PodRequests.unavailable(
+              "the API server did not annotate the pod: " + StableText.of(cause)));
     }
     metrics.recordWrite("Pod", "apply");
-    return true;
+    return Optional.empty();
   }
 
   private Optional<Problem> resize(Pod pod, PodRequests requests) {

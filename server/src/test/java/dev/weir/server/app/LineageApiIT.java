@@ -216,6 +216,9 @@ class LineageApiIT {
     assertThat(
             listBroken(admin, "CREATE OR REPLACE VIEW dock.ids AS SELECT n AS id FROM dock.other"))
         .containsExactly("the dashboard 'Next'.");
+    putDashboard("dock-all", "All", "SELECT 1 AS s UNION ALL SELECT * FROM dock.other", "");
+    assertThat(listBroken(admin, "CREATE OR REPLACE TABLE dock.other (n INT, added INT)"))
+        .containsExactly("the dashboard 'All'.");
   }
 
   private static List<String> listBroken(TestingApi api, String sql) {

@@ -1,8 +1,8 @@
 package dev.weir.web.owner;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.dynamic.DynamicTableStatus;
-import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.StreamRecordKinds;
@@ -13,11 +13,12 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.database.notebook.NotebookRunRepository;
 import dev.weir.database.report.ReportRunRepository;
 import dev.weir.web.catalog.CatalogDefinitions;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Summarizes the runs, refreshes and streamed rows that the status of a resource shows, so that a
@@ -29,8 +30,13 @@ public record ActivityRevisions(
     NotebookRunRepository notebookRuns,
     ReportRunRepository reportRuns,
     InstantSource clock) {
-  /** The lag of a stale dynamic table grows without any event, so its revision follows the time. */
-  private static final Duration LAG_INTERVAL = Duration.ofSeconds(20);
+  private static final Logger LOG = LoggerFactory.getLogger(ActivityRevisions.class);
+
+  /** The lag of a stale dynamic table changes its revision when it has grown by this much. */
+  private static final double LAG_STEP_SECONDS = 20;
+
+  /** A longer lag changes the revision when it has grown by this fraction. */
+  private static final double LAG_GROWTH = 0.1;
 
   /** Returns a revision for each object that has had activity, by folded name. */
   Map<String, String> list(Caller admin, ManagedKind kind) {
@@ -54,14 +60,30 @@ public record ActivityRevisions(
       byId.put(record.getName(), ":" + record.getVersion());
     }
     for (StoredRecord record : meta.listRecords(admin.tenant(), DynamicTableStatus.KIND)) {
-      DynamicTableStatus status =
-          InternalJson.read(JsonMappers.LENIENT, record.getJson(), DynamicTableStatus.class);
-      long period =
-          status.staleSinceMillis() == null ? 0 : clock.millis() / LAG_INTERVAL.toMillis();
-      byId.merge(record.getName(), ":" + record.getVersion() + ":" + period, String::concat);
+      byId.merge(
+          record.getName(),
+          ":" + record.getVersion() + ":" + countLagSteps(record),
+          String::concat);
     }
     tables.replaceAll((table, id) -> byId.getOrDefault(id, ""));
     return tables;
+  }
+
+  /** A lag grows without any event, so the revision must follow the time. */
+  private long countLagSteps(StoredRecord status) {
+    try {
+      double seconds =
+          JsonMappers.LENIENT
+              .readValue(status.getJson(), DynamicTableStatus.class)
+              .lagSeconds(clock.millis());
+      double linear = Math.min(seconds, LAG_STEP_SECONDS / LAG_GROWTH);
+      double geometric = seconds > linear ? Math.log(seconds / linear) / Math.log1p(LAG_GROWTH) : 0;
+      return (long) (linear / LAG_STEP_SECONDS + geometric);
+    } catch (JsonProcessingException e) {
+      // One unreadable record must not hide the changes to the other tables.
+      LOG.debug("cannot read the status of a dynamic table: id={}", status.getName(), e);
+      return 0;
+    }
   }
 
   private Map<String, String> listStreams(String tenant) {

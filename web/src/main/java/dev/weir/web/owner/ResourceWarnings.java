@@ -3,11 +3,13 @@ package dev.weir.web.owner;
 import dev.weir.content.dependency.DependencyFinder;
 import dev.weir.content.dependency.DependencyWarnings;
 import dev.weir.content.query.TableName;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.Removal;
+import dev.weir.contracts.query.ResultColumn;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.table.DynamicSpec;
 import dev.weir.crds.table.Table;
@@ -15,11 +17,14 @@ import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.Sharing;
 import dev.weir.database.identity.ContentKind;
+import dev.weir.types.IcebergTypeMapping;
+import dev.weir.types.SqlTypeNames;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.chart.QueryChecks;
 import dev.weir.web.model.ModelService;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Warns of the content that applying a changed Table or Model would break. It runs no query.
@@ -91,7 +96,17 @@ public record ResourceWarnings(
             Origin.of(Origin.Kind.SYSTEM))
         .describe("spec.dynamic.query", "the query", dynamic.query()).stream()
             .flatMap(description -> description.columns().stream())
-            .map(column -> new Removal.Column(column.name(), column.type()))
+            .map(column -> new Removal.Column(column.name(), storedType(column)))
             .toList();
+  }
+
+  /** Returns the type with which a table stores a column, such as DECIMAL for HUGEINT. */
+  private static String storedType(ResultColumn column) {
+    try {
+      return SqlTypeNames.forDisplay(
+          IcebergTypeMapping.derived(column.name(), column.type(), new AtomicInteger()));
+    } catch (WeirException unsupported) {
+      return column.type();
+    }
   }
 }

@@ -1,6 +1,5 @@
 package dev.weir.engine.command;
 
-import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
@@ -61,8 +60,8 @@ record BrokenContentWarnings(
   private static <T> Optional<T> attempt(Supplier<Optional<T>> lookup) {
     try {
       return lookup.get();
-    } catch (WeirException e) {
-      // The statement resolves the same names, and reports the failure if it recurs.
+    } catch (RuntimeException e) {
+      // The statement reports the failure if it recurs there, and may have committed already.
       LOG.debug("cannot resolve the relations that a statement changes", e);
       return Optional.empty();
     }

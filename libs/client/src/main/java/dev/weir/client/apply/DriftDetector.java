@@ -24,6 +24,15 @@ public final class DriftDetector {
   /** A warehouse of an earlier release reports no revisions, so every nth poll returns all. */
   private static final int FALLBACK_POLLS = 3;
 
+  /** The kinds whose status changes without a change to the resource. */
+  private static final Set<ManagedKind> ACTIVE_KINDS =
+      Set.of(
+          ManagedKind.TABLE,
+          ManagedKind.MODEL,
+          ManagedKind.STREAM,
+          ManagedKind.NOTEBOOK,
+          ManagedKind.REPORT);
+
   private final ManagedKind kind;
   private int pollsWithoutRevisions;
   private JsonNode revisions = RestClient.object();
@@ -44,7 +53,7 @@ public final class DriftDetector {
     JsonNode now = api.find(Claim.OWNERS + "/" + kind + "/revisions").orElse(null);
     if (now == null) {
       pollsWithoutRevisions = (pollsWithoutRevisions + 1) % FALLBACK_POLLS;
-      return pollsWithoutRevisions == 0
+      return pollsWithoutRevisions == 0 && ACTIVE_KINDS.contains(kind)
           ? resources.get().stream().filter(ApplyResult::isApplied).toList()
           : List.of();
     }

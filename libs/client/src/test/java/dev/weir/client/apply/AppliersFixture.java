@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.client.RestClient;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.condition.Condition;
+import dev.weir.crds.dashboard.Dashboard;
+import dev.weir.crds.dashboard.DashboardStatus;
+import dev.weir.crds.notebook.Notebook;
+import dev.weir.crds.notebook.NotebookStatus;
+import dev.weir.crds.role.WarehouseRole;
+import dev.weir.crds.role.WarehouseRoleStatus;
 import dev.weir.crds.yaml.ParsedResource;
 import dev.weir.crds.yaml.ResourceParser;
 import java.io.IOException;
@@ -92,5 +98,14 @@ abstract class AppliersFixture {
        "doc":"IATA code of the airport of arrival."}%s]}
     """
         .formatted(rows, more);
+  }
+
+  static void setStatus(WeirResource<?, ?> resource, ApplyResult applied) {
+    switch (resource) {
+      case Dashboard dashboard -> dashboard.setStatus((DashboardStatus) applied.status());
+      case Notebook notebook -> notebook.setStatus((NotebookStatus) applied.status());
+      case WarehouseRole role -> role.setStatus((WarehouseRoleStatus) applied.status());
+      default -> throw new AssertionError(resource.label());
+    }
   }
 }

@@ -20,8 +20,6 @@ import dev.weir.crds.kind.Kind;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.notebook.NotebookStatus;
 import dev.weir.crds.report.ReportStatus;
-import dev.weir.crds.role.WarehouseRole;
-import dev.weir.crds.role.WarehouseRoleStatus;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseStatus;
@@ -517,14 +515,5 @@ class ContentAppliersTest extends AppliersFixture {
     assertThatThrownBy(() -> appliers.apply(new Warehouse(), NOW))
         .isInstanceOfSatisfying(
             WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.BAD_REQUEST));
-  }
-
-  private static void setStatus(WeirResource<?, ?> resource, ApplyResult applied) {
-    switch (resource) {
-      case Dashboard dashboard -> dashboard.setStatus((DashboardStatus) applied.status());
-      case Notebook notebook -> notebook.setStatus((NotebookStatus) applied.status());
-      case WarehouseRole role -> role.setStatus((WarehouseRoleStatus) applied.status());
-      default -> throw new AssertionError(resource.label());
-    }
   }
 }

@@ -291,7 +291,7 @@ public final class DependencyFinder {
       boolean mayUse =
           removal == null
               || ((reads || mentions(sql, removal.relations()))
-                  && (removal.columns().isEmpty() || mentions(sql, removal.columns().keySet())));
+                  && (removal.removesRelations() || mentions(sql, removal.columns().keySet())));
       return mayUse ? Effect.POSSIBLE : Effect.NONE;
     }
 
@@ -305,7 +305,7 @@ public final class DependencyFinder {
         return false;
       }
       Map<String, List<String>> columns = description.tableColumns();
-      return removal.columns().isEmpty()
+      return removal.removesRelations()
           || (columns == null
               ? mentions(sql, removal.columns().keySet())
               : removal.relations().stream()

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /** Turns a search for dependents into warnings, without failing or stalling the change. */
 public final class DependencyWarnings {
-  /** The time for the search that precedes an SQL statement. */
+  /** The time for the search that accompanies an SQL statement. */
   public static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(5);
 
   /** The time for the search that precedes a change to a resource, half of the webhook's time. */

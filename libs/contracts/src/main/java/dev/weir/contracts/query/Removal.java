@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param relations tables and views as {@code namespace.table}, spelled as in the catalog
  * @param columns the new name of each column that the relations lose, or {@link #DROPPED}; empty if
- *     the relations themselves are removed
+ *     the relations themselves are removed, or if a replacement retains every column
  * @param replacement null unless the relation is replaced
  */
 public record Removal(
@@ -42,16 +42,21 @@ public record Removal(
     return new Removal(relations, Map.of());
   }
 
-  /** Returns the replacement of a relation; empty if every column retains its name and type. */
+  /** Returns the replacement of a relation; empty if its columns are unchanged. */
   public static Optional<Removal> ofReplacement(
       String relation, List<Column> before, List<Column> after) {
     Map<String, String> lost =
         before.stream()
             .filter(column -> !after.contains(column))
-            .collect(Collectors.toMap(Column::name, column -> DROPPED));
-    return lost.isEmpty()
+            .collect(Collectors.toMap(Column::name, column -> DROPPED, (first, same) -> first));
+    return before.equals(after)
         ? Optional.empty()
         : Optional.of(new Removal(List.of(relation), lost, new Replacement(before, after)));
+  }
+
+  /** Returns whether the relations cease to exist. */
+  public boolean removesRelations() {
+    return columns.isEmpty() && replacement == null;
   }
 
   /** Returns the change that restores the columns of a replaced relation. */

@@ -14,6 +14,7 @@ import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 
 /** Applies a planned {@link Removal} to a resolution, which is then only described. Stateless. */
@@ -42,7 +43,7 @@ public final class RemovalPreview {
   }
 
   private static ResolvedRelation apply(Removal removal, ResolvedRelation relation) {
-    if (removal.columns().isEmpty()) {
+    if (removal.removesRelations()) {
       throw new WeirException(
           ErrorCode.TABLE_NOT_FOUND,
           "table or view " + relation.name() + " would not exist",
@@ -80,13 +81,21 @@ public final class RemovalPreview {
     AtomicInteger nestedIds = new AtomicInteger(columns.size());
     List<NestedField> fields = new ArrayList<>();
     for (Removal.Column column : columns) {
-      Type type = IcebergTypeMapping.derived(column.name(), column.type(), nestedIds);
-      fields.add(NestedField.optional(fields.size() + 1, column.name(), type));
+      fields.add(NestedField.optional(fields.size() + 1, column.name(), typeOf(column, nestedIds)));
     }
     TableMetadata metadata =
         TableMetadata.newTableMetadata(
             new Schema(fields), PartitionSpec.unpartitioned(), "preview", Map.of());
     return new ResolvedTable(
         relation.name(), relation.policy(), relation.pin(), metadata, metadata.schema(), null);
+  }
+
+  private static Type typeOf(Removal.Column column, AtomicInteger nestedIds) {
+    try {
+      return IcebergTypeMapping.derived(column.name(), column.type(), nestedIds);
+    } catch (WeirException unreadable) {
+      // No valid query uses such a column, but it must not invalidate the queries on the others.
+      return Types.BinaryType.get();
+    }
   }
 }
