@@ -41,9 +41,8 @@ class MemoryRetryTest {
             () ->
                 run(
                     watch -> {
-                      Thread waiting = Thread.ofPlatform().start(small);
-                      while (events.isEmpty() || waiting.getState() != Thread.State.TIMED_WAITING) {
-                        Thread.yield();
+                      if (events.isEmpty()) {
+                        startAndAwaitRetryWait(small);
                       }
                       events.add("large");
                       throw outOfMemory();
@@ -51,7 +50,16 @@ class MemoryRetryTest {
         .isInstanceOf(WeirException.class);
 
     small.get();
-    assertThat(events).containsExactly("small", "large", "small");
+    // The second attempts take their turns in any order.
+    assertThat(events).startsWith("small", "large").filteredOn("small"::equals).hasSize(2);
+  }
+
+  private void startAndAwaitRetryWait(Runnable query) {
+    Thread thread = Thread.ofPlatform().start(query);
+    while (thread.isAlive()
+        && (events.isEmpty() || thread.getState() != Thread.State.TIMED_WAITING)) {
+      Thread.yield();
+    }
   }
 
   @Test
