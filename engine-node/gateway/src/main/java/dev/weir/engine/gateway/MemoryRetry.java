@@ -17,8 +17,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Runs a query once more if it lacked memory that another query may have been using. Second
- * attempts take turns, so the query that caused the shortage fails alone. Thread-safe.
+ * Repeats a query that lacked memory which another query may have been using. Repetitions take
+ * turns, so the query that caused the shortage fails alone. Thread-safe.
  */
 final class MemoryRetry {
   /**
@@ -26,6 +26,11 @@ final class MemoryRetry {
    * another query. Otherwise it has probably used the memory itself.
    */
   private static final long SHORT_ATTEMPT_NANOS = Duration.ofSeconds(10).toNanos();
+
+  /** A second attempt can meet a new large query. If it fails this soon, a third one is cheap. */
+  private static final long SHORT_REPETITION_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private static final int ATTEMPTS_MAX = 3;
 
   /** How long such a query waits for the others, which can continue at the limits for a time. */
   private static final Duration POOL_RELIEF = Duration.ofSeconds(15);
@@ -58,28 +63,27 @@ final class MemoryRetry {
   }
 
   /**
-   * Runs the query, twice if necessary.
+   * Runs the query, up to three times.
    *
    * @param sink the sink of the attempts; a query that has sent rows is not repeated
    */
   void run(Watcher watcher, RestartableSink sink, Attempt attempt) throws IOException {
-    Optional<Duration> relief = runOnce(watcher, sink, attempt, true);
-    if (relief.isEmpty()) {
-      return;
-    }
-    boolean locked = awaitTurn(watcher.canceller(), relief.get());
-    try {
-      var unused = runOnce(watcher, sink, attempt, false);
-    } finally {
-      if (locked) {
-        secondAttempts.unlock();
+    Optional<Duration> relief = runOnce(watcher, sink, attempt, 1);
+    for (int count = 2; relief.isPresent(); count++) {
+      boolean locked = awaitTurn(watcher.canceller(), relief.get());
+      try {
+        relief = runOnce(watcher, sink, attempt, count);
+      } finally {
+        if (locked) {
+          secondAttempts.unlock();
+        }
       }
     }
   }
 
-  /** Returns empty on success, or how long to wait for other queries before a second attempt. */
+  /** Returns empty on success, or how long to wait for other queries before the next attempt. */
   private Optional<Duration> runOnce(
-      Watcher watcher, RestartableSink sink, Attempt attempt, boolean first) throws IOException {
+      Watcher watcher, RestartableSink sink, Attempt attempt, int count) throws IOException {
     long startNanos = System.nanoTime();
     long number = start();
     boolean besideOlder = hasOlder(number);
@@ -89,17 +93,18 @@ final class MemoryRetry {
       attempt.run(watch);
       return Optional.empty();
     } catch (WeirException e) {
-      boolean repeatable = first && !sink.hasOutput();
+      boolean repeatable = count < ATTEMPTS_MAX && !sink.hasOutput();
       if (lackedProcessMemory(e, watch)) {
         watcher.canceller().check();
-        if (!repeatable) {
+        if (!repeatable || count > 1) {
           throw DuckErrors.nodeMemoryExceeded(e);
         }
         return Optional.of(PROCESS_RELIEF);
       }
       if (e.code() == ErrorCode.OUT_OF_MEMORY) {
         boolean contended = recordShortage(earlierShortages) || besideOlder;
-        if (repeatable && contended && System.nanoTime() - startNanos < SHORT_ATTEMPT_NANOS) {
+        long shortNanos = count == 1 ? SHORT_ATTEMPT_NANOS : SHORT_REPETITION_NANOS;
+        if (repeatable && contended && System.nanoTime() - startNanos < shortNanos) {
           return Optional.of(POOL_RELIEF);
         }
       }

@@ -63,6 +63,22 @@ class MemoryRetryTest {
   }
 
   @Test
+  void shouldAttemptAQueryAtMostThreeTimes() {
+    assertThatThrownBy(
+            () ->
+                run(
+                    watch -> {
+                      events.add("small");
+                      assertThatThrownBy(this::runLargeOnce).isInstanceOf(WeirException.class);
+                      throw outOfMemory();
+                    }))
+        .hasMessageContaining("exceeds its memory");
+
+    // A stalled machine can make the second attempt too long to be repeated.
+    assertThat(events).filteredOn("small"::equals).hasSizeBetween(2, 3);
+  }
+
+  @Test
   void shouldRepeatAQueryWhoseMemoryAYoungerQueryUsed() throws Exception {
     run(
         watch -> {
