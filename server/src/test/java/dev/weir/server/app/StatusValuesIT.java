@@ -192,6 +192,14 @@ class StatusValuesIT {
         .map(JsonNode::asText)
         .containsExactly(total, sent);
     assertThat(apply("Model", "#", model.formatted("total").replace("M,", "Money,"))).isEmpty();
+    apply("Model", "#3", "title: Twice, table: #, columns: [{name: twice, expression: pay * 2}]");
+    assertThat(
+            access
+                .admin
+                .succeed(access.named("ALTER TABLE # ADD COLUMN TWICE INT"))
+                .path("warnings"))
+        .map(JsonNode::asText)
+        .containsExactly("This change breaks the model 'Twice'.");
     assertThat(apply("Table", "#", "tableName: #_d, " + table.formatted("m")))
         .hasSize(3)
         .contains(total, sent)

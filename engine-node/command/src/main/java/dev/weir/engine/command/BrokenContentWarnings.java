@@ -27,8 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns a statement that drops, renames or replaces a table, view or column that content uses.
- * Thread-safe.
+ * Warns a statement that breaks content by changing a table, a view or their columns. Thread-safe.
  */
 record BrokenContentWarnings(
     TableAccess access, CatalogProvider catalogs, RemovalWarnings content) {
@@ -71,6 +70,9 @@ record BrokenContentWarnings(
       WarehouseCommand command, QueryContext context) {
     if (command instanceof TableCommand.CreateView view && view.orReplace()) {
       return Optional.of(TableAccess.qualified(view.name(), context));
+    }
+    if (command instanceof ColumnCommand.AddColumn add) {
+      return Optional.of(add.table());
     }
     return command.descriptor().target() instanceof Target.Table table
             && table.change() == Target.Change.REPLACE

@@ -45,6 +45,9 @@ public final class DependencyFinder {
   private static final List<ContentKind> KINDS =
       List.of(ContentKind.MODEL, ContentKind.DASHBOARD, ContentKind.NOTEBOOK, ContentKind.REPORT);
 
+  /** A star in a select list, which depends on every column. */
+  private static final Pattern STAR = Pattern.compile("(?i)(?:select|[.,])\\s*\\*");
+
   private final ContentRepository content;
   private final QueryGateway gateway;
 
@@ -212,6 +215,11 @@ public final class DependencyFinder {
           stored.key().kind() == ContentKind.NOTEBOOK && !asAuthor.caller().admin();
       List<Statement> current = (restricted ? asAuthor : before).of(stored);
       List<Statement> changed = restricted ? current : after.of(stored);
+      if (stored.key().kind() == ContentKind.MODEL
+          && gainsCalculatedName(QuerySource.parse(stored))) {
+        add(stored.summary(), true);
+        parts.putIfAbsent(stored.key(), new HashSet<>());
+      }
       for (int i = 0; i < current.size(); i++) {
         Effect effect =
             System.nanoTime() - deadlineNanos > 0
@@ -224,6 +232,17 @@ public final class DependencyFinder {
           current.get(i).charts().forEach(chart -> broken.add(chart.name()));
         }
       }
+    }
+
+    /** A model is invalid if its table has a column with the name of a calculated column. */
+    private boolean gainsCalculatedName(QuerySource model) {
+      if (removal == null
+          || removal.replacement() == null
+          || !model.table().matches(TableName.of(removal.relations().getFirst(), ""))) {
+        return false;
+      }
+      Removal.Replacement replacement = removal.replacement();
+      return model.columns().stream().anyMatch(column -> replacement.adds(column.name()));
     }
 
     private void add(ContentSummary summary, boolean certain) {
@@ -291,7 +310,9 @@ public final class DependencyFinder {
       boolean mayUse =
           removal == null
               || ((reads || mentions(sql, removal.relations()))
-                  && (removal.removesRelations() || mentions(sql, removal.columns().keySet())));
+                  && (removal.removesRelations()
+                      || mentions(sql, removal.columns().keySet())
+                      || (removal.replacement() != null && STAR.matcher(sql).find())));
       return mayUse ? Effect.POSSIBLE : Effect.NONE;
     }
 

@@ -25,7 +25,13 @@ public record Removal(
   /**
    * All columns of a replaced relation, which do not depend on whether the change has been made.
    */
-  public record Replacement(List<Column> before, List<Column> after) {}
+  public record Replacement(List<Column> before, List<Column> after) {
+    /** Returns whether only the new relation has a column with this name, in any letter case. */
+    public boolean adds(String name) {
+      return before.stream().map(Column::name).noneMatch(name::equalsIgnoreCase)
+          && after.stream().map(Column::name).anyMatch(name::equalsIgnoreCase);
+    }
+  }
 
   public Removal {
     relations = List.copyOf(relations);
