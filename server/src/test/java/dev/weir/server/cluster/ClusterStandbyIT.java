@@ -59,7 +59,7 @@ class ClusterStandbyIT {
         do {
           await(() -> node(cluster).getStandby());
         } while (cluster.sql().submit(thumbnail).await().error() == null);
-        assertThat(json(cluster.run("SHOW CLUSTERS"))).contains("\"Standby\"");
+        assertThat(cluster.gateway().clusters()).extracting("state").containsExactly("Standby");
 
         // When
         assertThat(json(cluster.run(QUERY + 1))).isEqualTo("[[499999,499999]]");
