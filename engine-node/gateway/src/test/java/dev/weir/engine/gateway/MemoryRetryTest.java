@@ -63,7 +63,15 @@ class MemoryRetryTest {
   }
 
   @Test
-  void shouldAttemptAQueryAtMostThreeTimes() {
+  void shouldAttemptAQueryThreeTimes() {
+    // A stalled machine can make one second attempt too long to be repeated.
+    assertThat(List.of(countAttempts(), countAttempts(), countAttempts()))
+        .contains(3L)
+        .isSubsetOf(2L, 3L);
+  }
+
+  private long countAttempts() {
+    events.clear();
     assertThatThrownBy(
             () ->
                 run(
@@ -73,9 +81,7 @@ class MemoryRetryTest {
                       throw outOfMemory();
                     }))
         .hasMessageContaining("exceeds its memory");
-
-    // A stalled machine can make the second attempt too long to be repeated.
-    assertThat(events).filteredOn("small"::equals).hasSizeBetween(2, 3);
+    return events.stream().filter("small"::equals).count();
   }
 
   @Test
