@@ -369,6 +369,21 @@ spec:
                           maxItems: 20
                           type: array
                       type: object
+                    filterJoins:
+                      description: How filters apply to a table that the chart's query
+                        joins in an ambiguous way.
+                      items:
+                        properties:
+                          table:
+                            description: The joined table.
+                            maxLength: 511
+                            minLength: 1
+                            type: string
+                        required:
+                        - table
+                        type: object
+                      maxItems: 30
+                      type: array
                     format:
                       description: Display format of the chart's values.
                       properties:
@@ -422,6 +437,21 @@ spec:
                       maximum: 100000.0
                       minimum: 1.0
                       type: integer
+                    links:
+                      description: Links to other dashboards, which the menu of a
+                        mark offers.
+                      items:
+                        properties:
+                          dashboard:
+                            description: Name of the dashboard to open.
+                            maxLength: 317
+                            minLength: 1
+                            type: string
+                        required:
+                        - dashboard
+                        type: object
+                      maxItems: 10
+                      type: array
                     name:
                       description: Name of the chart, unique within the dashboard.
                       maxLength: 63
@@ -542,6 +572,13 @@ spec:
                                 - Week
                                 - Weekday
                                 - Year
+                                type: string
+                              group:
+                                description: Filters with the same group are combined
+                                  with OR. The groups and the other filters are combined
+                                  with AND.
+                                maxLength: 63
+                                minLength: 1
                                 type: string
                               max:
                                 description: Inclusive upper bound or last day.

@@ -230,6 +230,13 @@ spec:
                             - Weekday
                             - Year
                             type: string
+                          group:
+                            description: Filters with the same group are combined
+                              with OR. The groups and the other filters are combined
+                              with AND.
+                            maxLength: 63
+                            minLength: 1
+                            type: string
                           max:
                             description: Inclusive upper bound or last day.
                             maxLength: 100

@@ -436,6 +436,9 @@ export interface DashboardSpec {
       x?: string;
       y?: string[];
     };
+    filterJoins?: {
+      table: string;
+    }[];
     format?: {
       compact?: boolean;
       decimals?: number;
@@ -445,6 +448,9 @@ export interface DashboardSpec {
     horizontal?: boolean;
     ignoreFilters?: string[];
     limit?: number;
+    links?: {
+      dashboard: string;
+    }[];
     name: string;
     query?: string;
     sql?: string;
@@ -466,6 +472,7 @@ export interface DashboardSpec {
         binWidth?: number;
         field?: string;
         grain?: "Day" | "Hour" | "HourOfDay" | "Month" | "MonthOfYear" | "Quarter" | "Week" | "Weekday" | "Year";
+        group?: string;
         max?: string;
         measure?: string;
         min?: string;
@@ -989,6 +996,7 @@ export interface ModelSpec {
       binWidth?: number;
       field?: string;
       grain?: "Day" | "Hour" | "HourOfDay" | "Month" | "MonthOfYear" | "Quarter" | "Week" | "Weekday" | "Year";
+      group?: string;
       max?: string;
       measure?: string;
       min?: string;
@@ -1758,6 +1766,7 @@ export interface StructuredQuery {
     binWidth?: number;
     field?: string;
     grain?: "Day" | "Hour" | "HourOfDay" | "Month" | "MonthOfYear" | "Quarter" | "Week" | "Weekday" | "Year";
+    group?: string;
     max?: string;
     measure?: string;
     min?: string;

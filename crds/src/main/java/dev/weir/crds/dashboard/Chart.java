@@ -101,11 +101,20 @@ public record Chart(
     @JsonPropertyDescription(
             "Display options, such as axes, colors and labels. An option that does not apply to "
                 + "the chart is rejected.")
-        @Nullable ChartDisplay display) {
+        @Nullable ChartDisplay display,
+    @Size(max = 10)
+        @JsonPropertyDescription("Links to other dashboards, which the menu of a mark offers.")
+        List<ChartLink> links,
+    @Size(max = 30)
+        @JsonPropertyDescription(
+            "How filters apply to a table that the chart's query joins in an ambiguous way.")
+        List<FilterJoin> filterJoins) {
 
   public Chart {
     encoding = SpecDefaults.orElse(encoding, Encoding.EMPTY);
     columns = SpecDefaults.copyOf(columns);
     ignoreFilters = SpecDefaults.copyOf(ignoreFilters);
+    links = SpecDefaults.copyOf(links);
+    filterJoins = SpecDefaults.copyOf(filterJoins);
   }
 }

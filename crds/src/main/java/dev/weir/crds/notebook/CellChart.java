@@ -92,6 +92,8 @@ public record CellChart(
         List.of(),
         null,
         null,
-        display);
+        display,
+        List.of(),
+        List.of());
   }
 }

@@ -42,7 +42,11 @@ public record QueryFilter(
                 + " or `month-1m`.")
         @Nullable String min,
     @Size(min = 1, max = 100) @JsonPropertyDescription("Inclusive upper bound or last day.")
-        @Nullable String max) {
+        @Nullable String max,
+    @Size(min = 1, max = Patterns.ELEMENT_NAME_MAX)
+        @JsonPropertyDescription(
+            "Filters with the same group are combined with OR. The groups and the other filters are combined with AND.")
+        @Nullable String group) {
 
   public QueryFilter {
     values = SpecDefaults.copyOf(values);

@@ -7,6 +7,7 @@ import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.content.query.CompiledQuery;
 import dev.weir.content.query.FieldValues;
 import dev.weir.content.query.JsonRows;
+import dev.weir.content.query.QueryCalendar;
 import dev.weir.content.query.QueryCompiler;
 import dev.weir.content.query.QuerySource;
 import dev.weir.contracts.error.ErrorCode;
@@ -131,7 +132,8 @@ public final class StructuredQueryService {
     return new PreparedChart.Structured(
         request.query(),
         source,
-        QueryCompiler.compile(request.query(), source, LocalDate.now(ZoneOffset.UTC)));
+        QueryCompiler.compile(
+            request.query(), source, QueryCalendar.iso(LocalDate.now(ZoneOffset.UTC))));
   }
 
   private static QueryRequest request(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.content.query.Mark;
 import dev.weir.content.query.Marks;
+import dev.weir.content.query.QueryCalendar;
 import dev.weir.content.query.QueryCompiler;
 import dev.weir.content.query.QueryFilters;
 import dev.weir.content.query.QuerySource;
@@ -118,7 +119,7 @@ class QueryCompilerDifferentialTest {
     int cells = 0;
     for (int i = 0; i < QUERIES; i++) {
       StructuredQuery query = randomQuery();
-      String sql = QueryCompiler.compile(query, source, START).sql();
+      String sql = QueryCompiler.compile(query, source, QueryCalendar.iso(START)).sql();
       Map<String, List<Double>> expected = new ReferenceEvaluator(query, rows).evaluate();
 
       Map<String, List<Double>> actual = byCell(query, run(sql));
@@ -332,6 +333,7 @@ class QueryCompilerDifferentialTest {
                 List.of("2.5"),
                 null,
                 null,
+                null,
                 null));
     return filters
         .filter(filter -> random.nextInt(4) == 0 && (grouped || filter.field() != null))
@@ -377,7 +379,7 @@ class QueryCompilerDifferentialTest {
   }
 
   private List<List<Object>> run(StructuredQuery query) {
-    return run(QueryCompiler.compile(query, source, START).sql());
+    return run(QueryCompiler.compile(query, source, QueryCalendar.iso(START)).sql());
   }
 
   /** Returns numbers as doubles, and dates and all other values as strings. */

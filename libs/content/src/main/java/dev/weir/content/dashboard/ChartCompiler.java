@@ -1,6 +1,7 @@
 package dev.weir.content.dashboard;
 
 import dev.weir.content.query.CompiledQuery;
+import dev.weir.content.query.QueryCalendar;
 import dev.weir.content.query.QueryCompiler;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
@@ -56,6 +57,6 @@ public final class ChartCompiler {
    */
   public CompiledQuery compile(LoadedDashboard dashboard, StructuredQuery query) {
     return QueryCompiler.compile(
-        query, sources.load(dashboard, query), LocalDate.now(ZoneOffset.UTC));
+        query, sources.load(dashboard, query), QueryCalendar.iso(LocalDate.now(ZoneOffset.UTC)));
   }
 }

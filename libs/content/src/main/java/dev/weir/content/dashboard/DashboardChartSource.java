@@ -3,6 +3,7 @@ package dev.weir.content.dashboard;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.content.query.QueryCalendar;
 import dev.weir.content.query.RelativeDay;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.json.JsonMappers;
@@ -166,7 +167,9 @@ public final class DashboardChartSource implements ChartSource {
 
   private static @Nullable Object fixed(@Nullable Object bound, LocalDate today) {
     return bound instanceof String text
-        ? RelativeDay.parse(text.strip(), today).map(LocalDate::toString).orElse(text)
+        ? RelativeDay.parse(text.strip(), QueryCalendar.iso(today))
+            .map(LocalDate::toString)
+            .orElse(text)
         : bound;
   }
 }

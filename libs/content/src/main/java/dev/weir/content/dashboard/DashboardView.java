@@ -4,6 +4,7 @@ import dev.weir.content.query.CompiledQuery;
 import dev.weir.content.query.JsonRows;
 import dev.weir.content.query.Mark;
 import dev.weir.content.query.Marks;
+import dev.weir.content.query.QueryCalendar;
 import dev.weir.content.query.QueryCompiler;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableFilters;
@@ -21,7 +22,6 @@ import dev.weir.crds.query.QueryMeasure;
 import dev.weir.crds.query.StructuredQuery;
 import dev.weir.crds.validation.QuerySchema;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class DashboardView {
   private final LoadedDashboard dashboard;
   private final @Nullable ChartDataRequest request;
   private final ZoneId zone;
-  private final LocalDate today;
+  private final QueryCalendar calendar;
   private final ModelDisclosure disclosure;
   private final List<ChartConditions.Selection> selections = new ArrayList<>();
 
@@ -66,8 +66,8 @@ public final class DashboardView {
     this.request = request;
     this.zone = zone;
     Instant asOf = ChartQuery.asOf(request == null ? null : request.asOf());
-    this.today = LocalDate.ofInstant(asOf == null ? Instant.now() : asOf, zone);
-    this.disclosure = new ModelDisclosure(sources, caller, today);
+    this.calendar = QueryCalendar.iso((asOf == null ? Instant.now() : asOf).atZone(zone));
+    this.disclosure = new ModelDisclosure(sources, caller, calendar);
     List<ChartMark> marks =
         request == null || request.crossFilters() == null ? List.of() : request.crossFilters();
     requireAtMost(marks, CROSS_FILTERS_MAX, "crossFilters");
@@ -248,8 +248,8 @@ public final class DashboardView {
             source,
             () ->
                 output == Output.FILE
-                    ? QueryCompiler.compileForFile(filtered.query(), source, today)
-                    : QueryCompiler.compile(filtered.query(), source, today));
+                    ? QueryCompiler.compileForFile(filtered.query(), source, calendar)
+                    : QueryCompiler.compile(filtered.query(), source, calendar));
     return conditions.prepared(
         request(chart, compiled.sql(), filtered.filters()),
         new PreparedChart.Structured(filtered.query(), source, compiled));

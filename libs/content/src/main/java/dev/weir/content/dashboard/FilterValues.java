@@ -1,5 +1,6 @@
 package dev.weir.content.dashboard;
 
+import dev.weir.content.query.QueryCalendar;
 import dev.weir.content.query.RelativeDay;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.Excerpts;
@@ -189,7 +190,8 @@ public final class FilterValues {
   /** Parses a bound as a LocalDate, LocalDateTime or OffsetDateTime. */
   private static Object time(Filter filter, Object value) {
     String text = value instanceof String given ? given.trim().replace(' ', 'T') : "";
-    Optional<LocalDate> relative = RelativeDay.parse(text, LocalDate.now(ZoneOffset.UTC));
+    Optional<LocalDate> relative =
+        RelativeDay.parse(text, QueryCalendar.iso(LocalDate.now(ZoneOffset.UTC)));
     if (relative.isPresent()) {
       return relative.get();
     }

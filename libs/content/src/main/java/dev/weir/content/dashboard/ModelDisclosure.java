@@ -1,23 +1,23 @@
 package dev.weir.content.dashboard;
 
+import dev.weir.content.query.QueryCalendar;
 import dev.weir.content.query.QueryCompiler;
 import dev.weir.content.query.QuerySource;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.query.StructuredQuery;
-import java.time.LocalDate;
 import java.util.function.Supplier;
 
 /**
  * Limits the viewer of a chart to the part of its model that the chart uses, unless the viewer may
  * open the model.
  */
-record ModelDisclosure(SourceResolver sources, Caller viewer, LocalDate today) {
+record ModelDisclosure(SourceResolver sources, Caller viewer, QueryCalendar calendar) {
   /** Returns the part of the source that the viewer of a query may explore. */
   QuerySource visiblePart(QuerySource source, StructuredQuery query) {
     return mayOpen(source)
         ? source
-        : compile(source, () -> QueryCompiler.usedSource(query, source, today));
+        : compile(source, () -> QueryCompiler.usedSource(query, source, calendar));
   }
 
   /**

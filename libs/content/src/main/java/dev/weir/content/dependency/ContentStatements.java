@@ -5,6 +5,7 @@ import dev.weir.content.dashboard.EncodingChecks;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.content.query.ModelStatements;
+import dev.weir.content.query.QueryCalendar;
 import dev.weir.content.query.QueryCompiler;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableName;
@@ -122,7 +123,9 @@ record ContentStatements(
     return query == null
         ? Objects.requireNonNull(dashboard.statements().get(chart.name()))
         : QueryCompiler.compile(
-                query, models.apply(sources.load(dashboard, query)), LocalDate.EPOCH)
+                query,
+                models.apply(sources.load(dashboard, query)),
+                QueryCalendar.iso(LocalDate.EPOCH))
             .sql();
   }
 

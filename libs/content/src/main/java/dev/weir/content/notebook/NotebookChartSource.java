@@ -157,7 +157,9 @@ public final class NotebookChartSource implements ChartSource {
         List.of(),
         text,
         null,
-        null);
+        null,
+        List.of(),
+        List.of());
   }
 
   private static QueryRequest query(

@@ -29,11 +29,11 @@ final class ConditionSql {
   /**
    * Returns the condition on an operand.
    *
-   * @param today resolves relative dates. They become literals, so the result cache sees a new
+   * @param calendar resolves relative dates. They become literals, so the result cache sees a new
    *     statement each day
    * @throws WeirException BAD_REQUEST if the arguments do not fit the operator
    */
-  static String of(QueryFilter filter, String value, LocalDate today) {
+  static String of(QueryFilter filter, String value, QueryCalendar calendar) {
     requireArguments(filter);
     String operand = BucketSql.of(value, filter.grain(), filter.binWidth());
     return switch (filter.operator()) {
@@ -45,8 +45,8 @@ final class ConditionSql {
       case DATE_RANGE ->
           bounds(
               filter,
-              min -> operand + timeBound(filter, min, false, today),
-              max -> operand + timeBound(filter, max, true, today));
+              min -> operand + timeBound(filter, min, false, calendar),
+              max -> operand + timeBound(filter, max, true, calendar));
       case GREATER_THAN -> operand + " > " + bound(filter.values().getFirst());
       case LESS_THAN -> operand + " < " + bound(filter.values().getFirst());
       case CONTAINS -> text("contains", operand, filter);
@@ -126,11 +126,11 @@ final class ConditionSql {
   }
 
   private static String timeBound(
-      QueryFilter filter, String bound, boolean upper, LocalDate today) {
+      QueryFilter filter, String bound, boolean upper, QueryCalendar calendar) {
     String text = bound.strip().replace(' ', 'T');
     try {
       if (text.indexOf('T') < 0) {
-        LocalDate day = RelativeDay.parse(text, today).orElseGet(() -> LocalDate.parse(text));
+        LocalDate day = RelativeDay.parse(text, calendar).orElseGet(() -> LocalDate.parse(text));
         // An upper bound includes the whole day, also for a timestamp column.
         return upper ? " < DATE '" + day.plusDays(1) + "'" : " >= DATE '" + day + "'";
       }

@@ -26,7 +26,7 @@ public final class ModelStatements {
    * @throws WeirException BAD_REQUEST if the field is an invalid calculated column
    */
   public static String field(QuerySource source, String field) {
-    SourceSql fields = new SourceSql(source, LocalDate.EPOCH);
+    SourceSql fields = new SourceSql(source, QueryCalendar.iso(LocalDate.EPOCH));
     String value = fields.field(field).sql();
     return fields.with(Map.of())
         + "SELECT "
@@ -44,7 +44,7 @@ public final class ModelStatements {
    * @throws WeirException BAD_REQUEST if the measure is invalid
    */
   public static String measure(QuerySource source, String measure) {
-    SourceSql fields = new SourceSql(source, LocalDate.EPOCH);
+    SourceSql fields = new SourceSql(source, QueryCalendar.iso(LocalDate.EPOCH));
     String value =
         fields.measure(new QueryMeasure(null, null, measure, null, null, List.of(), null));
     return fields.with(Map.of()) + "SELECT " + value + " AS _value\n" + fields.from();

@@ -28,17 +28,18 @@ public final class QueryCompiler {
   /**
    * Compiles a query that conforms to its schema.
    *
-   * @param today resolves relative dates
+   * @param calendar resolves relative dates
    * @throws WeirException BAD_REQUEST if the query or the part of the model that it uses is invalid
    */
-  public static CompiledQuery compile(StructuredQuery query, QuerySource source, LocalDate today) {
-    return compile(query, source, new SourceSql(source, today), false);
+  public static CompiledQuery compile(
+      StructuredQuery query, QuerySource source, QueryCalendar calendar) {
+    return compile(query, source, new SourceSql(source, calendar), false);
   }
 
   /** Like {@link #compile}, but writes "Other" and "Total" into the cells of those rows. */
   public static CompiledQuery compileForFile(
-      StructuredQuery query, QuerySource source, LocalDate today) {
-    return compile(query, source, new SourceSql(source, today), true);
+      StructuredQuery query, QuerySource source, QueryCalendar calendar) {
+    return compile(query, source, new SourceSql(source, calendar), true);
   }
 
   private static CompiledQuery compile(
@@ -61,8 +62,9 @@ public final class QueryCompiler {
    *
    * @throws WeirException as {@link #compile}
    */
-  public static QuerySource usedSource(StructuredQuery query, QuerySource source, LocalDate today) {
-    SourceSql fields = new SourceSql(source, today);
+  public static QuerySource usedSource(
+      StructuredQuery query, QuerySource source, QueryCalendar calendar) {
+    SourceSql fields = new SourceSql(source, calendar);
     CompiledQuery unused = compile(query, source, fields, false);
     return fields.usedSource();
   }
@@ -73,7 +75,7 @@ public final class QueryCompiler {
    * @throws WeirException BAD_REQUEST if the field is an invalid calculated column
    */
   public static boolean fansOut(QuerySource source, String field) {
-    return new SourceSql(source, LocalDate.EPOCH).field(field).fansOut();
+    return new SourceSql(source, QueryCalendar.iso(LocalDate.EPOCH)).field(field).fansOut();
   }
 
   private static boolean needsSeveralPasses(StructuredQuery query) {

@@ -20,13 +20,13 @@ public final class QueryFilters {
   public static QueryFilter list(
       String field, FilterOperator operator, List<String> values, boolean withNull) {
     return new QueryFilter(
-        field, null, null, null, operator, values, withNull ? true : null, null, null);
+        field, null, null, null, operator, values, withNull ? true : null, null, null, null);
   }
 
   /** Returns a filter whose operator takes bounds. */
   public static QueryFilter range(
       String field, FilterOperator operator, @Nullable String min, @Nullable String max) {
-    return new QueryFilter(field, null, null, null, operator, List.of(), null, min, max);
+    return new QueryFilter(field, null, null, null, operator, List.of(), null, min, max, null);
   }
 
   /** Returns a filter on the groups of a dimension. */
@@ -42,6 +42,7 @@ public final class QueryFilters {
         values,
         values.size() < groups.size() ? true : null,
         null,
+        null,
         null);
   }
 
@@ -56,6 +57,7 @@ public final class QueryFilters {
         filter.values(),
         filter.withNull(),
         filter.min(),
-        filter.max());
+        filter.max(),
+        null);
   }
 }

@@ -19,7 +19,8 @@ public final class RelativeDay {
   private RelativeDay() {}
 
   /** Resolves {@code text} to a date, or returns empty if it is not a relative date. */
-  public static Optional<LocalDate> parse(String text, LocalDate today) {
+  public static Optional<LocalDate> parse(String text, QueryCalendar calendar) {
+    LocalDate today = calendar.today();
     Matcher parts = TEXT.matcher(text);
     if (!parts.matches()) {
       return Optional.empty();

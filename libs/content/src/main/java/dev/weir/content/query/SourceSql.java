@@ -5,7 +5,6 @@ import dev.weir.crds.model.ModelJoin;
 import dev.weir.crds.query.QueryFilter;
 import dev.weir.crds.query.QueryMeasure;
 import dev.weir.sql.SqlText;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SourceSql {
   private final QuerySource source;
-  private final LocalDate today;
+  private final QueryCalendar calendar;
 
   /** The used columns by join position, and then by lower-case name. */
   private final TreeMap<Integer, Map<String, String>> joined = new TreeMap<>();
@@ -39,9 +38,9 @@ final class SourceSql {
   /** The number of joins that may be used. A join's keys may use only the joins before it. */
   private int joinsVisible;
 
-  SourceSql(QuerySource source, LocalDate today) {
+  SourceSql(QuerySource source, QueryCalendar calendar) {
     this.source = source;
-    this.today = today;
+    this.calendar = calendar;
     this.measures = new MeasureSql(source, this, AggregateCall::sql);
     this.joinsVisible = source.joins().size();
   }
@@ -62,7 +61,7 @@ final class SourceSql {
   }
 
   String condition(QueryFilter filter, String operand) {
-    return ConditionSql.of(filter, operand, today);
+    return ConditionSql.of(filter, operand, calendar);
   }
 
   private SqlExpression calculatedColumn(int index) {

@@ -97,12 +97,12 @@ final class Conditions {
 
   private static QueryFilter of(
       String field, FilterOperator operator, List<String> values, @Nullable Boolean withNull) {
-    return new QueryFilter(field, null, null, null, operator, values, withNull, null, null);
+    return new QueryFilter(field, null, null, null, operator, values, withNull, null, null, null);
   }
 
   private static QueryFilter range(String field, @Nullable String min, @Nullable String max) {
     return new QueryFilter(
-        field, null, null, null, FilterOperator.RANGE, List.of(), null, min, max);
+        field, null, null, null, FilterOperator.RANGE, List.of(), null, min, max, null);
   }
 
   private static Optional<List<String>> literals(List<TokenSpan> operands) {

@@ -95,7 +95,9 @@ class EncodingChecksTest {
             List.of(),
             null,
             null,
-            null);
+            null,
+            List.of(),
+            List.of());
 
     // Then
     assertThat(EncodingChecks.check("p", chart, COLUMNS))
@@ -143,7 +145,7 @@ class EncodingChecksTest {
     Chart chart =
         new Chart(
             "c", null, null, type, "q", null, null, encoding, List.of(), null, false, false, null,
-            null, null, List.of(), null, null, null);
+            null, null, List.of(), null, null, null, List.of(), List.of());
     return EncodingChecks.check("p", chart, COLUMNS);
   }
 }

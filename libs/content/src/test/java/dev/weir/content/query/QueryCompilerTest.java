@@ -48,7 +48,7 @@ class QueryCompilerTest {
     StructuredQuery query =
         JsonMappers.STRICT.readValue(
             ("{'model': 'sales', " + members + "}").replace('\'', '"'), StructuredQuery.class);
-    return QueryCompiler.compile(query, model("1"), TODAY).sql();
+    return QueryCompiler.compile(query, model("1"), QueryCalendar.iso(TODAY)).sql();
   }
 
   @ParameterizedTest

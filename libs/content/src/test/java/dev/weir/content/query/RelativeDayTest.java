@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RelativeDayTest {
-  private static final LocalDate TODAY = LocalDate.of(2025, 3, 31);
+  private static final QueryCalendar TODAY = QueryCalendar.iso(LocalDate.of(2025, 3, 31));
 
   // Mirrors the web UI's days.ts, which parses the same syntax.
   @ParameterizedTest
