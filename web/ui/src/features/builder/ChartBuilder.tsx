@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
 import { loadCatalog } from '../../api/index.ts';
 import type { FilterSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
@@ -8,22 +9,39 @@ import { ColumnsPanel } from './ColumnsPanel.tsx';
 import { KindPicker } from './KindPicker.tsx';
 import { OptionsPanel } from './OptionsPanel.tsx';
 import { Details, Preview } from './Preview.tsx';
-import { QueryPanel } from './QueryPanel.tsx';
+import { GroupingToggle, QueryPanel } from './QueryPanel.tsx';
 import { SourcePanel } from './SourcePanel.tsx';
 import type { Builder } from './useBuilder.ts';
 import '../dashboards/dashboards.css';
 import './builder.css';
 
+interface ChartBuilderProps {
+  builder: Builder;
+  /** The filters of the chart's dashboard. */
+  filters?: FilterSpec[];
+  /** Replaces the controls that select a table or model. */
+  source?: ReactNode;
+}
+
 /** The chart builder: settings on the left; the chart type, a live preview, its rows and its SQL on the right. */
-export function ChartBuilder({ builder, filters }: { builder: Builder; filters: FilterSpec[] }) {
+export function ChartBuilder({ builder, filters = [], source }: ChartBuilderProps) {
   const { chart, query, rows, hasQuery, change } = builder;
-  const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog });
+  const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog, enabled: builder.readsWarehouse });
   const columns = (rows.data?.columns ?? []).filter((column) => column.name !== '_grouping');
   const choosesChannels = builder.isSql || chart.type === 'Scatter' || chart.type === 'PointMap';
   return (
     <div className="builder">
       <div className="builder-side scroll">
-        <SourcePanel builder={builder} catalog={catalog.data} />
+        {source === undefined ? (
+          <SourcePanel builder={builder} catalog={catalog.data} />
+        ) : (
+          <fieldset>
+            <legend>Source</legend>
+            {source}
+            {builder.sourceError && <ErrorNote error={builder.sourceError} />}
+            {query && <GroupingToggle builder={builder} query={query} />}
+          </fieldset>
+        )}
         {catalog.error && <ErrorNote error={catalog.error} />}
         {query && <QueryPanel builder={builder} query={query} />}
         {choosesChannels && <ColumnsPanel chart={chart} columns={columns} onChange={change} />}

@@ -1,3 +1,4 @@
+import { useQueryClient } from '@tanstack/react-query';
 import { memo } from 'react';
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
@@ -12,6 +13,7 @@ import { sqlOfChart } from '../dashboard-model/spec.ts';
 import { useChartData } from '../dashboards/useChartData.ts';
 import { isSet } from '../filters/choice.ts';
 import { isSame } from '../resources/changes.ts';
+import { warehouseBackend } from './backend.ts';
 import type { CardActions } from './EditGrid.tsx';
 import { useChartRows, useCompiled } from './useChartRows.ts';
 
@@ -131,7 +133,11 @@ function StoredRows({ slug, ...props }: RowsProps & { slug: string }) {
 }
 
 function NewRows(props: RowsProps) {
-  const rows = useChartRows(props.chart, props.namespace);
+  const rows = useChartRows(
+    props.chart,
+    warehouseBackend(useQueryClient(), props.namespace),
+    props.namespace,
+  );
   return <ChartResult {...props} data={rows.data} error={rows.error} />;
 }
 
@@ -141,7 +147,8 @@ function ChartResult({
   data,
   error,
 }: RowsProps & { data: ResultData | undefined; error: unknown }) {
-  const formats = useCompiled(chart.structuredQuery, namespace).data?.formats;
+  const formats = useCompiled(chart.structuredQuery, warehouseBackend(useQueryClient(), namespace)).data
+    ?.formats;
   if (error) return <ErrorNote error={error} />;
   if (!data) return <Loading label="Running the query" />;
   if (data.rows.length === 0) return <p className="note mut">No rows</p>;

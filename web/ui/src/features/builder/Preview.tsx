@@ -85,7 +85,7 @@ export function Details({ builder, catalog }: DetailsProps) {
       <section className="card" aria-label="SQL">
         <div className="card-head">
           <h2 className="grow">SQL</h2>
-          {!isSql && (
+          {!isSql && builder.readsWarehouse && (
             <button
               type="button"
               className="btn small"

@@ -16,13 +16,13 @@ interface QueryPanelProps {
 
 /** Edits a structured query. */
 export function QueryPanel({ builder, query }: QueryPanelProps) {
-  const { chart, source, namespace, setQuery } = builder;
+  const { chart, source, backend, setQuery } = builder;
   const panel = { query, source, onChange: (next: StructuredQuery) => setQuery(next) };
   const valuesOf = (field: string) => {
     const filters = chart.structuredQuery?.filters?.filter(
       (filter) => filter.field && filter.field !== field,
     );
-    return { query: { table: query.table, model: query.model, filters }, field, namespace };
+    return { query: { table: query.table, model: query.model, filters }, field, backend };
   };
   return (
     <>

@@ -6,7 +6,7 @@ import { isSame } from '../resources/changes.ts';
 import { fieldsFor } from '../structured-query/fields.ts';
 import { isComplete } from '../structured-query/filters.ts';
 import { patched } from '../structured-query/patch.ts';
-import { groupedQuery, pointsQuery } from './defaults.ts';
+import { defaultQuery, groupedQuery, pointsQuery } from './defaults.ts';
 import { isRegion } from './geography.ts';
 import { appearanceOf, type ChartKind, KINDS, kindNamed, kindOf, suggestKind, unencoded } from './kinds.ts';
 import { convertLegacySql } from './legacySql.ts';
@@ -207,6 +207,14 @@ export function withKind(draft: Draft, kind: ChartKind, source: SourceFields): D
   const query = queryForKind(kind, draft.chart.structuredQuery ?? {}, source);
   return withQuery({ ...draft, chosen: kind }, query, source, true);
 }
+
+/** Returns the chart with which a source starts. */
+export const defaultDraft = (reference: StructuredQuery, source: SourceFields): Draft =>
+  withQuery(
+    { chart: { name: 'chart', type: 'Table' }, chosen: null },
+    defaultQuery(reference, source),
+    source,
+  );
 
 /** Starts over with another source. Only a title that the user wrote and the chart's place are retained. */
 export function withSource({ chart }: Draft, query: StructuredQuery, source: SourceFields): Draft {

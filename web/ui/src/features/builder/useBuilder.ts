@@ -4,11 +4,12 @@ import type { StructuredQuery } from '../../api/structured.ts';
 import type { ChartSpec } from '../../api/types.ts';
 import { patched } from '../structured-query/patch.ts';
 import { useDebounced } from '../structured-query/useDebounced.ts';
+import { type QueryBackend, warehouseBackend } from './backend.ts';
 import { defaultQuery } from './defaults.ts';
 import { availableKinds, chartOf, type Draft, withKind, withQuery, withSource } from './draft.ts';
 import { appearanceOf, type ChartKind, KINDS, kindOf, shapeOf, suggestKind } from './kinds.ts';
 import { addMeasure } from './queryEdits.ts';
-import { NO_FIELDS, sourceRequest } from './source.ts';
+import { NO_FIELDS } from './source.ts';
 import { useChartRows, useCompiled } from './useChartRows.ts';
 import { useHistory } from './useHistory.ts';
 
@@ -23,18 +24,33 @@ function withChanges(draft: Draft, changes: Partial<ChartSpec>): Draft {
   return { ...draft, chart, chosen: kind && kind !== kindOf(draft.chart) ? kind : draft.chosen };
 }
 
+interface BuilderOptions {
+  /** Replaces the warehouse as the source of rows. The builder then edits only structured queries. */
+  backend?: QueryBackend;
+}
+
 /** Returns the state of the chart builder, which edits either a structured query or SQL. */
-export function useBuilder(initial: () => Draft, namespace: string | undefined) {
+export function useBuilder(
+  initial: () => Draft,
+  namespace: string | undefined,
+  options: BuilderOptions = {},
+) {
   const client = useQueryClient();
   const { value: draft, change: edit, amend, ...history } = useHistory(initial);
   const chart = useMemo(() => chartOf(draft), [draft]);
   const { structuredQuery: query, sql } = draft.chart;
   const isSql = sql !== undefined && !query;
-  const found = useQuery({ ...sourceRequest(client, query ?? {}, namespace), enabled: query !== undefined });
+  const backend = options.backend ?? warehouseBackend(client, namespace);
+  const fieldsRequest = ({ table, model }: StructuredQuery) => ({
+    queryKey: ['structured', 'source', backend.key, table, model],
+    queryFn: () => backend.loadFields({ table, model }),
+    retry: false,
+  });
+  const found = useQuery({ ...fieldsRequest(query ?? {}), enabled: query !== undefined });
   const source = found.data ?? NO_FIELDS;
   const settledSql = useDebounced(sql ?? '', TYPING_MILLIS);
-  const rows = useChartRows({ ...chart, sql: isSql ? settledSql || sql : undefined }, namespace);
-  const compiled = useCompiled(chart.structuredQuery, namespace);
+  const rows = useChartRows({ ...chart, sql: isSql ? settledSql || sql : undefined }, backend, namespace);
+  const compiled = useCompiled(chart.structuredQuery, backend);
   const columns = rows.data?.columns;
   const shape = shapeOf(columns ?? []);
 
@@ -52,8 +68,7 @@ export function useBuilder(initial: () => Draft, namespace: string | undefined) 
     });
   }, [isCurrent, columns, isEncoded, amend]);
 
-  const loadSource = (reference: StructuredQuery) =>
-    client.fetchQuery(sourceRequest(client, reference, namespace));
+  const loadSource = (reference: StructuredQuery) => client.fetchQuery(fieldsRequest(reference));
   const switching = useMutation({ mutationFn: (run: () => Promise<void>) => run() });
 
   return {
@@ -66,6 +81,9 @@ export function useBuilder(initial: () => Draft, namespace: string | undefined) 
     isSql,
     hidesTotals: draft.hidesTotals ?? false,
     namespace,
+    backend,
+    /** Whether the rows come from tables and models, which SQL can read too. */
+    readsWarehouse: !options.backend,
     source,
     sourceError: switching.error ?? found.error,
     rows,

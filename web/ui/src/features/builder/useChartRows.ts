@@ -1,11 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { countRows, runStatement } from '../../api/run.ts';
-import { type StructuredQuery, structuredApi } from '../../api/structured.ts';
-import type { ChartSpec, QueryStatus } from '../../api/types.ts';
-import type { ResultData } from '../charts/data.ts';
+import type { StructuredQuery } from '../../api/structured.ts';
+import type { ChartSpec } from '../../api/types.ts';
 import { rowsToRender } from '../charts/rowsToRender.ts';
-
-export type ChartRows = ResultData & { status: Pick<QueryStatus, 'stats'> };
+import type { ChartRows, QueryBackend } from './backend.ts';
 
 const CACHE_MILLIS = 60_000;
 
@@ -17,16 +15,13 @@ async function runSql(statement: { sql: string; rowsMax: number; namespace?: str
 }
 
 /** Runs the query of an unsaved chart whenever it changes. The previous rows remain until new rows arrive. */
-export function useChartRows(chart: ChartSpec, namespace: string | undefined) {
+export function useChartRows(chart: ChartSpec, backend: QueryBackend, namespace: string | undefined) {
   const { structuredQuery: query, sql = '' } = chart;
   const rowsMax = rowsToRender(chart);
   return useQuery<ChartRows>({
-    queryKey: ['structured', 'rows', namespace, query ?? sql, rowsMax],
-    queryFn: async ({ signal }) => {
-      if (!query) return runSql({ sql, rowsMax, namespace }, signal);
-      const response = await structuredApi.data({ query, namespace, rowsMax }, signal);
-      return { ...response, status: response };
-    },
+    queryKey: ['structured', 'rows', backend.key, query ?? sql, rowsMax],
+    queryFn: ({ signal }) =>
+      query ? backend.loadRows(query, rowsMax, signal) : runSql({ sql, rowsMax, namespace }, signal),
     enabled: query !== undefined || sql.trim() !== '',
     placeholderData: (old) => old,
     staleTime: CACHE_MILLIS,
@@ -35,10 +30,10 @@ export function useChartRows(chart: ChartSpec, namespace: string | undefined) {
 }
 
 /** Returns the SQL of a structured query and the default formats of its columns. */
-export const useCompiled = (query: StructuredQuery | undefined, namespace: string | undefined) =>
+export const useCompiled = (query: StructuredQuery | undefined, backend: QueryBackend) =>
   useQuery({
-    queryKey: ['structured', 'compiled', namespace, query],
-    queryFn: ({ signal }) => structuredApi.compile({ query: query ?? {}, namespace }, signal),
+    queryKey: ['structured', 'compiled', backend.key, query],
+    queryFn: ({ signal }) => backend.compile(query ?? {}, signal),
     enabled: query !== undefined,
     placeholderData: (old) => (query ? old : undefined),
     staleTime: CACHE_MILLIS,
