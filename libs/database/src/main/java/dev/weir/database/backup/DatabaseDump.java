@@ -34,11 +34,11 @@ import java.util.zip.GZIPOutputStream;
  */
 public final class DatabaseDump {
   /**
-   * A restored session would undo a sign-out, a restored invitation could be used twice, and a lock
-   * belongs to a process of the source.
+   * A restored session would undo a sign-out, a restored invitation or sign-in link could be used
+   * twice, and a lock belongs to a process of the source.
    */
   private static final Set<String> TRANSIENT_TABLES =
-      Set.of("browser_session", "invitation", "held_lock");
+      Set.of("browser_session", "invitation", "sign_in_link", "sign_in_request", "held_lock");
 
   /** Small, because a single row can have several megabytes. */
   private static final int FETCH_ROWS = 50;
