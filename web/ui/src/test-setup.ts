@@ -1,5 +1,6 @@
 import { cleanup, configure } from '@testing-library/react';
-import { afterEach } from 'vitest';
+import { afterEach, beforeEach } from 'vitest';
+import { setLocale } from './ui/format.ts';
 
 // Stubs of the browser APIs that the components use and jsdom lacks.
 globalThis.ResizeObserver ??= class {
@@ -28,6 +29,10 @@ HTMLDialogElement.prototype.close ??= function (this: HTMLDialogElement) {
 Element.prototype.scrollIntoView ??= () => {};
 
 afterEach(cleanup);
+
+// The same locale as in the browser tests. A test may choose another.
+setLocale('en-GB');
+beforeEach(() => setLocale('en-GB'));
 
 // A generous timeout, so that a busy machine does not fail tests.
 configure({ asyncUtilTimeout: 30_000 });

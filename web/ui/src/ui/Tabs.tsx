@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { exact } from './format.ts';
 
 interface Tab<Name extends string> {
   name: Name;
@@ -46,7 +47,7 @@ export function Tabs<Name extends string>({ label, tabs, selected, panel, onSele
           onClick={() => onSelect(tab.name)}
         >
           {tab.title}
-          {tab.count !== undefined && <span className="c tn">{tab.count.toLocaleString('en-GB')}</span>}
+          {tab.count !== undefined && <span className="c tn">{exact(tab.count)}</span>}
         </button>
       ))}
     </div>

@@ -6,21 +6,45 @@ export interface NumberFormat {
   compact?: boolean | null;
 }
 
-const LOCALE = 'en-GB';
 const formats = new Map<string, Intl.NumberFormat>();
+const dateFormats = new Map<Intl.DateTimeFormatOptions, Intl.DateTimeFormat>();
+
+/** Returns the browser's locale. Some systems report one that `Intl` rejects, such as `en-US@posix`. */
+function browserLocale(): string {
+  try {
+    return Intl.getCanonicalLocales(navigator.language)[0] ?? 'en-US';
+  } catch {
+    return 'en-US';
+  }
+}
+
+let current = browserLocale();
+
+/** Returns the viewer's locale, such as `de-DE`, in which numbers and dates are written. */
+export const locale = () => current;
+
+/** Replaces the browser's locale, for the report script and for tests. */
+export function setLocale(tag: string) {
+  current = tag;
+  formats.clear();
+  dateFormats.clear();
+}
+
+/** Queries group by the Gregorian calendar, and all other text of the app has Latin digits. */
+const SYSTEMS = { calendar: 'gregory', numberingSystem: 'latn' };
 
 function numberFormat(options: Intl.NumberFormatOptions): Intl.NumberFormat {
   const key = JSON.stringify(options);
   let format = formats.get(key);
   if (!format) {
-    format = new Intl.NumberFormat(LOCALE, options);
+    format = new Intl.NumberFormat(current, { ...SYSTEMS, ...options });
     formats.set(key, format);
   }
   return format;
 }
 
-/** Replaces a leading hyphen with the typographic minus sign. */
-const trueMinus = (text: string) => text.replace(/^-/, '−');
+/** Replaces the hyphen of a negative number with the typographic minus sign. */
+const trueMinus = (text: string) => text.replace(/^(\D*)-/, '$1−');
 
 /** Formats a number with thousands separators and `decimals` decimal places (by default, up to four). */
 export function exact(value: number, decimals?: number | null): string {
@@ -64,7 +88,9 @@ function money(value: number, currency: string | null | undefined, decimals: num
   if (!/^[A-Za-z]{3}$/.test(currency)) {
     return `${trueMinus(numberFormat(digits).format(part.value))}${part.suffix} ${currency}`;
   }
-  return trueMinus(numberFormat({ style: 'currency', currency, ...digits }).format(part.value)) + part.suffix;
+  const text = trueMinus(numberFormat({ style: 'currency', currency, ...digits }).format(part.value));
+  // The suffix follows the digits, also where the currency comes last.
+  return text.replace(/\d(?=\D*$)/, `$&${part.suffix}`);
 }
 
 /** Formats a fraction as a percentage. */
@@ -97,14 +123,15 @@ export function duration(millis: number): string {
   return `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
-/** Returns a function that formats timestamps. It creates its format on first use, which takes milliseconds. */
-function dateFormat(options: Intl.DateTimeFormatOptions): (epochMillis: number) => string {
-  let format: Intl.DateTimeFormat | undefined;
-  return (epochMillis) => {
-    format ??= new Intl.DateTimeFormat(LOCALE, options);
-    return format.format(epochMillis);
-  };
+/** Returns the format for a constant. It is created on first use, which takes milliseconds. */
+function dateFormatOf(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+  const format = dateFormats.get(options) ?? new Intl.DateTimeFormat(current, { ...SYSTEMS, ...options });
+  dateFormats.set(options, format);
+  return format;
 }
+
+const dateFormat = (options: Intl.DateTimeFormatOptions) => (epochMillis: number) =>
+  dateFormatOf(options).format(epochMillis);
 
 /** Formats a timestamp in the browser's time zone: `21 Nov 2026, 09:41:07`. */
 export const dateTime = dateFormat({
@@ -189,6 +216,22 @@ const grains: Record<Grain, (epochMillis: number) => string> = {
 export function dataTime(millis: number, grain?: Grain): string {
   return grains[grain ?? (millis % 86_400_000 === 0 ? 'day' : 'minute')](millis);
 }
+
+/** Formats a part of a timestamp from the data, in UTC, for the ticks of an axis. */
+export const timePart = {
+  month: utc({ month: 'short' }),
+  day: utc({ day: 'numeric', month: 'short' }),
+  minute: utc({ hour: '2-digit', minute: '2-digit' }),
+  second: utc({ hour: '2-digit', minute: '2-digit', second: '2-digit' }),
+};
+
+const UTC_DAY = { ...day, timeZone: 'UTC' };
+
+/** Formats a range of days from the data, in UTC: `1–6 May 1998`. */
+export const dayRange = (first: number, last: number) =>
+  dateFormatOf(UTC_DAY)
+    .formatRange(first, Math.max(first, last))
+    .replace(/(\d\.?)\s–\s(?=\d\d?\b)/, '$1–');
 
 /** Formats a number with a chart's format. `short` selects the compact form for axes and labels. */
 export function formatNumber(value: number, format?: NumberFormat | null, short = false): string {
@@ -287,8 +330,8 @@ function exactCell(value: number): string {
 
 /** Adds thousands separators to a decimal string without converting it to a double. */
 function groupDigits(text: string): string {
-  const match = /^(-?)(\d+)(\.\d+)?$/.exec(text);
-  if (!match) return text;
-  const whole = (match[2] ?? '').replace(/\B(?=(\d{3})+$)/g, ',');
-  return trueMinus(`${match[1]}${whole}${match[3] ?? ''}`);
+  const [, sign, whole, fraction] = /^(-?)(\d+)(?:\.(\d+))?$/.exec(text) ?? [];
+  if (whole === undefined) return text;
+  const point = exact(0.5, 1).slice(1, -1);
+  return `${sign && '−'}${numberFormat({}).format(BigInt(whole))}${fraction ? point + fraction : ''}`;
 }

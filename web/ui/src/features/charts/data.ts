@@ -8,6 +8,8 @@ import {
   toTime,
   typeKind,
 } from '../../ui/format.ts';
+import type { Titles } from '../../ui/labels.ts';
+import type { Calendar } from '../../ui/periods.ts';
 
 /** The columns and rows of a query result. */
 export interface ResultData {
@@ -29,8 +31,15 @@ export interface ResultData {
 
 export type Period = 'year' | 'quarter' | 'month';
 
-/** A chart with the default formats of its result columns, which come from its model and calculations. */
-export type RenderSpec = ChartSpec & { formats?: Record<string, NumberFormatSpec | undefined> | undefined };
+/** A chart with what the server has derived from its model and query, and the calendar of its page. */
+export type RenderSpec = ChartSpec & {
+  /** The default format of each result column. */
+  formats?: Record<string, NumberFormatSpec | undefined> | undefined;
+  titles?: Titles | undefined;
+  /** Caveats of the query, which are shown with the chart's own notices. */
+  notices?: string[] | undefined;
+  calendar?: Calendar | undefined;
+};
 
 /** Returns the index of a column, falling back to a case-insensitive match; -1 if not found. */
 export function columnAt(data: ResultData, name: string | null | undefined): number {

@@ -1,4 +1,4 @@
-import { compact } from '../../ui/format.ts';
+import { compact, exact } from '../../ui/format.ts';
 import { colorsInOrder } from './colors.ts';
 import { encoded, isTime, labelOf, measureName, numberAt } from './data.ts';
 import { styleOf } from './measures.ts';
@@ -184,4 +184,4 @@ export function histogramOption(input: ChartInput): Option {
   };
 }
 
-const formatNumberPlain = (value: number) => value.toLocaleString('en-GB').replace('-', '−');
+const formatNumberPlain = (value: number) => exact(value);

@@ -1,6 +1,6 @@
 import { Link } from 'wouter';
 import type { Usage } from '../../api/activity.ts';
-import { bytes, dataTime, exact, percent } from '../../ui/format.ts';
+import { bytes, dataTime, exact, locale, percent } from '../../ui/format.ts';
 import { Warnings } from '../../ui/Warnings.tsx';
 import { costText, cpuText, priceText } from './cost.ts';
 import { groupingOf, originOf, queriesPath, type UsageFilters } from './usageQuery.ts';
@@ -15,7 +15,7 @@ export function UsageSummary({ usage, filters }: { usage: Usage; filters: UsageF
     {
       label: 'CPU time',
       value: cpuText(total.cpuSeconds),
-      note: `${(total.cpuSeconds / 3600).toLocaleString('en-GB', { maximumSignificantDigits: 4 })} CPU hours`,
+      note: `${(total.cpuSeconds / 3600).toLocaleString(locale(), { maximumSignificantDigits: 4 })} CPU hours`,
     },
     ...(price && total.cost != null
       ? [
