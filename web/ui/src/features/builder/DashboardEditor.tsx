@@ -5,6 +5,7 @@ import { loadDashboard } from '../../api/index.ts';
 import type { ChartSpec, DashboardResponse, DashboardSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime } from '../../ui/format.ts';
+import { LayoutGrid } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { dashboardKey } from '../dashboard-model/keys.ts';
 import { tabOf } from '../dashboard-model/layout.ts';
@@ -13,9 +14,11 @@ import {
   changeChart,
   dropUnused,
   emptySpec,
+  isArranged,
   moveToTab,
   removeChart,
   sqlOfChart,
+  withLayout,
 } from '../dashboard-model/spec.ts';
 import { warehouseName } from '../resources/create.ts';
 import { useSession } from '../session/session.ts';
@@ -129,6 +132,17 @@ function DraftEditor({ user, stored, spec: initialSpec }: DraftEditorProps) {
       />
       <FiltersEditor spec={spec} onChange={change}>
         <AddTab spec={spec} onSelect={setTab} onChange={change} />
+        {isArranged(spec, shownTab) && (
+          <button
+            type="button"
+            className="chip dashed"
+            title="Discards the positions and sizes on this tab. Numbers go on top, and every row is filled."
+            onClick={() => change(withLayout(spec, shownTab, []))}
+          >
+            <LayoutGrid size={14} aria-hidden="true" />
+            Arrange automatically
+          </button>
+        )}
       </FiltersEditor>
       <TabsEditor spec={spec} selected={shownTab} onSelect={setTab} onChange={change} />
       {draft.restoredAt !== null && draft.dirty && (

@@ -1,9 +1,10 @@
 import ReactGridLayout, { useContainerWidth } from 'react-grid-layout';
 import type { ChartSpec, DashboardSpec, LayoutItem } from '../../api/types.ts';
+import { COLUMNS } from '../dashboard-model/arrange.ts';
 import { layoutOn } from '../dashboard-model/layout.ts';
 import { withLayout } from '../dashboard-model/spec.ts';
 import { EditCard } from './EditCard.tsx';
-import { COLUMNS, fromGrid, layoutAfterKey, toGrid } from './gridLayout.ts';
+import { fromGrid, layoutAfterKey, toGrid } from './gridLayout.ts';
 
 /**
  * The height of a grid row. It must match the CSS of `.dashboard-grid`, so that a dashboard looks the same in

@@ -18,15 +18,11 @@ import { TITLE_MAX } from './outputs.ts';
 import type { Builder } from './useBuilder.ts';
 
 const ALONE = '';
-/** The grid size of a chart that is saved on its own. */
-const FULL_PAGE = { w: 12, h: 28 };
 
 /** Saves a chart as a dashboard that has no other charts. */
 async function saveAlone(chart: ChartSpec, title: string, namespace: string | undefined) {
   const blank = { ...emptySpec(await warehouseName()), title, namespace };
-  const spec = addChart(blank, { ...chart, title: chart.title || title }, '');
-  const layout = spec.layout?.map((item) => (chart.type === 'BigNumber' ? item : { ...item, ...FULL_PAGE }));
-  return createDashboard({ ...spec, layout });
+  return createDashboard(addChart(blank, { ...chart, title: chart.title || title }, ''));
 }
 
 /** Returns the reason why a chart cannot be added to a dashboard, if there is one. */

@@ -3,7 +3,7 @@ import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { addChart, changesBetween, moveToTab, removeFilter, resourceOf } from '../dashboard-model/spec.ts';
 import { nameFrom, uniqueName } from '../resources/names.ts';
 import { fromYaml, toYaml } from '../resources/yaml.ts';
-import { compacted, layoutAfterKey } from './gridLayout.ts';
+import { layoutAfterKey } from './gridLayout.ts';
 
 const chart = (name: string, more: Partial<ChartSpec> = {}): ChartSpec => ({
   name,
@@ -14,24 +14,10 @@ const chart = (name: string, more: Partial<ChartSpec> = {}): ChartSpec => ({
 const spec: DashboardSpec = { title: 'T', warehouseRef: { name: 'local' }, charts: [] };
 
 describe('a draft', () => {
-  it('should place new charts side by side, then below', () => {
+  it('should name new charts after their titles, and store no positions', () => {
     const three = ['A', 'A', 'Bé c!'].reduce((s, title) => addChart(s, chart('x', { title }), ''), spec);
-    expect(three.layout?.map((i) => [i.chart, i.x, i.y])).toEqual([
-      ['a', 0, 0],
-      ['a-2', 6, 0],
-      ['be-c', 0, 17],
-    ]);
-  });
-
-  it('should have no gap above an added chart, as in the editor', () => {
-    const start = { ...spec, charts: [chart('c')], layout: [{ chart: 'c', x: 0, y: 0, w: 6, h: 17 }] };
-    const added = (['Text', 'BigNumber'] as const).reduce<DashboardSpec>(
-      (old, type) => addChart(old, chart('x', { title: type, type }), ''),
-      start,
-    );
-    const withoutText = { ...added, charts: added.charts.filter(({ type }) => type !== 'Text') };
-    expect(compacted(withoutText).layout?.find((item) => item.chart === 'bignumber')?.y).toBe(17);
-    expect(compacted(start)).toBe(start);
+    expect(three.charts.map(({ name }) => name)).toEqual(['a', 'a-2', 'be-c']);
+    expect(three.layout).toBeUndefined();
   });
 
   it('should derive valid resource names', () => {

@@ -1,10 +1,8 @@
 import { type Layout, moveElement, verticalCompactor } from 'react-grid-layout/core';
-import type { DashboardSpec, LayoutItem } from '../../api/types.ts';
-import { layoutOn, tabOf } from '../dashboard-model/layout.ts';
-import { withLayout } from '../dashboard-model/spec.ts';
-import { isSame } from '../resources/changes.ts';
+import type { LayoutItem } from '../../api/types.ts';
+import { COLUMNS } from '../dashboard-model/arrange.ts';
+import { sharesColumn } from '../dashboard-model/layout.ts';
 
-export const COLUMNS = 12;
 const H_MIN = 3;
 const W_MIN = 2;
 /** Grid rows that one key press adds to or removes from a chart's height. */
@@ -15,21 +13,9 @@ export const toGrid = (items: LayoutItem[]): Layout =>
 export const fromGrid = (layout: Layout): LayoutItem[] =>
   layout.map(({ i, x, y, w, h }) => ({ chart: i, x, y, w, h }));
 
-/** The dashboard as the editor's grid displays it: every chart moved up as far as there is room. */
-export function compacted(spec: DashboardSpec): DashboardSpec {
-  const tabs = new Set(spec.charts.map((chart) => tabOf(spec, chart)));
-  return [...tabs].reduce((result, tab) => {
-    const items = layoutOn(result, tab);
-    const moved = fromGrid(verticalCompactor.compact(toGrid(items), COLUMNS));
-    return isSame(moved, items) ? result : withLayout(result, tab, moved);
-  }, spec);
-}
-
-const beside = (a: LayoutItem, b: LayoutItem) => a.x < b.x + b.w && b.x < a.x + a.w;
-
 /** Returns the row that moves a chart up or down past its next neighbor. */
 function nextRow(items: LayoutItem[], item: LayoutItem, down: boolean): number {
-  const others = items.filter((other) => other !== item && beside(item, other));
+  const others = items.filter((other) => other !== item && sharesColumn(item, other));
   if (down) {
     const below = others.filter((other) => other.y >= item.y + item.h).sort((a, b) => a.y - b.y)[0];
     return below ? below.y + below.h - item.h + 1 : item.y;

@@ -1,7 +1,6 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { DashboardSpec } from '../../api/types.ts';
 import { isSame } from '../resources/changes.ts';
-import { compacted } from './gridLayout.ts';
 
 const STEPS_MAX = 100;
 const KEY = 'weir.draft';
@@ -50,9 +49,6 @@ export function useDashboardDraft({ user, slug, spec: stored, version }: DraftOp
   });
   const [base, setBase] = useState({ spec: stored, version: found?.version ?? version });
   const dirty = !isSame(steps.now, base.spec);
-  // The grid moves charts up to close gaps when it renders. Do the same here, so that the saved layout is the
-  // one that the user sees.
-  const spec = useMemo(() => compacted(steps.now), [steps.now]);
 
   useEffect(() => {
     try {
@@ -65,7 +61,7 @@ export function useDashboardDraft({ user, slug, spec: stored, version }: DraftOp
   }, [dirty, key, steps.now, base.version]);
 
   return {
-    spec,
+    spec: steps.now,
     dirty,
     /** The version that a save expects to replace. */
     version: base.version,

@@ -1,7 +1,7 @@
 import type { ChartSpec, Dashboard, DashboardSpec, LayoutItem } from '../../api/types.ts';
 import { changesOf } from '../resources/changes.ts';
 import { metadataOf, nameFrom, uniqueName } from '../resources/names.ts';
-import { chartsOn, layoutOn } from './layout.ts';
+import { chartsOn } from './layout.ts';
 
 /** Replaces the layout of one tab and leaves the other tabs unchanged. */
 export function withLayout(spec: DashboardSpec, tab: string, items: LayoutItem[]): DashboardSpec {
@@ -10,45 +10,28 @@ export function withLayout(spec: DashboardSpec, tab: string, items: LayoutItem[]
   return { ...spec, layout: [...rest, ...items] };
 }
 
-/** Returns the default grid size of a new chart. */
-export const sizeOf = ({ type }: ChartSpec) =>
-  type === 'BigNumber' ? { w: 3, h: 5 } : type === 'Text' ? { w: 12, h: 6 } : { w: 6, h: 17 };
+/** Whether a chart of a tab has a stored position, so that the tab is not arranged automatically. */
+export const isArranged = (spec: DashboardSpec, tab: string) =>
+  chartsOn(spec, tab).some(({ name }) => spec.layout?.some((item) => item.chart === name));
 
-const overlaps = (a: LayoutItem, b: LayoutItem) =>
-  a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
-
-/** Returns the first free position in the last row of charts, or else a position below all charts. */
-function findPosition(items: LayoutItem[], chart: ChartSpec): LayoutItem {
-  const size = sizeOf(chart);
-  const bottom = Math.max(0, ...items.map((item) => item.y + item.h));
-  const lastRow = Math.max(0, ...items.map((item) => item.y));
-  for (let x = 0; x + size.w <= 12; x++) {
-    const item = { chart: chart.name, x, y: lastRow, ...size };
-    if (!items.some((other) => overlaps(item, other))) return item;
-  }
-  return { chart: chart.name, x: 0, y: bottom, ...size };
-}
-
-/** Adds a chart to a tab under a unique name. */
+/** Adds a chart to a tab under a unique name. It has no stored position until the user moves a chart there. */
 export function addChart(spec: DashboardSpec, given: ChartSpec, tab: string): DashboardSpec {
   const name = uniqueName(
     nameFrom(given.title ?? '', given.type === 'Text' ? 'text' : 'chart'),
     spec.charts.map((c) => c.name),
   );
   const chart = { ...given, name, ...(tab && { tab }) };
-  const items = layoutOn(spec, tab);
-  const next = { ...spec, charts: [...spec.charts, chart] };
-  return withLayout(next, tab, [...items, findPosition(items, chart)]);
+  const layout = spec.layout?.filter((item) => item.chart !== name);
+  return { ...spec, charts: [...spec.charts, chart], ...(layout && { layout }) };
 }
 
 /** Moves a chart to a free position on another tab. */
 export function moveToTab(spec: DashboardSpec, name: string, tab: string): DashboardSpec {
   const chart = spec.charts.find((item) => item.name === name);
   if (!chart) return spec;
-  const items = layoutOn(spec, tab);
-  const charts = spec.charts.map((item) => (item === chart ? { ...chart, tab } : item));
+  const charts = [...spec.charts.filter((item) => item !== chart), { ...chart, tab }];
   const layout = (spec.layout ?? []).filter((item) => item.chart !== name);
-  return withLayout({ ...spec, charts, layout }, tab, [...items, findPosition(items, chart)]);
+  return { ...spec, charts, layout };
 }
 
 export const changeChart = (spec: DashboardSpec, name: string, chart: ChartSpec): DashboardSpec => ({
