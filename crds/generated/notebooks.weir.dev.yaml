@@ -432,6 +432,289 @@ spec:
                           default: false
                           description: Whether to stack the series (Area, Bar, TimeSeries).
                           type: boolean
+                        structuredQuery:
+                          description: Groups, filters and aggregates all rows of
+                            that cell on the server. If omitted, the chart shows the
+                            cell's first 2,000 rows as they are.
+                          properties:
+                            dimensions:
+                              description: Columns to group by. They are the first
+                                columns of the result.
+                              items:
+                                properties:
+                                  binWidth:
+                                    description: Groups a number into bins of this
+                                      width, each named by its lower bound.
+                                    type: number
+                                  field:
+                                    description: Column of the table. In a model also
+                                      `JOIN.COLUMN` or a calculated column.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  grain:
+                                    description: Groups a date or timestamp by calendar
+                                      period or by position in a cycle.
+                                    enum:
+                                    - Day
+                                    - Hour
+                                    - HourOfDay
+                                    - Month
+                                    - MonthOfYear
+                                    - Quarter
+                                    - Week
+                                    - Weekday
+                                    - Year
+                                    type: string
+                                  name:
+                                    description: Name of the result column. Defaults
+                                      to the field.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  top:
+                                    description: Retains only the highest-ranking
+                                      values.
+                                    properties:
+                                      ascending:
+                                        description: Whether to retain the lowest
+                                          values instead of the highest. Defaults
+                                          to false.
+                                        type: boolean
+                                      by:
+                                        description: Name of the measure that ranks
+                                          the values. Defaults to the first measure.
+                                        maxLength: 255
+                                        minLength: 1
+                                        type: string
+                                      count:
+                                        description: Number of values to retain.
+                                        maximum: 1000.0
+                                        minimum: 1.0
+                                        type: integer
+                                      other:
+                                        description: Whether to combine the remaining
+                                          values into one `Other` group instead of
+                                          omitting them. Defaults to true.
+                                        type: boolean
+                                    required:
+                                    - count
+                                    type: object
+                                required:
+                                - field
+                                type: object
+                              maxItems: 20
+                              type: array
+                            filters:
+                              description: Conditions on the rows or on the groups.
+                              items:
+                                properties:
+                                  binWidth:
+                                    description: Compares the lower bound of the field's
+                                      bin instead of its value.
+                                    type: number
+                                  field:
+                                    description: Field whose rows are filtered. Mutually
+                                      exclusive with `measure`.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  grain:
+                                    description: Compares the period or cycle position
+                                      of the field instead of its value.
+                                    enum:
+                                    - Day
+                                    - Hour
+                                    - HourOfDay
+                                    - Month
+                                    - MonthOfYear
+                                    - Quarter
+                                    - Week
+                                    - Weekday
+                                    - Year
+                                    type: string
+                                  group:
+                                    description: Filters with the same group are combined
+                                      with OR. The groups and the other filters are
+                                      combined with AND.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                  max:
+                                    description: Inclusive upper bound or last day.
+                                    maxLength: 100
+                                    minLength: 1
+                                    type: string
+                                  measure:
+                                    description: Name of one of the query's measures,
+                                      whose groups are filtered.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  min:
+                                    description: Inclusive lower bound or first day.
+                                      A day can be relative, such as `today-6d` or
+                                      `month-1m`.
+                                    maxLength: 100
+                                    minLength: 1
+                                    type: string
+                                  operator:
+                                    description: Comparison. In and NotIn take `values`;
+                                      Range and DateRange take `min` and `max`; IsNull
+                                      and IsNotNull take nothing; the others take
+                                      one value. Text comparisons ignore case.
+                                    enum:
+                                    - Contains
+                                    - DateRange
+                                    - EndsWith
+                                    - GreaterThan
+                                    - In
+                                    - IsNotNull
+                                    - IsNull
+                                    - LessThan
+                                    - NotContains
+                                    - NotIn
+                                    - Range
+                                    - StartsWith
+                                    type: string
+                                  values:
+                                    description: Values as strings, which are cast
+                                      to the field's type.
+                                    items:
+                                      maxLength: 10000
+                                      type: string
+                                    maxItems: 1000
+                                    type: array
+                                  withNull:
+                                    description: For In and NotIn, whether NULL is
+                                      one of the values. Defaults to false.
+                                    type: boolean
+                                required:
+                                - operator
+                                type: object
+                              maxItems: 50
+                              type: array
+                            limit:
+                              description: Maximum number of result rows.
+                              maximum: 1000000.0
+                              minimum: 1.0
+                              type: integer
+                            measures:
+                              description: Values to compute for each group.
+                              items:
+                                properties:
+                                  aggregate:
+                                    description: Aggregate function. Mutually exclusive
+                                      with `measure`.
+                                    enum:
+                                    - Average
+                                    - Count
+                                    - CountDistinct
+                                    - Max
+                                    - Median
+                                    - Min
+                                    - P25
+                                    - P75
+                                    - P90
+                                    - Sum
+                                    type: string
+                                  calculation:
+                                    description: Shows the measure as a share of the
+                                      total, as a running total, or compared with
+                                      an earlier period.
+                                    enum:
+                                    - Change
+                                    - PercentChange
+                                    - PreviousPeriod
+                                    - RunningTotal
+                                    - Share
+                                    type: string
+                                  field:
+                                    description: Field to aggregate. Without it, Count
+                                      counts rows.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  measure:
+                                    description: Name of a measure of the model.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  name:
+                                    description: Name of the result column. Defaults
+                                      to `measure`, or to the aggregate and field,
+                                      as in `sum_amount`.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  periods:
+                                    description: For a comparison, the number of periods
+                                      to go back. Defaults to 1.
+                                    maximum: 1000.0
+                                    minimum: 1.0
+                                    type: integer
+                                  within:
+                                    description: For Share, the names of the dimensions
+                                      whose groups are each 100%. Defaults to the
+                                      whole result.
+                                    items:
+                                      maxLength: 255
+                                      minLength: 1
+                                      type: string
+                                    maxItems: 20
+                                    type: array
+                                type: object
+                              maxItems: 20
+                              type: array
+                            sort:
+                              description: Order of the result. Defaults to the dimensions,
+                                ascending.
+                              items:
+                                properties:
+                                  by:
+                                    description: Name of a dimension or measure.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  descending:
+                                    description: Whether the order is descending.
+                                      Defaults to false.
+                                    type: boolean
+                                  total:
+                                    description: Name of a measure. Sorts the dimension's
+                                      values by this measure over all other dimensions.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - by
+                                type: object
+                              maxItems: 20
+                              type: array
+                            totals:
+                              description: Adds subtotals and totals.
+                              properties:
+                                columns:
+                                  description: Names of the dimensions that form the
+                                    columns of a pivot table. All other dimensions
+                                    form its rows.
+                                  items:
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  maxItems: 20
+                                  type: array
+                                subtotals:
+                                  description: Whether to add a subtotal for each
+                                    level of nested dimensions. Defaults to true.
+                                  type: boolean
+                              type: object
+                            ungrouped:
+                              description: Whether to return one row for each row
+                                of the cell. The dimensions are then the columns;
+                                without dimensions, all columns are returned.
+                              type: boolean
+                          type: object
                         subtitle:
                           description: Secondary text shown next to the title.
                           maxLength: 200
@@ -646,6 +929,10 @@ spec:
                 required:
                 - cron
                 type: object
+              template:
+                description: Whether the web app offers the notebook as a template
+                  to the users who may view it.
+                type: boolean
               title:
                 description: Title of the notebook.
                 maxLength: 200

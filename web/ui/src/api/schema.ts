@@ -1201,6 +1201,52 @@ export interface NotebookSpec {
       limit?: number;
       query: string;
       stacked?: boolean;
+      structuredQuery?: {
+        dimensions?: {
+          binWidth?: number;
+          field: string;
+          grain?: "Day" | "Hour" | "HourOfDay" | "Month" | "MonthOfYear" | "Quarter" | "Week" | "Weekday" | "Year";
+          name?: string;
+          top?: {
+            ascending?: boolean;
+            by?: string;
+            count: number;
+            other?: boolean;
+          };
+        }[];
+        filters?: {
+          binWidth?: number;
+          field?: string;
+          grain?: "Day" | "Hour" | "HourOfDay" | "Month" | "MonthOfYear" | "Quarter" | "Week" | "Weekday" | "Year";
+          group?: string;
+          max?: string;
+          measure?: string;
+          min?: string;
+          operator: "Contains" | "DateRange" | "EndsWith" | "GreaterThan" | "In" | "IsNotNull" | "IsNull" | "LessThan" | "NotContains" | "NotIn" | "Range" | "StartsWith";
+          values?: string[];
+          withNull?: boolean;
+        }[];
+        limit?: number;
+        measures?: {
+          aggregate?: "Average" | "Count" | "CountDistinct" | "Max" | "Median" | "Min" | "P25" | "P75" | "P90" | "Sum";
+          calculation?: "Change" | "PercentChange" | "PreviousPeriod" | "RunningTotal" | "Share";
+          field?: string;
+          measure?: string;
+          name?: string;
+          periods?: number;
+          within?: string[];
+        }[];
+        sort?: {
+          by: string;
+          descending?: boolean;
+          total?: string;
+        }[];
+        totals?: {
+          columns?: string[];
+          subtotals?: boolean;
+        };
+        ungrouped?: boolean;
+      };
       subtitle?: string;
       threshold?: number;
       title?: string;
@@ -1233,6 +1279,7 @@ export interface NotebookSpec {
     cron: string;
     timeZone?: string;
   };
+  template?: boolean;
   title: string;
   visibility?: "Everyone" | "Private";
   warehouseRef: {

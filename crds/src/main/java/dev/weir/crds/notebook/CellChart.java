@@ -31,6 +31,10 @@ public record CellChart(
         @Size(min = 1, max = Patterns.ELEMENT_NAME_MAX)
         @JsonPropertyDescription("Name of the earlier Query cell that provides the chart's data.")
         String query,
+    @JsonPropertyDescription(
+            "Groups, filters and aggregates all rows of that cell on the server. If omitted, the"
+                + " chart shows the cell's first 2,000 rows as they are.")
+        @Nullable CellQuery structuredQuery,
     @Size(max = Patterns.TITLE_MAX) @JsonPropertyDescription("Optional title of the chart.")
         @Nullable String title,
     @Size(max = Patterns.TITLE_MAX)
@@ -78,9 +82,9 @@ public record CellChart(
         title,
         subtitle,
         type,
-        query,
+        structuredQuery == null ? query : null,
         null,
-        null,
+        structuredQuery == null ? null : structuredQuery.on(query),
         encoding,
         columns,
         format,

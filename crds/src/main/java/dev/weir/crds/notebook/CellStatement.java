@@ -109,6 +109,16 @@ public record CellStatement(
         known.computeIfAbsent(name, unused -> isTable(describer, caller, namespace, name));
   }
 
+  /**
+   * Returns a statement in which {@code name} is a table with the rows of {@code query}. Because
+   * {@code query} becomes a subquery, the statement is invalid if it would modify data.
+   */
+  public static String withTable(String statement, String name, String query) {
+    return StatementText.withTables(
+        statement,
+        SqlText.name(name) + " AS (SELECT * FROM (" + StatementText.inOneLine(query) + "))");
+  }
+
   /** Returns the request that runs this statement for a notebook. */
   public QueryRequest request(Caller caller, NotebookSpec spec, Origin origin) {
     return QueryRequest.of(caller, sql, origin)

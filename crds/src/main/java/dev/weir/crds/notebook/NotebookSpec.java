@@ -64,7 +64,10 @@ public record NotebookSpec(
     @Required
         @Size(min = 1, max = CELLS_MAX)
         @JsonPropertyDescription("Cells of the notebook, from top to bottom.")
-        List<Cell> cells) {
+        List<Cell> cells,
+    @JsonPropertyDescription(
+            "Whether the web app offers the notebook as a template to the users who may view it.")
+        @Nullable Boolean template) {
 
   /**
    * Maximum number of cells. Up to this size, loading, indexing and saving a notebook are fast

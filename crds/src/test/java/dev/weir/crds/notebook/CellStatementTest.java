@@ -47,7 +47,8 @@ class CellStatementTest {
             null,
             null,
             null,
-            cells);
+            cells,
+            null);
     return CellStatement.of(spec, cells.getLast(), "flights"::equals);
   }
 

@@ -223,7 +223,8 @@ public final class NotebookChartSource implements ChartSource {
         spec.after(),
         spec.visibility(),
         spec.grants(),
-        spec.cells());
+        spec.cells(),
+        spec.template());
   }
 
   /** As in the notebook's URL, an empty string unsets a parameter that is not a text. */
