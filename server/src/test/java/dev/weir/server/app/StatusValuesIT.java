@@ -200,6 +200,14 @@ class StatusValuesIT {
                 .path("warnings"))
         .map(JsonNode::asText)
         .containsExactly("This change breaks the model 'Twice'.");
+    access.admin.succeed(access.named("ALTER TABLE # DROP COLUMN twice"));
+    assertThat(
+            access
+                .admin
+                .succeed(access.named("ALTER TABLE # ADD COLUMN extra INT, ADD COLUMN twice INT"))
+                .path("warnings"))
+        .map(JsonNode::asText)
+        .containsExactly("This change breaks the model 'Twice'.");
     assertThat(apply("Table", "#", "tableName: #_d, " + table.formatted("m")))
         .hasSize(3)
         .contains(total, sent)

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.operator.runtime.Eventually;
 import java.nio.file.Path;
 
-/** The acceptance step that breaks a Dashboard by renaming its column, and then repairs it. */
+/** The acceptance step that breaks a Dashboard by changing its table, and then repairs it. */
 final class BrokenContent {
   private BrokenContent() {}
 
@@ -22,6 +22,14 @@ final class BrokenContent {
         .map(JsonNode::asText)
         .containsExactly("This change breaks the dashboard 'Shelves'.");
     Eventually.holds(() -> assertThat(status(target)).contains("QueryInvalid", "width"));
+    admin.sql("ALTER TABLE shelves RENAME COLUMN depth TO width");
+
+    String replace = admin.submit("CREATE OR REPLACE TABLE shelves AS SELECT 1 AS depth");
+    admin.rows(replace);
+
+    assertThat(admin.call("GET", "/api/v1/queries/" + replace, null).path("warnings"))
+        .map(JsonNode::asText)
+        .containsExactly("This change breaks the dashboard 'Shelves'.");
     admin.sql("ALTER TABLE shelves RENAME COLUMN depth TO width");
   }
 

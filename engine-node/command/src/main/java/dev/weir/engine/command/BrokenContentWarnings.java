@@ -39,31 +39,39 @@ record BrokenContentWarnings(
    * @return supplies the warnings once the statement has succeeded
    */
   Supplier<List<String>> prepare(WarehouseCommand command, QueryContext context) {
-    // The new columns of a replacement are known only after its query has run.
-    Optional<Definition> replaced =
-        attempt(() -> findReplaced(command, context).flatMap(name -> load(name, context)));
-    if (replaced.isPresent()) {
-      return () -> list(() -> compare(replaced.get(), context), context);
+    try {
+      // The new columns of a replacement are known only after its query has run.
+      Optional<Definition> replaced =
+          findReplaced(command, context).flatMap(name -> load(name, context));
+      if (replaced.isPresent()) {
+        return () -> listAfterChange(replaced.get(), context);
+      }
+      List<String> warnings = list(findRemoval(command, context), context);
+      return () -> warnings;
+    } catch (RuntimeException e) {
+      return () -> undetermined(e);
     }
-    List<String> warnings = list(() -> findRemoval(command, context), context);
-    return () -> warnings;
   }
 
-  private List<String> list(Supplier<Optional<Removal>> change, QueryContext context) {
-    return attempt(change)
+  private List<String> listAfterChange(Definition before, QueryContext context) {
+    try {
+      return list(compare(before, context), context);
+    } catch (RuntimeException e) {
+      return undetermined(e);
+    }
+  }
+
+  private List<String> list(Optional<Removal> change, QueryContext context) {
+    return change
         .filter(removal -> !removal.relations().isEmpty())
         .map(removal -> content.list(context.caller(), removal))
         .orElse(List.of());
   }
 
-  private static <T> Optional<T> attempt(Supplier<Optional<T>> lookup) {
-    try {
-      return lookup.get();
-    } catch (RuntimeException e) {
-      // The statement reports the failure if it recurs there, and may have committed already.
-      LOG.debug("cannot resolve the relations that a statement changes", e);
-      return Optional.empty();
-    }
+  /** The statement has succeeded, so a failed lookup must not fail it. */
+  private static List<String> undetermined(RuntimeException failure) {
+    LOG.warn("cannot resolve the relations that a statement changes", failure);
+    return List.of(RemovalWarnings.UNDETERMINED);
   }
 
   private static Optional<TableIdentifier> findReplaced(
@@ -73,6 +81,13 @@ record BrokenContentWarnings(
     }
     if (command instanceof ColumnCommand.AddColumn add) {
       return Optional.of(add.table());
+    }
+    if (command instanceof ColumnCommand.AlterColumns alter
+        && alter.changes().stream().anyMatch(ColumnCommand.AddColumn.class::isInstance)) {
+      return Optional.of(alter.table());
+    }
+    if (command instanceof TableCommand.AlterIfExists alter) {
+      return findReplaced(alter.change(), context);
     }
     return command.descriptor().target() instanceof Target.Table table
             && table.change() == Target.Change.REPLACE
@@ -130,14 +145,11 @@ record BrokenContentWarnings(
     };
   }
 
-  /** Omits a column that the statement adds again. */
   private static Map<String, String> droppedColumns(ColumnCommand.AlterColumns alter) {
     Map<String, String> dropped = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     for (TableCommand change : alter.changes()) {
       if (change instanceof ColumnCommand.DropColumn drop) {
         dropped.put(drop.column(), Removal.DROPPED);
-      } else if (change instanceof ColumnCommand.AddColumn add) {
-        dropped.remove(add.column().name());
       }
     }
     return dropped;

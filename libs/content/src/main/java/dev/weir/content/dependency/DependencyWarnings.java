@@ -1,5 +1,6 @@
 package dev.weir.content.dependency;
 
+import dev.weir.contracts.query.RemovalWarnings;
 import dev.weir.database.content.ContentSummary;
 import java.time.Duration;
 import java.util.List;
@@ -49,6 +50,6 @@ public final class DependencyWarnings {
       Thread.currentThread().interrupt();
     }
     return List.of(
-        "Weir could not determine whether this change breaks models, dashboards, notebooks or reports.");
+        RemovalWarnings.UNDETERMINED);
   }
 }
