@@ -49,7 +49,6 @@ public final class DependencyWarnings {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return List.of(
-        RemovalWarnings.UNDETERMINED);
+    return List.of(RemovalWarnings.UNDETERMINED);
   }
 }

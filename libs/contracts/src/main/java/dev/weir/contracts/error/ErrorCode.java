@@ -67,6 +67,8 @@ public enum ErrorCode {
   QUEUE_FULL(503),
   /** Too many streamed rows wait to be applied. Nothing was added; retry later. */
   BACKLOG_FULL(429),
+  /** Too many requests of this kind were made in a short time. */
+  RATE_LIMITED(429),
   /** A batch's offset is below its channel's and was not accepted before. Nothing was added. */
   OFFSET_OUT_OF_ORDER(409),
   /** The deadline passed while the query was queued or running. */

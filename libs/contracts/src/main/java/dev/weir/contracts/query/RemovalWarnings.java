@@ -6,7 +6,8 @@ import java.util.List;
 @FunctionalInterface
 public interface RemovalWarnings {
   /** The warning that replaces the others if the prediction fails. */
-  String UNDETERMINED = "Weir could not determine whether this change breaks models, dashboards, notebooks or reports.";
+  String UNDETERMINED =
+      "Weir could not determine whether this change breaks models, dashboards, notebooks or reports.";
 
   /**
    * Returns warnings that name the content that the caller may see. Never fails, and never waits
