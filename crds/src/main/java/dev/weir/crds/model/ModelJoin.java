@@ -8,6 +8,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A many-to-one join. Rows without a match are retained. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -26,7 +27,10 @@ public record ModelJoin(
         @Size(min = 1, max = 10)
         @JsonPropertyDescription(
             "Join conditions. Together, the columns must be unique in the joined table.")
-        List<JoinKey> keys) {
+        List<JoinKey> keys,
+    @Size(max = Patterns.TITLE_MAX)
+        @JsonPropertyDescription("Label of the join. Derived from the name if omitted.")
+        @Nullable String title) {
 
   public ModelJoin {
     keys = SpecDefaults.copyOf(keys);

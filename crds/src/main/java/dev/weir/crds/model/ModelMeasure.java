@@ -31,7 +31,7 @@ public record ModelMeasure(
         @JsonPropertyDescription("Name of the measure.")
         String name,
     @Size(max = Patterns.TITLE_MAX)
-        @JsonPropertyDescription("Label of the measure in the chart builder. Defaults to the name.")
+        @JsonPropertyDescription("Label of the measure. Derived from the name if omitted.")
         @Nullable String title,
     @Size(max = 2000) @JsonPropertyDescription("Description of the measure.")
         @Nullable String description,
@@ -48,7 +48,10 @@ public record ModelMeasure(
     @Size(min = 1, max = 10000)
         @JsonPropertyDescription(
             "One SQL expression over earlier measures, such as `revenue - cost`.")
-        @Nullable String expression) {
+        @Nullable String expression,
+    @JsonPropertyDescription(
+            "Whether the chart builder omits the measure. Queries can still use it. Defaults to false.")
+        @Nullable Boolean hidden) {
 
   public ModelMeasure {
     filters = SpecDefaults.copyOf(filters);

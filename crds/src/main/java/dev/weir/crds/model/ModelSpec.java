@@ -37,6 +37,9 @@ public record ModelSpec(
     @Size(max = 20) @JsonPropertyDescription("Many-to-one joins.") List<ModelJoin> joins,
     @Size(max = 100) @JsonPropertyDescription("Calculated columns.") List<CalculatedColumn> columns,
     @Size(max = 100) @JsonPropertyDescription("Named measures.") List<ModelMeasure> measures,
+    @Size(max = 1000)
+        @JsonPropertyDescription("Labels, descriptions, formats and visibility of fields.")
+        List<ModelField> fields,
     @JsonPropertyDescription(Visibility.DESCRIPTION) @Nullable Visibility visibility,
     @Size(max = ContentGrant.GRANTS_MAX)
         @JsonPropertyDescription(
@@ -49,6 +52,7 @@ public record ModelSpec(
     joins = SpecDefaults.copyOf(joins);
     columns = SpecDefaults.copyOf(columns);
     measures = SpecDefaults.copyOf(measures);
+    fields = SpecDefaults.copyOf(fields);
     grants = SpecDefaults.copyOf(grants);
   }
 }

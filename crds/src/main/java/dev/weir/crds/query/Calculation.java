@@ -13,10 +13,17 @@ public enum Calculation {
   @JsonProperty("Change")
   CHANGE,
   @JsonProperty("PercentChange")
-  PERCENT_CHANGE;
+  PERCENT_CHANGE,
+  @JsonProperty("MovingAverage")
+  MOVING_AVERAGE;
 
-  /** Returns whether the calculation reads an earlier period. */
+  /** Returns whether the calculation compares with an earlier period or date range. */
   public boolean comparesPeriods() {
-    return this != SHARE && this != RUNNING_TOTAL;
+    return this == PREVIOUS_PERIOD || this == CHANGE || this == PERCENT_CHANGE;
+  }
+
+  /** Returns whether the calculation reads rows that precede the query's date filter. */
+  public boolean looksBack() {
+    return comparesPeriods() || this == MOVING_AVERAGE;
   }
 }

@@ -29,8 +29,9 @@ public record QueryMeasure(
                 + " field, as in `sum_amount`.")
         @Nullable String name,
     @JsonPropertyDescription(
-            "Shows the measure as a share of the total, as a running total, or compared with"
-                + " an earlier period.")
+            "Shows the measure as a share of the total, as a running total, as a moving average,"
+                + " or compared with an earlier period. Without a dimension by period, a comparison"
+                + " reads the range before the query's date range.")
         @Nullable Calculation calculation,
     @Size(max = 20)
         @JsonPropertyDescription(
@@ -40,7 +41,8 @@ public record QueryMeasure(
     @Min(1)
         @Max(1000)
         @JsonPropertyDescription(
-            "For a comparison, the number of periods to go back. Defaults to 1.")
+            "For a comparison, the number of periods or ranges to go back; defaults to 1. For"
+                + " MovingAverage, the number of periods to average; defaults to 3.")
         @Nullable Integer periods) {
 
   public QueryMeasure {

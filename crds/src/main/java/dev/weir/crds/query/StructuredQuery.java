@@ -32,7 +32,9 @@ public record StructuredQuery(
         List<QueryDimension> dimensions,
     @Size(max = 20) @JsonPropertyDescription("Values to compute for each group.")
         List<QueryMeasure> measures,
-    @Size(max = 50) @JsonPropertyDescription("Conditions that must all hold.")
+    @Size(max = 50)
+        @JsonPropertyDescription(
+            "Conditions that must all hold. Of those with the same `group`, one must hold.")
         List<QueryFilter> filters,
     @Size(max = 20)
         @JsonPropertyDescription("Order of the result. Defaults to the dimensions, ascending.")

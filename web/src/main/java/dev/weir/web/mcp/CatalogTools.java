@@ -112,7 +112,7 @@ final class CatalogTools {
     SourceFields fields =
         model.problems().isEmpty()
             ? models.listFields(call.caller(), model.slug())
-            : new SourceFields(List.of(), List.of());
+            : new SourceFields(List.of(), List.of(), null);
     return ToolResult.of(
         new Model(
             model.slug(),

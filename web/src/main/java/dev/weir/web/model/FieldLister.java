@@ -52,7 +52,10 @@ public final class FieldLister {
                         type,
                         column.description(),
                         QueryCompiler.fansOut(source, column.name()),
-                        true));
+                        true,
+                        null,
+                        null,
+                        null));
               }));
     }
     for (ModelJoin join : source.joins()) {
@@ -62,8 +65,12 @@ public final class FieldLister {
     return new SourceFields(
         fields,
         source.measures().stream()
-            .map(one -> new SourceMeasure(one.name(), one.title(), one.description(), one.format()))
-            .toList());
+            .map(
+                one ->
+                    new SourceMeasure(
+                        one.name(), one.title(), one.description(), one.format(), one.hidden()))
+            .toList(),
+        null);
   }
 
   private List<SourceField> columns(
@@ -81,7 +88,10 @@ public final class FieldLister {
                     column.type(),
                     docs.get(column.name()),
                     !prefix.isEmpty(),
-                    false))
+                    false,
+                    null,
+                    null,
+                    null))
         .toList();
   }
 

@@ -256,6 +256,7 @@ class QueryCompilerDifferentialTest {
             : null;
     List<Calculation> calculations =
         Arrays.stream(Calculation.values())
+            .filter(one -> one != Calculation.MOVING_AVERAGE)
             .filter(one -> !one.comparesPeriods() || names.contains("ordered"))
             .filter(one -> one != Calculation.RUNNING_TOTAL || (totals == null && !names.isEmpty()))
             .toList();

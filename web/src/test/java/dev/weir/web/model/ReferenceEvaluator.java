@@ -176,7 +176,7 @@ final class ReferenceEvaluator {
               aggregate(
                   measure,
                   filtered(0).stream().filter(row -> isWithin(measure, row, cell)).toList()));
-      case RUNNING_TOTAL ->
+      case RUNNING_TOTAL, MOVING_AVERAGE ->
           aggregate(
               measure,
               cells.keySet().stream()

@@ -6,16 +6,31 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The SQL of a structured query. The result has the dimensions, then the measures, and then {@link
- * #GROUPING} if the query has totals or an "Other" group.
+ * The SQL of a structured query. The result has the dimensions, then the measures, then {@link
+ * #GROUPING} if the query has totals or an "Other" group, and then {@link #INCOMPLETE} if it was
+ * requested and the query groups by period.
  *
  * @param formats default display formats by result column
+ * @param titles the titles that the model declares for the fields, joins and measures that the
+ *     query names, by those names
+ * @param notices caveats to show with the result
  * @param joins the joins of the model that the statement uses
  */
-public record CompiledQuery(String sql, Map<String, ValueFormat> formats, List<ModelJoin> joins) {
+public record CompiledQuery(
+    String sql,
+    Map<String, ValueFormat> formats,
+    Map<String, String> titles,
+    List<String> notices,
+    List<ModelJoin> joins) {
   /**
    * The result column with one character for each dimension: {@code v} for a value, which may be
    * NULL, {@code o} for "Other" and {@code t} for a total.
    */
   public static final String GROUPING = "_grouping";
+
+  /**
+   * The result column that marks the rows of an incomplete period with the last day that the period
+   * covers, as an ISO date string. It is NULL in other rows.
+   */
+  public static final String INCOMPLETE = "_incomplete";
 }

@@ -13,8 +13,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param values the mark's cells by dimension name, as they are in the result
  * @param other the dimensions in which the mark is the "Other" group
+ * @param measure the result column of the mark's measure, whose own filters restrict a drill to
+ *     rows; null for all measures of the chart
  */
-public record Mark(@Nullable Map<String, @Nullable Object> values, @Nullable List<String> other) {
+public record Mark(
+    @Nullable Map<String, @Nullable Object> values,
+    @Nullable List<String> other,
+    @Nullable String measure) {
+  /** Creates a mark of all measures. */
+  public Mark(@Nullable Map<String, @Nullable Object> values, @Nullable List<String> other) {
+    this(values, other, null);
+  }
+
   /** Describes the mark for a reader, as in {@code state: Texas, year: Other}. */
   public String describe() {
     Stream<String> cells =

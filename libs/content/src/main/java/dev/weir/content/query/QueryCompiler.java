@@ -33,7 +33,25 @@ public final class QueryCompiler {
    */
   public static CompiledQuery compile(
       StructuredQuery query, QuerySource source, QueryCalendar calendar) {
-    return compile(query, source, new SourceSql(source, calendar), false);
+    return compile(query, source, calendar, ResultOptions.PLAIN);
+  }
+
+  /** Like {@link #compile}, for a result in another form. */
+  public static CompiledQuery compile(
+      StructuredQuery query, QuerySource source, QueryCalendar calendar, ResultOptions options) {
+    return compile(query, source, new SourceSql(source, calendar), options.labels());
+  }
+
+  /**
+   * Returns whether the statement reads rows that the query's filters exclude: earlier periods, or
+   * the dates that show where the data ends. A filter that is applied to the table itself would
+   * remove those rows, so it must become a filter of the query.
+   */
+  public static boolean readsBeyondFilters(StructuredQuery query) {
+    return !query.listsRows()
+        && (QueryRules.findTimeAxis(query).isPresent()
+            || query.measures().stream()
+                .anyMatch(one -> one.calculation() != null && one.calculation().looksBack()));
   }
 
   /** Like {@link #compile}, but writes "Other" and "Total" into the cells of those rows. */
@@ -53,6 +71,8 @@ public final class QueryCompiler {
     return new CompiledQuery(
         sql + (query.limit() == null ? "" : "\nLIMIT " + query.limit()),
         formats(query, source),
+        Map.of(),
+        List.of(),
         fields.usedJoins());
   }
 
@@ -76,6 +96,11 @@ public final class QueryCompiler {
    */
   public static boolean fansOut(QuerySource source, String field) {
     return new SourceSql(source, QueryCalendar.iso(LocalDate.EPOCH)).field(field).fansOut();
+  }
+
+  /** Lists caveats about a valid model's measures and calculated columns, one sentence each. */
+  public static List<String> listWarnings(QuerySource source) {
+    return List.of();
   }
 
   private static boolean needsSeveralPasses(StructuredQuery query) {

@@ -3,7 +3,10 @@ package dev.weir.content.query;
 import dev.weir.crds.query.FilterOperator;
 import dev.weir.crds.query.QueryDimension;
 import dev.weir.crds.query.QueryFilter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +61,31 @@ public final class QueryFilters {
         filter.withNull(),
         filter.min(),
         filter.max(),
-        null);
+        filter.group());
+  }
+
+  /** Returns the same condition in another OR group, or in none. */
+  public static QueryFilter inGroup(QueryFilter filter, @Nullable String group) {
+    return new QueryFilter(
+        filter.field(),
+        filter.measure(),
+        filter.grain(),
+        filter.binWidth(),
+        filter.operator(),
+        filter.values(),
+        filter.withNull(),
+        filter.min(),
+        filter.max(),
+        group);
+  }
+
+  /** Splits filters into clauses that must all hold. A clause holds if any of its filters does. */
+  public static List<List<QueryFilter>> clauses(List<QueryFilter> filters) {
+    Map<Object, List<QueryFilter>> clauses = new LinkedHashMap<>();
+    for (QueryFilter filter : filters) {
+      Object key = filter.group() == null ? clauses.size() : filter.group();
+      clauses.computeIfAbsent(key, unused -> new ArrayList<>()).add(filter);
+    }
+    return List.copyOf(clauses.values());
   }
 }

@@ -132,6 +132,7 @@ final class QueryRules {
   private static void checkMeasure(StructuredQuery query, QueryMeasure measure) {
     String subject = "The measure '" + measure.columnName() + "' ";
     Calculation calculation = measure.calculation();
+    require(calculation != Calculation.MOVING_AVERAGE, subject + "is not supported.", null);
     boolean compares = calculation != null && calculation.comparesPeriods();
     require(
         measure.measure() == null

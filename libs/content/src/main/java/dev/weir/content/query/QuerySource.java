@@ -4,6 +4,7 @@ import dev.weir.content.ResourceDocument;
 import dev.weir.crds.model.CalculatedColumn;
 import dev.weir.crds.model.JoinStatus;
 import dev.weir.crds.model.Model;
+import dev.weir.crds.model.ModelField;
 import dev.weir.crds.model.ModelJoin;
 import dev.weir.crds.model.ModelMeasure;
 import dev.weir.crds.model.ModelSpec;
@@ -33,6 +34,7 @@ public record QuerySource(
     List<ModelJoin> joins,
     List<CalculatedColumn> columns,
     List<ModelMeasure> measures,
+    List<ModelField> fields,
     List<JoinStatus> joinTables) {
 
   /** A column of a table or view. */
@@ -41,7 +43,7 @@ public record QuerySource(
   /** Returns the source of a query on one table. */
   public static QuerySource ofTable(TableName table) {
     return new QuerySource(
-        null, table, table.namespace(), List.of(), List.of(), List.of(), List.of());
+        null, table, table.namespace(), List.of(), List.of(), List.of(), List.of(), List.of());
   }
 
   /** Returns the source that a model defines. */
@@ -53,6 +55,7 @@ public record QuerySource(
         spec.joins(),
         spec.columns(),
         spec.measures(),
+        spec.fields(),
         joinTables);
   }
 
@@ -72,6 +75,11 @@ public record QuerySource(
   /** Returns whether both are the same model or the same table. */
   public boolean isSame(QuerySource other) {
     return Objects.equals(model, other.model) && table.matches(other.table);
+  }
+
+  /** Returns the presentation that the model declares for a field. */
+  public Optional<ModelField> findField(String name) {
+    return fields.stream().filter(field -> field.name().equalsIgnoreCase(name)).findFirst();
   }
 
   /** Returns the table column that a field names; empty for a calculated column. */

@@ -106,7 +106,7 @@ final class ResultSql {
             + join(groups.aggregate(within, item(terms.measure(index)), 0, false), within)
             + ", 0)";
       }
-      case RUNNING_TOTAL -> runningTotal(index);
+      case RUNNING_TOTAL, MOVING_AVERAGE -> runningTotal(index);
       case PREVIOUS_PERIOD -> previous(index);
       case CHANGE -> value + " - " + previous(index);
       case PERCENT_CHANGE ->

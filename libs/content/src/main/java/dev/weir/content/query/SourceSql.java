@@ -179,6 +179,7 @@ final class SourceSql {
             .map(source.columns()::get)
             .toList(),
         usedMeasures.stream().map(source.measures()::get).toList(),
+        source.fields(),
         source.joinTables());
   }
 

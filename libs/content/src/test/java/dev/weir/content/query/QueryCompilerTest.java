@@ -29,7 +29,7 @@ class QueryCompilerTest {
 
   private static QuerySource model(String expression) {
     ModelJoin join =
-        new ModelJoin("customer", "customers", List.of(new JoinKey("customer_id", "id")));
+        new ModelJoin("customer", "customers", List.of(new JoinKey("customer_id", "id")), null);
     List<CalculatedColumn> columns =
         List.of(
             new CalculatedColumn("year", "year(ordered)", null),
@@ -40,6 +40,7 @@ class QueryCompilerTest {
         "default",
         List.of(join),
         columns,
+        List.of(),
         List.of(),
         List.of());
   }

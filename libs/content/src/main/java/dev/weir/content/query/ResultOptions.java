@@ -1,0 +1,31 @@
+package dev.weir.content.query;
+
+import dev.weir.crds.chart.ChartType;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The form of a structured query's result. No option changes the value of a measure.
+ *
+ * @param labels whether the cells of "Other" and of totals contain a label instead of NULL
+ * @param markIncomplete whether a query by period returns {@link CompiledQuery#INCOMPLETE}
+ * @param fillPeriods whether the result is drawn on a time axis, which needs rows for empty periods
+ */
+public record ResultOptions(boolean labels, boolean markIncomplete, boolean fillPeriods) {
+  /** The result for API clients, and of the SQL that users see. */
+  public static final ResultOptions PLAIN = new ResultOptions(false, false, false);
+
+  public static final ResultOptions FILE = new ResultOptions(true, false, false);
+
+  private static final Set<ChartType> WITH_AXIS =
+      Set.of(ChartType.TIME_SERIES, ChartType.LINE, ChartType.AREA, ChartType.BAR);
+
+  /**
+   * Returns the options for a result that Weir draws.
+   *
+   * @param type null if unknown
+   */
+  public static ResultOptions forDisplay(@Nullable ChartType type) {
+    return new ResultOptions(false, true, type != null && WITH_AXIS.contains(type));
+  }
+}
