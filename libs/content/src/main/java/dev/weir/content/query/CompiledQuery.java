@@ -14,6 +14,8 @@ import java.util.Map;
  * @param titles the titles that the model declares for the fields, joins and measures that the
  *     query names, by those names
  * @param notices caveats to show with the result
+ * @param additive the result columns that are plain sums or counts, so that the value under a
+ *     filter is a part of the value without it
  * @param joins the joins of the model that the statement uses
  */
 public record CompiledQuery(
@@ -21,6 +23,7 @@ public record CompiledQuery(
     Map<String, ValueFormat> formats,
     Map<String, String> titles,
     List<String> notices,
+    List<String> additive,
     List<ModelJoin> joins) {
   /**
    * The result column with one character for each dimension: {@code v} for a value, which may be

@@ -3,6 +3,7 @@ package dev.weir.content.query;
 import dev.weir.crds.chart.FormatKind;
 import dev.weir.crds.chart.ValueFormat;
 import dev.weir.crds.model.CalculatedColumn;
+import dev.weir.crds.query.Aggregate;
 import dev.weir.crds.query.Calculation;
 import dev.weir.crds.query.QueryFilter;
 import dev.weir.crds.query.QueryMeasure;
@@ -73,6 +74,7 @@ public final class QueryCompiler {
         formats(query, source),
         Map.of(),
         List.of(),
+        additive(query, source),
         fields.usedJoins());
   }
 
@@ -101,6 +103,21 @@ public final class QueryCompiler {
   /** Lists caveats about a valid model's measures and calculated columns, one sentence each. */
   public static List<String> listWarnings(QuerySource source) {
     return List.of();
+  }
+
+  private static List<String> additive(StructuredQuery query, QuerySource source) {
+    return query.measures().stream()
+        .filter(
+            measure -> {
+              Aggregate aggregate =
+                  measure.measure() == null
+                      ? measure.aggregate()
+                      : source.measures().get(source.indexOfMeasure(measure.measure())).aggregate();
+              return measure.calculation() == null
+                  && (aggregate == Aggregate.SUM || aggregate == Aggregate.COUNT);
+            })
+        .map(QueryMeasure::columnName)
+        .toList();
   }
 
   private static boolean needsSeveralPasses(StructuredQuery query) {
