@@ -483,7 +483,7 @@ export interface DashboardSpec {
       limit?: number;
       measures?: {
         aggregate?: "Average" | "Count" | "CountDistinct" | "Max" | "Median" | "Min" | "P25" | "P75" | "P90" | "Sum";
-        calculation?: "Change" | "PercentChange" | "PreviousPeriod" | "RunningTotal" | "Share";
+        calculation?: "Change" | "MovingAverage" | "PercentChange" | "PreviousPeriod" | "RunningTotal" | "Share";
         field?: string;
         measure?: string;
         name?: string;
@@ -904,6 +904,7 @@ export interface LineageStep {
 export interface Mark {
   values?: Record<string, unknown> | null;
   other?: string[] | null;
+  measure?: string | null;
 }
 
 export interface MarkColumn {
@@ -974,6 +975,18 @@ export interface ModelSpec {
     name: string;
   }[];
   description?: string;
+  fields?: {
+    description?: string;
+    format?: {
+      compact?: boolean;
+      decimals?: number;
+      kind?: "Bytes" | "Date" | "Duration" | "Identifier" | "Money" | "Number" | "Percent";
+      unit?: string;
+    };
+    hidden?: boolean;
+    name: string;
+    title?: string;
+  }[];
   grants?: {
     privileges: ("Select" | "Update")[];
     role?: string;
@@ -986,6 +999,7 @@ export interface ModelSpec {
     }[];
     name: string;
     table: string;
+    title?: string;
   }[];
   measures?: {
     aggregate?: "Average" | "Count" | "CountDistinct" | "Max" | "Median" | "Min" | "P25" | "P75" | "P90" | "Sum";
@@ -1010,6 +1024,7 @@ export interface ModelSpec {
       kind?: "Bytes" | "Date" | "Duration" | "Identifier" | "Money" | "Number" | "Percent";
       unit?: string;
     };
+    hidden?: boolean;
     name: string;
     ratio?: {
       denominator: string;
@@ -1745,11 +1760,15 @@ export interface SourceField {
   description?: string | null;
   joined: boolean;
   calculated: boolean;
+  title?: string | null;
+  format?: ValueFormat | null;
+  hidden?: boolean | null;
 }
 
 export interface SourceFields {
   fields: SourceField[];
   measures: SourceMeasure[];
+  titles?: Record<string, string> | null;
 }
 
 export interface SourceMeasure {
@@ -1757,6 +1776,7 @@ export interface SourceMeasure {
   title?: string | null;
   description?: string | null;
   format?: ValueFormat | null;
+  hidden?: boolean | null;
 }
 
 export interface StandaloneStatement {
@@ -1824,7 +1844,7 @@ export interface StructuredQuery {
   limit?: number;
   measures?: {
     aggregate?: "Average" | "Count" | "CountDistinct" | "Max" | "Median" | "Min" | "P25" | "P75" | "P90" | "Sum";
-    calculation?: "Change" | "PercentChange" | "PreviousPeriod" | "RunningTotal" | "Share";
+    calculation?: "Change" | "MovingAverage" | "PercentChange" | "PreviousPeriod" | "RunningTotal" | "Share";
     field?: string;
     measure?: string;
     name?: string;

@@ -31,6 +31,7 @@ export const isPeriod = (dimension: QueryDimension) => dimension.grain !== undef
 export const CALCULATIONS: Record<Calculation, string> = {
   Share: 'Share of total',
   RunningTotal: 'Running total',
+  MovingAverage: 'Moving average',
   PreviousPeriod: 'Previous period',
   Change: 'Change from previous period',
   PercentChange: '% change from previous period',
@@ -93,6 +94,7 @@ const SUBJECTS: Record<Aggregate, string> = {
 const PREFIXES: Record<Calculation, string> = {
   Share: 'share of',
   RunningTotal: 'running total of',
+  MovingAverage: 'moving average of',
   PreviousPeriod: 'previous',
   Change: 'change of',
   PercentChange: '% change of',

@@ -14,6 +14,7 @@ const AGGREGATE_NAMES: Partial<Record<Aggregate, string>> = { CountDistinct: 'di
 const CALCULATION_NAMES: Record<Calculation, string> = {
   Share: 'share',
   RunningTotal: 'running',
+  MovingAverage: 'moving_average',
   PreviousPeriod: 'previous',
   Change: 'change',
   PercentChange: 'percent_change',
