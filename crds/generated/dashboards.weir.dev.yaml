@@ -55,6 +55,34 @@ spec:
         properties:
           spec:
             properties:
+              calendar:
+                description: Calendar of the dashboard. Each field defaults to the
+                  warehouse's calendar.
+                properties:
+                  fiscalYearStartMonth:
+                    description: First month of the fiscal year, from 1 (January)
+                      to 12. Years and quarters follow it.
+                    maximum: 12.0
+                    minimum: 1.0
+                    type: integer
+                  timeZone:
+                    description: IANA time zone, such as `America/New_York`, in which
+                      days begin and timestamps are shown.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                  weekStart:
+                    description: First day of a week.
+                    enum:
+                    - Friday
+                    - Monday
+                    - Saturday
+                    - Sunday
+                    - Thursday
+                    - Tuesday
+                    - Wednesday
+                    type: string
+                type: object
               charts:
                 description: Charts of the dashboard.
                 items:
@@ -443,8 +471,44 @@ spec:
                       items:
                         properties:
                           dashboard:
-                            description: Name of the dashboard to open.
+                            description: Name of the dashboard to open, in the same
+                              namespace.
                             maxLength: 317
+                            minLength: 1
+                            type: string
+                          filters:
+                            description: Values for filters of the target. A filter
+                              that is not listed gets the value of the mark, or else
+                              of this dashboard's filter, on the same column.
+                            items:
+                              properties:
+                                field:
+                                  description: Column of the chart's result whose
+                                    value in the clicked mark sets the filter.
+                                  maxLength: 255
+                                  minLength: 1
+                                  type: string
+                                filter:
+                                  description: Name of a filter of the target dashboard.
+                                  maxLength: 63
+                                  minLength: 1
+                                  type: string
+                                fromFilter:
+                                  description: Name of a filter of this dashboard
+                                    whose current value sets the filter. Mutually
+                                    exclusive with `field`.
+                                  maxLength: 63
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - filter
+                              type: object
+                            maxItems: 30
+                            type: array
+                          title:
+                            description: Text of the menu item. Defaults to the target's
+                              title.
+                            maxLength: 200
                             minLength: 1
                             type: string
                         required:

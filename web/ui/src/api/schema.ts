@@ -113,6 +113,8 @@ export interface ChartDataRequest {
   refresh?: boolean | null;
   rowsMax?: number | null;
   crossFilters?: ChartMark[] | null;
+  grain?: PeriodGrain | null;
+  markIncomplete?: boolean | null;
 }
 
 export interface ChartMark {
@@ -220,6 +222,8 @@ export interface CommentResponse {
 export interface CompiledChart {
   sql?: string | null;
   formats: ColumnFormats;
+  titles: Record<string, string>;
+  notices: string[];
   problem?: string | null;
 }
 
@@ -357,6 +361,8 @@ export interface DashboardPdfRequest {
   filters?: Record<string, FilterValue> | null;
   asOf?: string | null;
   crossFilters?: ChartMark[] | null;
+  grain?: PeriodGrain | null;
+  locale?: string | null;
 }
 
 export interface DashboardResponse {
@@ -368,9 +374,15 @@ export interface DashboardResponse {
   editable: boolean;
   compiled?: Record<string, CompiledChart> | null;
   marks?: Record<string, ChartMarks> | null;
+  calendar: EffectiveCalendar;
 }
 
 export interface DashboardSpec {
+  calendar?: {
+    fiscalYearStartMonth?: number;
+    timeZone?: string;
+    weekStart?: "Friday" | "Monday" | "Saturday" | "Sunday" | "Thursday" | "Tuesday" | "Wednesday";
+  };
   charts: {
     columns?: {
       bar?: boolean;
@@ -450,6 +462,12 @@ export interface DashboardSpec {
     limit?: number;
     links?: {
       dashboard: string;
+      filters?: {
+        field?: string;
+        filter: string;
+        fromFilter?: string;
+      }[];
+      title?: string;
     }[];
     name: string;
     query?: string;
@@ -668,6 +686,12 @@ export interface DynamicTableInfo {
 }
 
 export type DynamicTableState = "ACTIVE" | "SUSPENDED" | "FAILED" | "UPSTREAM_FAILED";
+
+export interface EffectiveCalendar {
+  timeZone: string;
+  weekStart: WeekStart;
+  fiscalYearStartMonth: number;
+}
 
 export interface ErrorBody {
   error: Detail;
@@ -1342,6 +1366,8 @@ export interface Origin {
 
 export type Outcome = "created" | "configured" | "unchanged";
 
+export type PeriodGrain = "Year" | "Quarter" | "Month" | "Week" | "Day" | "Hour";
+
 export interface PersonResponse {
   name: string;
   displayName: string;
@@ -1534,11 +1560,13 @@ export interface ReportSpec {
     threshold: number;
   };
   content: {
+    calendar?: "Dashboard" | "Schedule";
     chart?: string;
     dashboardRef?: {
       name: string;
     };
     filters?: Record<string, string>;
+    grain?: "Day" | "Hour" | "HourOfDay" | "Month" | "MonthOfYear" | "Quarter" | "Week" | "Weekday" | "Year";
     notebookRef?: {
       name: string;
     };
@@ -1546,6 +1574,7 @@ export interface ReportSpec {
   };
   failuresTo?: string;
   format?: "Csv" | "Excel" | "Html" | "Pdf" | "Png";
+  locale?: string;
   namespace?: string;
   recipients: {
     bucket?: {
@@ -2128,6 +2157,8 @@ export interface WarmQueries {
   namespace?: string | null;
   cluster?: string | null;
 }
+
+export type WeekStart = "Monday" | "Tuesday" | "Wednesday" | "Thursday" | "Friday" | "Saturday" | "Sunday";
 
 export interface WholeResource {
   apiVersion: string;

@@ -11,6 +11,7 @@ function renderWithCharts(...names: string[]) {
     version: 1,
     owner: 'ada',
     editable: true,
+    calendar: { timeZone: 'UTC', weekStart: 'Monday', fiscalYearStartMonth: 1 },
     resource: {
       apiVersion: 'weir.dev/v1alpha1',
       kind: 'Dashboard',

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.crds.Patterns;
 import dev.weir.crds.SpecDefaults;
+import dev.weir.crds.calendar.CalendarSettings;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.sharing.ContentGrant;
 import dev.weir.crds.sharing.Visibility;
@@ -67,6 +68,9 @@ public record DashboardSpec(
         @JsonPropertyDescription("SQL namespace used to resolve unqualified table names.")
         String namespace,
     @JsonPropertyDescription("Automatic refresh of an open dashboard.") Refresh refresh,
+    @JsonPropertyDescription(
+            "Calendar of the dashboard. Each field defaults to the warehouse's calendar.")
+        @Nullable CalendarSettings calendar,
     @Size(max = 100) @JsonPropertyDescription("Named queries that several charts can share.")
         List<NamedQuery> queries,
     @Required @Size(min = 1, max = 100) @JsonPropertyDescription("Charts of the dashboard.")

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.crds.Patterns;
 import dev.weir.crds.SpecDefaults;
+import dev.weir.crds.query.Grain;
 import dev.weir.crds.reference.ObjectRef;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -35,7 +36,15 @@ public record ReportContent(
             "Values of the dashboard's filters, by filter name: `ORD` or `ORD,JFK` for "
                 + "values, `10..20` or `month-1m..` for a range. For a notebook, the values "
                 + "of its parameters.")
-        Map<String, String> filters) {
+        Map<String, String> filters,
+    @JsonPropertyDescription(
+            "Calendar in which a dashboard is read: that of its page (Dashboard), or the schedule's "
+                + "time zone with weeks from Monday and years from January (Schedule, the default).")
+        @Nullable ReportCalendar calendar,
+    @JsonPropertyDescription(
+            "Period by which the dashboard's charts group dates, from Hour to Year. If omitted, "
+                + "each chart uses its own.")
+        @Nullable Grain grain) {
 
   public ReportContent {
     filters = SpecDefaults.copyOf(filters);

@@ -60,6 +60,11 @@ public record ReportSpec(
         @JsonPropertyDescription(
             "File format of the report. Csv requires `content.sql` or `content.chart`.")
         ReportFormat format,
+    @Size(min = 2, max = 35)
+        @JsonPropertyDescription(
+            "BCP 47 language tag, such as `en-US` or `de-AT`, for dates and numbers in a PDF, PNG or "
+                + "HTML file.")
+        @Nullable String locale,
     @Required
         @Size(min = 1, max = 50)
         @JsonPropertyDescription(

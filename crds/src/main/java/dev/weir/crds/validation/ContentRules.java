@@ -20,6 +20,7 @@ import dev.weir.crds.schedule.CronSchedule;
 import dev.weir.crds.schedule.Schedule;
 import dev.weir.crds.stream.Stream;
 import dev.weir.crds.table.Table;
+import dev.weir.crds.warehouse.Warehouse;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -46,6 +47,8 @@ public final class ContentRules {
       case Dashboard dashboard -> checkDashboard(dashboard.getSpec());
       case Notebook notebook -> checkNotebook(notebook.getSpec());
       case Report report -> checkSchedule(report.getSpec().schedule());
+      case Warehouse warehouse ->
+          CalendarRules.check("spec.calendar", warehouse.getSpec().calendar());
       case Backup backup -> checkSchedule(backup.getSpec().schedule());
       case Table table -> TableRules.check(table.getSpec());
       case Stream stream -> StreamRules.check(stream);
@@ -55,7 +58,7 @@ public final class ContentRules {
   }
 
   private static List<Problem> checkDashboard(DashboardSpec spec) {
-    List<Problem> problems = new ArrayList<>();
+    List<Problem> problems = new ArrayList<>(CalendarRules.check("spec.calendar", spec.calendar()));
     List<String> tabs = spec.tabs().stream().map(Tab::name).toList();
     for (int i = 0; i < spec.charts().size(); i++) {
       Chart chart = spec.charts().get(i);
@@ -166,7 +169,6 @@ public final class ContentRules {
   private static Optional<String> missing(ChartType type, Encoding encoding) {
     boolean xAndY = encoding.x() != null && !encoding.y().isEmpty();
     return switch (type) {
-      case TABLE, TEXT -> Optional.empty();
       case BIG_NUMBER -> need(encoding.value() != null, "value");
       case HEAT_MAP, SANKEY -> need(xAndY && encoding.value() != null, "x, y and value");
       case PIVOT_TABLE ->
@@ -182,6 +184,7 @@ public final class ContentRules {
               "x and five columns in y: minimum, first quartile, median, third "
                   + "quartile, maximum");
       case TIME_SERIES, LINE, AREA, BAR, HISTOGRAM, SCATTER -> need(xAndY, "x and y");
+      default -> Optional.empty();
     };
   }
 

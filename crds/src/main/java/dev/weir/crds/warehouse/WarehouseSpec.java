@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.crds.DeletionPolicy;
 import dev.weir.crds.SpecDefaults;
+import dev.weir.crds.calendar.CalendarSettings;
 import dev.weir.crds.pod.PodTemplate;
 import dev.weir.crds.reference.ObjectRef;
 import io.fabric8.generator.annotation.Default;
@@ -114,6 +115,10 @@ public record WarehouseSpec(
             "Price of CPU time, for the usage page and the `cost` of dashboards and reports. If "
                 + "omitted, an administrator can set the price in the web app.")
         @Nullable Pricing pricing,
+    @JsonPropertyDescription(
+            "Calendar of dashboards and structured queries. Its fields default to UTC, Monday and "
+                + "January. If omitted, an administrator can set the calendar in the web app.")
+        @Nullable CalendarSettings calendar,
     @JsonPropertyDescription(
             "The ComputeCluster for queries that do not specify one. Defaults to the "
                 + "warehouse's oldest cluster.")

@@ -4,6 +4,7 @@ import dev.weir.contracts.config.MySqlUrl;
 import dev.weir.contracts.config.RedisConfig;
 import dev.weir.contracts.config.SearchConfig;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.crds.validation.ContentRules;
 import dev.weir.crds.warehouse.ExternalService;
 import dev.weir.crds.warehouse.Profile;
 import dev.weir.crds.warehouse.S3Storage;
@@ -63,6 +64,7 @@ final class WarehouseValidation {
     if (spec.storage() != null && spec.storage().s3() instanceof S3Storage s3) {
       s3.findProblem("spec.storage.s3").ifPresent(problems::add);
     }
+    ContentRules.check(warehouse).forEach(problem -> problems.add(problem.text()));
     TracingPodSettings.findProblem(spec).ifPresent(problems::add);
     if (spec.profile() == Profile.PRODUCTION) {
       problems.addAll(missingInProduction(spec));

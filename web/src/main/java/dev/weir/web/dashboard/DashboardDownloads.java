@@ -77,7 +77,11 @@ public final class DashboardDownloads {
     LoadedDashboard dashboard = library.load(caller, slug).parsed();
     Chart chart = dashboard.chart(name);
     return write(
-        chart, compiler.view(caller, dashboard, request).chartForFile(name), request, format);
+        name,
+        chart.title(),
+        compiler.view(caller, dashboard, request).chartForFile(name),
+        request,
+        format);
   }
 
   /**
@@ -96,11 +100,12 @@ public final class DashboardDownloads {
     LoadedDashboard dashboard = library.load(caller, slug).parsed();
     PreparedChart prepared =
         compiler.view(caller, dashboard, drill.view()).drillForFile(name, drill);
-    return write(dashboard.chart(name), prepared, drill.view(), format);
+    return write(name, dashboard.chart(name).title(), prepared, drill.view(), format);
   }
 
-  private Document write(
-      Chart chart,
+  Document write(
+      String name,
+      @Nullable String title,
       PreparedChart prepared,
       @Nullable ChartDataRequest request,
       ReportFormat format) {
@@ -112,8 +117,8 @@ public final class DashboardDownloads {
     ChartFileRequest file =
         new ChartFileRequest(
             result.id(),
-            chart.name(),
-            chart.title(),
+            name,
+            title,
             format,
             query.timeZone().getId(),
             rows.truncated(),
@@ -127,7 +132,7 @@ public final class DashboardDownloads {
             owner.tenant(),
             owner.id(),
             ChartFileRequest.JOB_KIND,
-            "Download of chart " + chart.name(),
+            "Download of chart " + name,
             InternalJson.write(JsonMappers.LENIENT, file));
     return writer.write(file.toRows(result), format, () -> jobs.run(owner, job));
   }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.Slug;
 import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.LoadedDashboard;
-import dev.weir.content.query.CompiledQuery;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.dashboard.Chart;
@@ -132,7 +131,8 @@ public final class DashboardService {
         document.at("/spec/charts").findValue("structuredQuery") == null
             ? null
             : compile(caller, dashboard),
-        ChartMarks.of(dashboard));
+        ChartMarks.of(dashboard),
+        compiler.calendar(dashboard));
   }
 
   private Map<String, CompiledChart> compile(Caller caller, LoadedDashboard dashboard) {
@@ -142,13 +142,11 @@ public final class DashboardService {
         continue;
       }
       try {
-        CompiledQuery compiled = compiler.compile(dashboard, chart.structuredQuery());
-        charts.put(
-            chart.name(),
-            new CompiledChart(
-                caller.hasGuestName() ? null : compiled.sql(), compiled.formats(), null));
+        CompiledChart compiled =
+            CompiledChart.of(compiler.compile(dashboard, chart.structuredQuery()));
+        charts.put(chart.name(), caller.hasGuestName() ? compiled.withoutSql() : compiled);
       } catch (WeirException e) {
-        charts.put(chart.name(), new CompiledChart(null, Map.of(), e.getMessage()));
+        charts.put(chart.name(), CompiledChart.failed(e.getMessage()));
       }
     }
     return charts;

@@ -4,6 +4,7 @@ import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.OidcSettings;
 import dev.weir.contracts.meta.v1.TrinoCluster;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.cluster.QueryLimits;
 import dev.weir.crds.cluster.TrinoCoordinator;
@@ -101,6 +102,14 @@ public final class WarehouseSettingsFactory {
       Pricing pricing = warehouse.getSpec().pricing();
       if (pricing != null) {
         settings.getPricingBuilder().setCpuHour(pricing.cpuHour()).setCurrency(pricing.currency());
+      }
+      if (warehouse.getSpec().calendar() != null) {
+        EffectiveCalendar calendar = EffectiveCalendar.DEFAULT.with(warehouse.getSpec().calendar());
+        settings
+            .getCalendarBuilder()
+            .setTimeZone(calendar.timeZone())
+            .setWeekStart(calendar.weekStart().name())
+            .setFiscalYearStartMonth(calendar.fiscalYearStartMonth());
       }
       Boolean flightTransactions = warehouse.getSpec().gateway().flightTransactions();
       if (flightTransactions != null) {

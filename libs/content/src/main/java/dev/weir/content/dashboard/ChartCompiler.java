@@ -1,14 +1,12 @@
 package dev.weir.content.dashboard;
 
 import dev.weir.content.query.CompiledQuery;
-import dev.weir.content.query.QueryCalendar;
 import dev.weir.content.query.QueryCompiler;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.crds.query.StructuredQuery;
-import java.time.LocalDate;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,17 +35,28 @@ public final class ChartCompiler {
    * Returns a dashboard as the caller sees it under a request.
    *
    * @param request filters and options; null for the defaults
-   * @param zone the time zone of relative dates and of the queries
+   * @param calendar replaces the dashboard's calendar
    */
   public DashboardView view(
-      Caller caller, LoadedDashboard dashboard, @Nullable ChartDataRequest request, ZoneId zone) {
-    return new DashboardView(sources, gateway, caller, dashboard, request, zone);
+      Caller caller,
+      LoadedDashboard dashboard,
+      @Nullable ChartDataRequest request,
+      EffectiveCalendar calendar) {
+    return new DashboardView(sources, gateway, caller, dashboard, request, calendar);
   }
 
-  /** Like the other overload, in UTC. */
+  /** Like the other overload, in the dashboard's calendar. */
   public DashboardView view(
       Caller caller, LoadedDashboard dashboard, @Nullable ChartDataRequest request) {
-    return view(caller, dashboard, request, ZoneOffset.UTC);
+    return view(caller, dashboard, request, calendar(dashboard));
+  }
+
+  /** Returns the warehouse's calendar with the fields that the dashboard overrides. */
+  public EffectiveCalendar calendar(LoadedDashboard dashboard) {
+    return sources
+        .calendars()
+        .load(dashboard.referrer().key().tenant())
+        .with(dashboard.spec().calendar());
   }
 
   /**
@@ -57,6 +66,6 @@ public final class ChartCompiler {
    */
   public CompiledQuery compile(LoadedDashboard dashboard, StructuredQuery query) {
     return QueryCompiler.compile(
-        query, sources.load(dashboard, query), QueryCalendar.iso(LocalDate.now(ZoneOffset.UTC)));
+        query, sources.load(dashboard, query), Calendars.at(calendar(dashboard), Instant.now()));
   }
 }

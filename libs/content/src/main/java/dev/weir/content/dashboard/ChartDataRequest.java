@@ -1,7 +1,9 @@
 package dev.weir.content.dashboard;
 
+import dev.weir.crds.query.Grain;
 import java.util.List;
 import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,10 +15,31 @@ import org.jspecify.annotations.Nullable;
  * @param refresh true to bypass the result cache for both reads and writes
  * @param rowsMax row limit; null for the chart's limit
  * @param crossFilters the marks selected on charts; each filters all charts but its own
+ * @param grain replaces the calendar grain of a structured chart; null for the chart's own
+ * @param markIncomplete true to append the column {@code _incomplete} to a structured chart with
+ *     periods; files ignore it
  */
 public record ChartDataRequest(
     @Nullable Map<String, FilterValue> filters,
     @Nullable String asOf,
     @Nullable Boolean refresh,
     @Nullable Integer rowsMax,
-    @Nullable List<ChartMark> crossFilters) {}
+    @Nullable List<ChartMark> crossFilters,
+    @Schema(ref = "#/components/schemas/PeriodGrain") @Nullable Grain grain,
+    @Nullable Boolean markIncomplete) {
+
+  /** Creates a request with each chart's own grain. */
+  public ChartDataRequest(
+      @Nullable Map<String, FilterValue> filters,
+      @Nullable String asOf,
+      @Nullable Boolean refresh,
+      @Nullable Integer rowsMax,
+      @Nullable List<ChartMark> crossFilters) {
+    this(filters, asOf, refresh, rowsMax, crossFilters, null, null);
+  }
+
+  ChartDataRequest withFilters(Map<String, FilterValue> values) {
+    return new ChartDataRequest(
+        values, asOf, refresh, rowsMax, crossFilters, grain, markIncomplete);
+  }
+}

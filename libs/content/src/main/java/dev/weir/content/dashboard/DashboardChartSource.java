@@ -9,6 +9,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Filter;
@@ -116,7 +117,7 @@ public final class DashboardChartSource implements ChartSource {
             caller,
             dashboard,
             new ChartDataRequest(values, instant, null, null, crossFilters),
-            asOf.getZone());
+            EffectiveCalendar.iso(asOf.getZone()));
     for (ChartMark selected : crossFilters) {
       notes.add(selected.mark().describe());
       link.append(FilterText.urlParameter(selected));

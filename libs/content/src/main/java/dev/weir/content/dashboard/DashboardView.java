@@ -2,7 +2,6 @@ package dev.weir.content.dashboard;
 
 import dev.weir.content.query.CompiledQuery;
 import dev.weir.content.query.JsonRows;
-import dev.weir.content.query.Mark;
 import dev.weir.content.query.Marks;
 import dev.weir.content.query.QueryCalendar;
 import dev.weir.content.query.QueryCompiler;
@@ -15,12 +14,9 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.crds.dashboard.Chart;
-import dev.weir.crds.query.Aggregate;
-import dev.weir.crds.query.QueryFilter;
-import dev.weir.crds.query.QueryMeasure;
 import dev.weir.crds.query.StructuredQuery;
-import dev.weir.crds.validation.QuerySchema;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -34,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DashboardView {
   private static final int CROSS_FILTERS_MAX = 10;
-  private static final int STEPS_MAX = 10;
 
   private final SourceResolver sources;
   private final QueryGateway gateway;
@@ -58,15 +53,15 @@ public final class DashboardView {
       Caller caller,
       LoadedDashboard dashboard,
       @Nullable ChartDataRequest request,
-      ZoneId zone) {
+      EffectiveCalendar effective) {
     this.sources = sources;
     this.gateway = gateway;
     this.caller = caller;
     this.dashboard = dashboard;
     this.request = request;
-    this.zone = zone;
+    this.zone = effective.zone();
     Instant asOf = ChartQuery.asOf(request == null ? null : request.asOf());
-    this.calendar = QueryCalendar.iso((asOf == null ? Instant.now() : asOf).atZone(zone));
+    this.calendar = Calendars.at(effective, asOf == null ? Instant.now() : asOf);
     this.disclosure = new ModelDisclosure(sources, caller, calendar);
     List<ChartMark> marks =
         request == null || request.crossFilters() == null ? List.of() : request.crossFilters();
@@ -113,29 +108,7 @@ public final class DashboardView {
     QuerySource source =
         disclosure.visiblePart(
             whole, filter(query, whole, conditions(chart, whole), output).query());
-    List<DrillStep> steps = drill.steps() == null ? List.of() : drill.steps();
-    requireAtMost(steps, STEPS_MAX, "steps");
-    for (DrillStep step : steps) {
-      query = narrow(query, marks(chart, source, query), step);
-    }
-    if (Boolean.TRUE.equals(drill.rows())) {
-      // A step has already selected its mark's rows.
-      List<QueryFilter> filters =
-          steps.isEmpty()
-              ? marks(chart, source, query).rowFilters(new Mark(null, null))
-              : query.fieldFilters();
-      query =
-          new StructuredQuery(
-              query.table(),
-              query.model(),
-              List.of(),
-              List.of(),
-              filters,
-              List.of(),
-              null,
-              null,
-              true);
-    }
+    query = Drills.query(query, drill, marked -> marks(chart, source, marked));
     PreparedChart prepared = prepare(chart, query, source, output);
     boolean limited = request != null && request.rowsMax() != null;
     return limited
@@ -151,39 +124,6 @@ public final class DashboardView {
   /** Returns the query of a drill-down, with labels in the cells of "Other". */
   public PreparedChart drillForFile(String name, DrillRequest drill) {
     return drill(name, drill, Output.FILE);
-  }
-
-  private static StructuredQuery narrow(
-      StructuredQuery query, Marks marks, @Nullable DrillStep step) {
-    if (step == null || step.mark() == null) {
-      throw new WeirException(
-          ErrorCode.BAD_REQUEST,
-          "A drill step has no 'mark'.",
-          "Send an empty mark for all rows of the chart.");
-    }
-    List<QueryFilter> filters = marks.rowFilters(step.mark());
-    if (step.by() == null) {
-      return query.withFilters(filters);
-    }
-    QuerySchema.require(query.select(List.of(step.by()), List.of(), List.of()));
-    List<QueryMeasure> measures = plainMeasures(query);
-    return query.select(List.of(step.by()), measures, filters);
-  }
-
-  /** Returns the measures without calculations, which refer to dimensions that a drill replaces. */
-  private static List<QueryMeasure> plainMeasures(StructuredQuery query) {
-    List<QueryMeasure> plain =
-        query.measures().stream().filter(measure -> measure.calculation() == null).toList();
-    if (!plain.isEmpty()) {
-      return plain;
-    }
-    QueryMeasure first =
-        query.measures().isEmpty()
-            ? new QueryMeasure(Aggregate.COUNT, null, null, null, null, List.of(), null)
-            : query.measures().getFirst();
-    return List.of(
-        new QueryMeasure(
-            first.aggregate(), first.field(), first.measure(), null, null, List.of(), null));
   }
 
   /** Returns the structured query that the marks of a chart refer to. */

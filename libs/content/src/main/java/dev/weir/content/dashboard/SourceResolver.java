@@ -10,6 +10,8 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.query.StructuredQuery;
 import dev.weir.crds.reference.ObjectRef;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.content.CalendarRepository;
 import dev.weir.database.content.ContentReferences;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;
@@ -24,28 +26,51 @@ import org.jspecify.annotations.Nullable;
 public final class SourceResolver {
   private final ContentCache<QuerySource> models;
   private final Supplier<WarehouseSettings> settings;
+  private final Calendars calendars;
 
-  public SourceResolver(ContentCache<QuerySource> models, Supplier<WarehouseSettings> settings) {
+  public SourceResolver(
+      ContentCache<QuerySource> models, Supplier<WarehouseSettings> settings, Calendars calendars) {
+    this.calendars = calendars;
     this.models = models;
     this.settings = settings;
+  }
+
+  /** Creates a resolver with the default calendar. */
+  public SourceResolver(ContentCache<QuerySource> models, Supplier<WarehouseSettings> settings) {
+    this(models, settings, Calendars.unset());
   }
 
   public ContentCache<QuerySource> models() {
     return models;
   }
 
-  /** Returns sources that check for a newer version of a model at every use. */
+  public Calendars calendars() {
+    return calendars;
+  }
+
+  /** Returns sources that check for a newer model and calendar at every use. */
+  public static SourceResolver ofDatabase(
+      MetadataDatabase database, Supplier<WarehouseSettings> settings) {
+    return new SourceResolver(
+        uncached(new ContentRepository(database)),
+        settings,
+        new Calendars(settings, new CalendarRepository(database), 0));
+  }
+
+  /** Returns sources that check for a newer model at every use, and have the default calendar. */
   public static SourceResolver current(
       ContentRepository repository, Supplier<WarehouseSettings> settings) {
-    return new SourceResolver(
-        new ContentCache<>(
-            repository, ContentKind.MODEL, QuerySource::parse, InstantSource.system(), 0),
-        settings);
+    return new SourceResolver(uncached(repository), settings, Calendars.unset());
   }
 
   /** Like the other overload, for a caller that only inspects queries and never runs them. */
   public static SourceResolver current(ContentRepository repository) {
     return current(repository, WarehouseSettings::getDefaultInstance);
+  }
+
+  private static ContentCache<QuerySource> uncached(ContentRepository repository) {
+    return new ContentCache<>(
+        repository, ContentKind.MODEL, QuerySource::parse, InstantSource.system(), 0);
   }
 
   /**

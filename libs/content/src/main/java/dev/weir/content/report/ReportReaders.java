@@ -39,7 +39,7 @@ public final class ReportReaders {
         gateway,
         new DashboardChartSource(
             new DashboardLoader(dashboards),
-            new ChartCompiler(SourceResolver.current(repository, settings::load), gateway)),
+            new ChartCompiler(SourceResolver.ofDatabase(database, settings::load), gateway)),
         new NotebookChartSource(gateway, notebooks));
   }
 }

@@ -2,8 +2,10 @@ package dev.weir.web.api.dashboard;
 
 import dev.weir.content.dashboard.ChartMark;
 import dev.weir.content.dashboard.FilterValue;
+import dev.weir.crds.query.Grain;
 import java.util.List;
 import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param filters filter values, as in {@link ChartDataRequest}
  * @param asOf ISO 8601 instant at which to read the tables; null for now
  * @param crossFilters selected marks, as in {@link ChartDataRequest}
+ * @param grain the calendar grain, as in {@link ChartDataRequest}
+ * @param locale BCP 47 language tag for dates and numbers; null for the default
  */
 public record DashboardPdfRequest(
     @Nullable Map<String, FilterValue> filters,
     @Nullable String asOf,
-    @Nullable List<ChartMark> crossFilters) {}
+    @Nullable List<ChartMark> crossFilters,
+    @Schema(ref = "#/components/schemas/PeriodGrain") @Nullable Grain grain,
+    @Nullable String locale) {}

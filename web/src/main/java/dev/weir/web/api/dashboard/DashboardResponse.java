@@ -2,6 +2,7 @@ package dev.weir.web.api.dashboard;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.crds.calendar.EffectiveCalendar;
 import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     or the Kubernetes API, where changes would be reverted
  * @param compiled the compiled queries by chart name; omitted if no chart has a structured query
  * @param marks the actions that the marks of each chart with SQL support, by chart name
+ * @param calendar the calendar in which the charts run
  */
 public record DashboardResponse(
     String slug,
@@ -28,4 +30,5 @@ public record DashboardResponse(
     String owner,
     boolean editable,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, CompiledChart> compiled,
-    @Nullable Map<String, ChartMarks> marks) {}
+    @Nullable Map<String, ChartMarks> marks,
+    EffectiveCalendar calendar) {}

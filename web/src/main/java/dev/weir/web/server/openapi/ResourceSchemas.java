@@ -38,6 +38,7 @@ final class ResourceSchemas {
     components
         .addSchema("StructuredQuery", convert(QuerySchema.load()))
         .addSchema("QueryDimension", convert(QuerySchema.load().at("/properties/dimensions/items")))
+        .addSchema("PeriodGrain", words("Year", "Quarter", "Month", "Week", "Day", "Hour"))
         .addSchema("ValueFormat", convert(format))
         .addSchema(
             "ColumnFormats",
@@ -52,15 +53,17 @@ final class ResourceSchemas {
       components.addSchema(
           kind.text(),
           convert(whole)
-              .addProperty("apiVersion", constant(ApiGroup.API_VERSION))
-              .addProperty("kind", constant(kind.text()))
+              .addProperty("apiVersion", words(ApiGroup.API_VERSION))
+              .addProperty("kind", words(kind.text()))
               .addProperty("spec", OASFactory.createSchema().ref(REFERENCE + spec))
               .required(List.of("apiVersion", "kind", "metadata", "spec")));
     }
   }
 
-  private static Schema constant(String word) {
-    return OASFactory.createSchema().addType(Schema.SchemaType.STRING).addEnumeration(word);
+  private static Schema words(String... words) {
+    return OASFactory.createSchema()
+        .addType(Schema.SchemaType.STRING)
+        .enumeration(List.of((Object[]) words));
   }
 
   private static Schema convert(JsonNode from) {
