@@ -11,6 +11,8 @@ import dev.weir.crds.query.TopValues;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -28,17 +30,28 @@ public final class Marks {
       Pattern.compile("-?\\d{1,40}(\\.\\d{1,40})?([eE][-+]?\\d{1,2})?");
 
   private final StructuredQuery query;
+  private final ZoneId zone;
   private final Function<StructuredQuery, List<@Nullable String>> firstColumn;
 
   /**
    * Creates the conversion for the marks of one query.
    *
+   * @param zone the time zone in which the query ran
    * @param firstColumn runs a query under the chart's filters and returns its first column
    */
   public Marks(
-      StructuredQuery query, Function<StructuredQuery, List<@Nullable String>> firstColumn) {
+      StructuredQuery query,
+      ZoneId zone,
+      Function<StructuredQuery, List<@Nullable String>> firstColumn) {
     this.query = query;
+    this.zone = zone;
     this.firstColumn = firstColumn;
+  }
+
+  /** Creates the conversion for a query that ran in UTC. */
+  public Marks(
+      StructuredQuery query, Function<StructuredQuery, List<@Nullable String>> firstColumn) {
+    this(query, ZoneOffset.UTC, firstColumn);
   }
 
   /**
@@ -116,7 +129,7 @@ public final class Marks {
     return values.isEmpty() ? List.of() : List.of(QueryFilters.groups(dimension, operator, values));
   }
 
-  private static List<QueryFilter> equalTo(QueryDimension dimension, @Nullable Object value) {
+  private List<QueryFilter> equalTo(QueryDimension dimension, @Nullable Object value) {
     if (value == null) {
       return List.of(QueryFilters.of(dimension.field(), FilterOperator.IS_NULL));
     }
@@ -137,7 +150,7 @@ public final class Marks {
   }
 
   /** Selects a period by its bounds, which prune files and also apply to charts with SQL. */
-  private static List<QueryFilter> period(QueryDimension dimension, String start) {
+  private List<QueryFilter> period(QueryDimension dimension, String start) {
     if (dimension.grain() == Grain.HOUR) {
       var time =
           DateTimeFormatter.ISO_DATE_TIME.parseBest(
@@ -154,7 +167,7 @@ public final class Marks {
               List.of(DateTimeFormatter.ISO_DATE_TIME.format(end)),
               false));
     }
-    LocalDate first = LocalDate.parse(start.split("T", 2)[0]);
+    LocalDate first = TimeRange.parseLocal(start, zone).toLocalDate();
     LocalDate next =
         switch (Objects.requireNonNull(dimension.grain())) {
           case YEAR -> first.plusYears(1);
