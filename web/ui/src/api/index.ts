@@ -23,6 +23,10 @@ export const loadOidcStatus = () => call('GET /oidc', {});
 export const oidcStartUrl = (next: string) => apiUrl('/oidc/start', {}, { next });
 export const signOut = () => call('DELETE /session', {});
 
+export const loadSampleData = () => call('GET /sample-data', {});
+export const createSampleData = () => call('PUT /sample-data', {});
+export const removeSampleData = () => call('DELETE /sample-data', {});
+
 export const loadHome = () => call('GET /home', {});
 export const search = (q: string, signal?: AbortSignal) => call('GET /search', { query: { q }, signal });
 export const setFavourite = (kind: ContentKind, slug: string, on: boolean) =>

@@ -97,6 +97,20 @@ export interface CellRun {
   rows?: unknown[][] | null;
 }
 
+export interface CertificationRequest {
+  note?: string | null;
+}
+
+export interface CertificationResponse {
+  kind: ContentKind;
+  slug: string;
+  certifiedBy: string;
+  certifiedEpochMillis: number;
+  note: string;
+  declared: boolean;
+  changed: boolean;
+}
+
 export interface ChangeWarnings {
   warnings: string[];
 }
@@ -625,7 +639,7 @@ export interface DescriptionRequest {
 }
 
 export interface Detail {
-  code: "SYNTAX_ERROR" | "STATEMENT_NOT_SUPPORTED" | "FUNCTION_NOT_ALLOWED" | "TABLE_NOT_FOUND" | "COLUMN_NOT_FOUND" | "NAMESPACE_NOT_FOUND" | "NAMESPACE_NOT_EMPTY" | "IN_USE" | "ALREADY_EXISTS" | "TYPE_MISMATCH" | "VALUE_ERROR" | "CYCLIC_VIEW" | "PRIMARY_KEY_MISSING" | "PRIMARY_KEY_NULL" | "PRIMARY_KEY_DUPLICATE" | "NULL_NOT_ALLOWED" | "BAD_INPUT_FILE" | "CORRUPT_DATA_FILE" | "BAD_REQUEST" | "INVALID_RESOURCE" | "RESOURCE_NOT_FOUND" | "BODY_TOO_LARGE" | "STATEMENT_TOO_LARGE" | "TOO_MANY_COLUMNS" | "RESULT_TOO_LARGE" | "OUT_OF_MEMORY" | "DISK_FULL" | "QUEUE_FULL" | "BACKLOG_FULL" | "OFFSET_OUT_OF_ORDER" | "DEADLINE_EXCEEDED" | "CANCELLED" | "QUERY_NOT_FOUND" | "UNAUTHENTICATED" | "SCOPE_REFUSED" | "PERMISSION_DENIED" | "COMMIT_CONFLICT" | "TRANSACTION_NOT_FOUND" | "COMMIT_STATE_UNKNOWN" | "UNAVAILABLE" | "PORT_IN_USE" | "DATA_FOLDER_IN_USE" | "DATA_FOLDER_UNUSABLE" | "INVALID_CONFIGURATION" | "INTERNAL";
+  code: "SYNTAX_ERROR" | "STATEMENT_NOT_SUPPORTED" | "FUNCTION_NOT_ALLOWED" | "TABLE_NOT_FOUND" | "COLUMN_NOT_FOUND" | "NAMESPACE_NOT_FOUND" | "NAMESPACE_NOT_EMPTY" | "IN_USE" | "ALREADY_EXISTS" | "TYPE_MISMATCH" | "VALUE_ERROR" | "CYCLIC_VIEW" | "PRIMARY_KEY_MISSING" | "PRIMARY_KEY_NULL" | "PRIMARY_KEY_DUPLICATE" | "NULL_NOT_ALLOWED" | "BAD_INPUT_FILE" | "CORRUPT_DATA_FILE" | "BAD_REQUEST" | "INVALID_RESOURCE" | "RESOURCE_NOT_FOUND" | "BODY_TOO_LARGE" | "STATEMENT_TOO_LARGE" | "TOO_MANY_COLUMNS" | "RESULT_TOO_LARGE" | "OUT_OF_MEMORY" | "DISK_FULL" | "QUEUE_FULL" | "BACKLOG_FULL" | "RATE_LIMITED" | "OFFSET_OUT_OF_ORDER" | "DEADLINE_EXCEEDED" | "CANCELLED" | "QUERY_NOT_FOUND" | "UNAUTHENTICATED" | "SCOPE_REFUSED" | "PERMISSION_DENIED" | "COMMIT_CONFLICT" | "TRANSACTION_NOT_FOUND" | "COMMIT_STATE_UNKNOWN" | "UNAVAILABLE" | "PORT_IN_USE" | "DATA_FOLDER_IN_USE" | "DATA_FOLDER_UNUSABLE" | "INVALID_CONFIGURATION" | "INTERNAL";
   message: string;
   hint?: string | null;
   line?: number | null;
@@ -865,6 +879,7 @@ export interface InvitationPreview {
 
 export interface InvitationRequest {
   lifetimeSeconds?: number | null;
+  mail?: boolean | null;
 }
 
 export interface InvitationSecret {
@@ -923,6 +938,34 @@ export interface LineageStep {
   user?: string | null;
   epochMillis?: number | null;
   sql?: string | null;
+}
+
+export interface ListItem {
+  kind: ContentKind;
+  slug: string;
+  title: string;
+  owner?: string | null;
+}
+
+export interface ListMove {
+  position: number;
+}
+
+export interface ListRequest {
+  title: string;
+  description?: string | null;
+}
+
+export interface ListResponse {
+  id: string;
+  title: string;
+  description: string;
+  owner: string;
+  visibility: Visibility;
+  recipients: number;
+  editable: boolean;
+  items: ListItem[];
+  hiddenItems: number;
 }
 
 export interface Mark {
@@ -1077,6 +1120,8 @@ export interface NewInvitationResponse {
   url: string;
   expiresEpochMillis: number;
   warnings: string[];
+  mailedTo?: string | null;
+  mailProblem?: string | null;
 }
 
 export interface NewTokenResponse {
@@ -1698,6 +1743,12 @@ export interface RowsResponse {
   ignoredCrossFilters?: string[] | null;
 }
 
+export interface SampleData {
+  tables: string[];
+  model?: string | null;
+  dashboard?: string | null;
+}
+
 export interface SavedQueryRequest {
   title: string;
   sql: string;
@@ -1768,6 +1819,24 @@ export interface SharingResponse {
   owner: string;
   managed: boolean;
   editable: boolean;
+}
+
+export interface SignInLinkPreview {
+  user: string;
+  displayName: string;
+}
+
+export interface SignInLinkRequest {
+  email: string;
+}
+
+export interface SignInLinkSecret {
+  secret: string;
+}
+
+export interface SignInLinkSettings {
+  enabled: boolean;
+  lifetimeMinutes: number;
 }
 
 export interface SnapshotEntry {
@@ -2183,6 +2252,12 @@ export interface Operations {
     body: undefined;
     response: undefined;
   };
+  'DELETE /certifications/{kind}/{slug}': {
+    path: { kind: ContentKind; slug: string };
+    query: undefined;
+    body: undefined;
+    response: undefined;
+  };
   'DELETE /connections/{name}': {
     path: { name: string };
     query: undefined;
@@ -2225,6 +2300,24 @@ export interface Operations {
     body: undefined;
     response: JobResponse;
   };
+  'DELETE /lists/{id}': {
+    path: { id: string };
+    query: undefined;
+    body: undefined;
+    response: undefined;
+  };
+  'DELETE /lists/{id}/hidden-items': {
+    path: { id: string };
+    query: undefined;
+    body: undefined;
+    response: ListResponse;
+  };
+  'DELETE /lists/{id}/items/{kind}/{slug}': {
+    path: { id: string; kind: ContentKind; slug: string };
+    query: undefined;
+    body: undefined;
+    response: ListResponse;
+  };
   'DELETE /models/{slug}': {
     path: { slug: string };
     query: { force?: boolean };
@@ -2263,6 +2356,12 @@ export interface Operations {
   };
   'DELETE /roles/{name}': {
     path: { name: string };
+    query: undefined;
+    body: undefined;
+    response: undefined;
+  };
+  'DELETE /sample-data': {
+    path: undefined;
     query: undefined;
     body: undefined;
     response: undefined;
@@ -2393,6 +2492,12 @@ export interface Operations {
     body: undefined;
     response: SnapshotEntry[];
   };
+  'GET /certifications': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: CertificationResponse[];
+  };
   'GET /clusters': {
     path: undefined;
     query: undefined;
@@ -2506,6 +2611,24 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: JobResponse;
+  };
+  'GET /lists': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: ListResponse[];
+  };
+  'GET /lists/{id}': {
+    path: { id: string };
+    query: undefined;
+    body: undefined;
+    response: ListResponse;
+  };
+  'GET /lists/{id}/sharing': {
+    path: { id: string };
+    query: undefined;
+    body: undefined;
+    response: SharingResponse;
   };
   'GET /metric-aliases/{alias}': {
     path: { alias: string };
@@ -2693,6 +2816,12 @@ export interface Operations {
     body: undefined;
     response: RoleResponse;
   };
+  'GET /sample-data': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: SampleData;
+  };
   'GET /saved-queries': {
     path: undefined;
     query: undefined;
@@ -2722,6 +2851,12 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: SharingResponse;
+  };
+  'GET /sign-in-links': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: SignInLinkSettings;
   };
   'GET /status': {
     path: undefined;
@@ -2903,6 +3038,12 @@ export interface Operations {
     body: undefined;
     response: JobResponse;
   };
+  'POST /lists': {
+    path: undefined;
+    query: undefined;
+    body: ListRequest;
+    response: ListResponse;
+  };
   'POST /models/{slug}/check': {
     path: { slug: string };
     query: undefined;
@@ -3023,6 +3164,24 @@ export interface Operations {
     body: SessionRequest;
     response: SessionResponse;
   };
+  'POST /sign-in-links': {
+    path: undefined;
+    query: undefined;
+    body: SignInLinkRequest;
+    response: undefined;
+  };
+  'POST /sign-in-links/accept': {
+    path: undefined;
+    query: undefined;
+    body: SignInLinkSecret;
+    response: undefined;
+  };
+  'POST /sign-in-links/preview': {
+    path: undefined;
+    query: undefined;
+    body: SignInLinkSecret;
+    response: SignInLinkPreview;
+  };
   'POST /structured-queries/compile': {
     path: undefined;
     query: undefined;
@@ -3095,6 +3254,12 @@ export interface Operations {
     body: InvitationRequest;
     response: NewInvitationResponse;
   };
+  'PUT /certifications/{kind}/{slug}': {
+    path: { kind: ContentKind; slug: string };
+    query: undefined;
+    body: CertificationRequest;
+    response: CertificationResponse;
+  };
   'PUT /connections/{name}': {
     path: { name: string };
     query: undefined;
@@ -3118,6 +3283,30 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: undefined;
+  };
+  'PUT /lists/{id}': {
+    path: { id: string };
+    query: undefined;
+    body: ListRequest;
+    response: ListResponse;
+  };
+  'PUT /lists/{id}/items/{kind}/{slug}': {
+    path: { id: string; kind: ContentKind; slug: string };
+    query: undefined;
+    body: undefined;
+    response: ListResponse;
+  };
+  'PUT /lists/{id}/items/{kind}/{slug}/position': {
+    path: { id: string; kind: ContentKind; slug: string };
+    query: undefined;
+    body: ListMove;
+    response: ListResponse;
+  };
+  'PUT /lists/{id}/sharing': {
+    path: { id: string };
+    query: undefined;
+    body: SharingRequest;
+    response: SharingResponse;
   };
   'PUT /models/{slug}': {
     path: { slug: string };
@@ -3154,6 +3343,12 @@ export interface Operations {
     query: undefined;
     body: RoleRequest;
     response: RoleResponse;
+  };
+  'PUT /sample-data': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: SampleData;
   };
   'PUT /saved-queries/{id}': {
     path: { id: string };

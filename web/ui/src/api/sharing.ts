@@ -11,12 +11,16 @@ export type {
   TrashRequest,
 } from './schema.ts';
 
-export type SharedKind = 'dashboard' | 'notebook' | 'model' | 'query';
+export type SharedKind = 'dashboard' | 'notebook' | 'model' | 'query' | 'list';
 
 export const loadSharing = (kind: SharedKind, slug: string) =>
-  call('GET /sharing/{kind}/{slug}', { path: { kind, slug } });
+  kind === 'list'
+    ? call('GET /lists/{id}/sharing', { path: { id: slug } })
+    : call('GET /sharing/{kind}/{slug}', { path: { kind, slug } });
 export const saveSharing = (kind: SharedKind, slug: string, body: SharingRequest) =>
-  call('PUT /sharing/{kind}/{slug}', { path: { kind, slug }, body });
+  kind === 'list'
+    ? call('PUT /lists/{id}/sharing', { path: { id: slug }, body })
+    : call('PUT /sharing/{kind}/{slug}', { path: { kind, slug }, body });
 
 export const listTrash = () => call('GET /trash', {});
 export const moveToTrash = (body: TrashRequest) => call('POST /trash', { body });

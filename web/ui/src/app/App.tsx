@@ -17,6 +17,8 @@ const page = <Props extends object>(load: () => Promise<ComponentType<Props>>) =
 
 const HomePage = page(() => import('../features/home/HomePage.tsx').then((m) => m.HomePage));
 const TrashPage = page(() => import('../features/trash/TrashPage.tsx').then((m) => m.TrashPage));
+const ListsPage = page(() => import('../features/library/ListsPage.tsx').then((m) => m.ListsPage));
+const ListPage = page(() => import('../features/library/ListPage.tsx').then((m) => m.ListPage));
 const FilePage = page(() => import('../features/upload/FilePage.tsx').then((m) => m.FilePage));
 const DashboardsPage = page(() =>
   import('../features/dashboards/DashboardsPage.tsx').then((m) => m.DashboardsPage),
@@ -51,6 +53,8 @@ function Pages() {
       <Switch>
         <Route path="/" component={HomePage} />
         <Route path="/trash" component={TrashPage} />
+        <Route path="/lists" component={ListsPage} />
+        <Route path="/lists/:id">{({ id }) => <ListPage key={id} id={id} />}</Route>
         <Route path="/upload" component={FilePage} />
         <Route path="/d" component={DashboardsPage} />
         <Route path="/d/:slug">{({ slug }) => <DashboardPage key={slug} slug={slug} />}</Route>

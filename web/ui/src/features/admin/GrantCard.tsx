@@ -1,5 +1,6 @@
 import type { GrantCheck } from '../../api/admin.ts';
 import type { Catalog } from '../../api/types.ts';
+import { exact } from '../../ui/format.ts';
 import { Trash2 } from '../../ui/icons.ts';
 import { Checkbox } from './FormDialog.tsx';
 import { MasksEditor } from './MasksEditor.tsx';
@@ -99,7 +100,7 @@ export function GrantCard({
         ))}
         {check?.visibleRows != null && check.totalRows != null && (
           <p className="t2">
-            The filter shows {check.visibleRows.toLocaleString('en-GB')} of {counted(check.totalRows, 'row')}.
+            The filter shows {exact(check.visibleRows)} of {counted(check.totalRows, 'row')}.
           </p>
         )}
       </div>

@@ -1,6 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { listUsers, startViewAs } from '../../api/admin.ts';
 import { listRoles } from '../../api/index.ts';
+import { exact } from '../../ui/format.ts';
 import { reloadAllTabs } from '../session/viewAs.ts';
 
 // Other administrators change users and roles too, so every page loads them again.
@@ -19,7 +20,6 @@ export const useViewAs = () => useMutation({ mutationFn: startViewAs, onSuccess:
 export const rolePath = (name: string) => `/admin/roles/${encodeURIComponent(name)}`;
 
 /** Returns a count with its noun, such as `1 table` or `3 tables`. */
-export const counted = (count: number, noun: string) =>
-  `${count.toLocaleString('en-GB')} ${noun}${count === 1 ? '' : 's'}`;
+export const counted = (count: number, noun: string) => `${exact(count)} ${noun}${count === 1 ? '' : 's'}`;
 
 export const DAY_SECONDS = 86_400;

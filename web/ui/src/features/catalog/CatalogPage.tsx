@@ -3,6 +3,8 @@ import { Link } from 'wouter';
 import { ChartColumn } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { tableName } from '../../ui/sql.ts';
+import { CertifiedBadge } from '../certification/CertifiedBadge.tsx';
+import { LibraryMenu } from '../library/LibraryMenu.tsx';
 import { TableModels } from '../models/TableModels.tsx';
 import { useSession } from '../session/session.ts';
 import { ChooseFile } from '../upload/ChooseFile.tsx';
@@ -48,6 +50,7 @@ export function CatalogPage({ namespace, table, tab }: CatalogPageProps) {
             <h1>Catalog</h1>
           )}
         </nav>
+        {namespace && table && <CertifiedBadge kind="table" slug={`${namespace}.${table}`} />}
         <span className="grow" />
         {!table && session.data?.admin && (
           <Link className="btn" href="/connections">
@@ -70,6 +73,7 @@ export function CatalogPage({ namespace, table, tab }: CatalogPageProps) {
             Query
           </Link>
         )}
+        {namespace && table && <LibraryMenu kind="table" slug={`${namespace}.${table}`} />}
       </header>
       <div className={`catalog ${table ? 'has-table' : ''}`}>
         <CatalogTree namespace={namespace} table={table} />

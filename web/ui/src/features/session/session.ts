@@ -7,6 +7,10 @@ export const SESSION_KEY = ['session'];
 export const useSession = () =>
   useQuery({ queryKey: SESSION_KEY, queryFn: loadSession, staleTime: Infinity });
 
+/** Returns the session if the page has loaded one, which the page of a guest never does. */
+export const useLoadedSession = () =>
+  useQuery({ queryKey: SESSION_KEY, queryFn: loadSession, enabled: false }).data;
+
 /** Extracts the token from a sign-in link's fragment, which browsers never send to a server. */
 export const tokenOf = (hash: string): string | null =>
   new URLSearchParams(hash.replace(/^#/, '')).get('token');

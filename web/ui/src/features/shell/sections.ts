@@ -4,6 +4,7 @@ import {
   Database,
   House,
   LayoutDashboard,
+  List,
   Mail,
   NotebookPen,
   Terminal,
@@ -24,6 +25,7 @@ export const SECTIONS: Section[] = [
   { path: '/', title: 'Home', letter: 'h', icon: House, workbench: false },
   { path: '/d', title: 'Dashboards', letter: 'd', icon: LayoutDashboard, workbench: false },
   { path: '/n', title: 'Notebooks', letter: 'n', icon: NotebookPen, workbench: true },
+  { path: '/lists', title: 'Lists', letter: 'l', icon: List, workbench: false },
   { path: '/reports', title: 'Reports', letter: 'r', icon: Mail, workbench: false },
   { path: '/sql', title: 'SQL console', letter: 's', icon: Terminal, workbench: true },
   { path: '/catalog', title: 'Catalog', letter: 'c', icon: Database, workbench: false },
@@ -61,6 +63,8 @@ export function objectPath(kind: string, slug: string): string {
       return `/reports/${encoded}`;
     case 'model':
       return `/models/${encoded}`;
+    case 'list':
+      return `/lists/${encoded}`;
     case 'query':
       return `/sql/saved/${encoded}`;
     default:

@@ -18,5 +18,11 @@ public final class ApiGroup {
    */
   public static final String MANAGED_BY = NAME + "/managed-by";
 
+  /** The annotation that certifies a managed dashboard, model or notebook: "true" or "false". */
+  public static final String CERTIFIED = NAME + "/certified";
+
+  /** The annotation with the note of a {@link #CERTIFIED} mark. */
+  public static final String CERTIFIED_NOTE = NAME + "/certified-note";
+
   private ApiGroup() {}
 }

@@ -10,6 +10,7 @@ import dev.weir.web.session.SessionService;
 import dev.weir.web.session.SingleSignOnService;
 import dev.weir.web.session.ViewAsService;
 import dev.weir.web.token.TokenService;
+import dev.weir.web.user.SignInLinkService;
 import java.time.InstantSource;
 
 /** The services that authenticate users and guests. */
@@ -18,7 +19,8 @@ public record AccessServices(
     SingleSignOnService singleSignOn,
     TokenService tokens,
     GuestService guests,
-    ViewAsService viewAs) {
+    ViewAsService viewAs,
+    SignInLinkService signInLinks) {
 
   static AccessServices create(WebConfig config, WebNode.Ports ports, SharedServices shared) {
     AuditLog audit = ports.audit();
@@ -37,6 +39,11 @@ public record AccessServices(
             audit,
             config.publicUrl(),
             clock),
-        new ViewAsService(shared.users(), audit, clock));
+        new ViewAsService(shared.users(), audit, clock),
+        new SignInLinkService(
+            config,
+            new SignInLinkService.Ports(
+                shared.meta(), ports.database(), sessions, ports.mailer(), audit),
+            clock));
   }
 }

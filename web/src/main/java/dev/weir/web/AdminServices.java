@@ -11,6 +11,7 @@ import dev.weir.web.job.JobService;
 import dev.weir.web.role.RoleChecker;
 import dev.weir.web.role.RoleService;
 import dev.weir.web.user.DirectoryService;
+import dev.weir.web.user.InvitationMail;
 import dev.weir.web.user.InvitationService;
 import dev.weir.web.user.UserService;
 
@@ -32,7 +33,13 @@ public record AdminServices(
     InvitationRepository invitations = new InvitationRepository(ports.database());
     return new AdminServices(
         new UserService(meta, ports.database(), audit, shared.clock()),
-        new InvitationService(meta, invitations, audit, config.publicUrl(), shared.clock()),
+        new InvitationService(
+            meta,
+            invitations,
+            new InvitationMail(config.mailConfigured(), ports.mailer()),
+            audit,
+            config.publicUrl(),
+            shared.clock()),
         new DirectoryService(meta),
         new RoleService(meta, audit),
         new RoleChecker(meta, ports.gateway()),

@@ -6,6 +6,8 @@ import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.console.ConsoleRepository;
+import dev.weir.database.content.CertificationRepository;
+import dev.weir.database.content.ListRepository;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.database.lineage.ContentUseRepository;
 import dev.weir.database.notebook.NotebookRunRepository;
@@ -18,14 +20,19 @@ import dev.weir.web.content.ContentStore;
 import dev.weir.web.content.UseScores;
 import dev.weir.web.home.AttentionFinder;
 import dev.weir.web.home.HomeService;
+import dev.weir.web.library.CertificationService;
+import dev.weir.web.library.ListService;
+import dev.weir.web.library.ObjectFinder;
 import dev.weir.web.owner.ActivityRevisions;
 import dev.weir.web.owner.OwnershipService;
 import dev.weir.web.owner.QueryProblems;
 import dev.weir.web.owner.ResourceWarnings;
+import dev.weir.web.sample.SampleDataService;
 import dev.weir.web.search.SearchServer;
 import dev.weir.web.search.SearchService;
 import dev.weir.web.search.SearchSources;
 import dev.weir.web.search.opensearch.OpenSearchIndex;
+import dev.weir.web.sharing.ListSharingService;
 import dev.weir.web.sharing.RecipientInspector;
 import dev.weir.web.sharing.SharingService;
 import dev.weir.web.trash.TrashService;
@@ -40,7 +47,11 @@ public record LibraryServices(
     SharingService sharing,
     TrashService trash,
     OwnershipService ownership,
-    ResourceWarnings resourceWarnings) {
+    ResourceWarnings resourceWarnings,
+    CertificationService certifications,
+    ListService lists,
+    ListSharingService listSharing,
+    SampleDataService samples) {
 
   static LibraryServices create(
       WebConfig config, WebNode.Ports ports, SharedServices shared, ContentServices content) {
@@ -76,6 +87,20 @@ public record LibraryServices(
                 ContentKind.REPORT, content.reports().service()::listQueryProblems),
             config.contentRecheckMillis(),
             clock);
+    ObjectFinder objects = new ObjectFinder(shared.repository(), catalog);
+    CertificationService certifications =
+        new CertificationService(
+            new CertificationRepository(database), objects, ports.audit(), clock);
+    ListService lists = new ListService(new ListRepository(database), objects, ports.audit());
+    TrashService trash =
+        new TrashService(
+            database,
+            console,
+            stores.changes(),
+            stores.managed(),
+            content.models()::requireUnused,
+            ports.audit(),
+            clock);
     return new LibraryServices(
         new HomeService(
             stores.marks(),
@@ -85,17 +110,10 @@ public record LibraryServices(
             scores,
             content.reports().service()::list,
             clock),
-        new SearchService(catalog, sources, scores, server),
+        new SearchService(catalog, sources, scores, certifications::listKeys, server),
         console,
         new SharingService(shared.repository(), stores, console, shared.users(), recipients),
-        new TrashService(
-            database,
-            console,
-            stores.changes(),
-            stores.managed(),
-            content.models()::requireUnused,
-            ports.audit(),
-            clock),
+        trash,
         new OwnershipService(
             shared.owners(),
             shared.meta(),
@@ -107,6 +125,18 @@ public record LibraryServices(
             ports.gateway(),
             catalog,
             content.models(),
-            new DependencyFinder(shared.repository(), ports.gateway())));
+            new DependencyFinder(shared.repository(), ports.gateway())),
+        certifications,
+        lists,
+        new ListSharingService(lists, shared.users(), recipients),
+        new SampleDataService(
+            new SampleDataService.Ports(
+                ports.gateway(),
+                catalog,
+                database,
+                ports.coordination().locks(),
+                content.models(),
+                content.dashboards().service(),
+                trash)));
   }
 }

@@ -9,6 +9,7 @@ import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.queue.Coordination;
 import dev.weir.web.catalog.CatalogAccess;
+import dev.weir.web.mail.Mailer;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -41,6 +42,7 @@ public final class WebNode implements AutoCloseable {
    * @param coordination jobs, locks and messaging between web servers
    * @param audit the audit log
    * @param cache holds thumbnails, exports and report images
+   * @param mailer sends invitations and sign-in links
    */
   public record Ports(
       QueryGateway gateway,
@@ -50,7 +52,23 @@ public final class WebNode implements AutoCloseable {
       MetadataDatabase database,
       Coordination coordination,
       AuditLog audit,
-      SharedCache cache) {}
+      SharedCache cache,
+      Mailer mailer) {
+
+    /** Creates the dependencies of a web component that sends no email. */
+    public Ports(
+        QueryGateway gateway,
+        Authenticator authenticator,
+        MetaServiceBlockingStub meta,
+        CatalogAccess catalog,
+        MetadataDatabase database,
+        Coordination coordination,
+        AuditLog audit,
+        SharedCache cache) {
+      this(
+          gateway, authenticator, meta, catalog, database, coordination, audit, cache, Mailer.NONE);
+    }
+  }
 
   /** Creates and wires the services. */
   public static WebNode start(WebConfig config, Ports ports) {
@@ -83,6 +101,7 @@ public final class WebNode implements AutoCloseable {
     if (closed.getAndSet(true)) {
       return;
     }
+    access.signInLinks().close();
     data.uses().close();
     library.search().close();
     library.trash().close();

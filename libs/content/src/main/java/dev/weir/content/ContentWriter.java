@@ -73,6 +73,7 @@ public final class ContentWriter {
     try {
       requireValid(validation);
       StoredContent stored = write(caller, key, resource, validation, change);
+      DeclaredCertification.store(caller, stored, repository.certifications());
       if (key.kind() == ContentKind.NOTEBOOK) {
         // Notebooks are autosaved during typing, so deduplicate their audit entries.
         audit.recordOnce(caller, "apply", label, AuditLog.OK);
@@ -112,11 +113,8 @@ public final class ContentWriter {
    */
   public StoredContent share(
       Caller caller, ContentKey key, Visibility visibility, List<ContentGrant> grants) {
-    StoredContent written =
-        Retries.get(CONFLICTS, () -> tryShare(caller, key, visibility, grants))
-            .orElseThrow(() -> conflict(key));
-    audit.record(caller, "share", ObjectLabel.of(key.kind(), key.slug()), AuditLog.OK);
-    return written;
+    return Retries.get(CONFLICTS, () -> tryShare(caller, key, visibility, grants))
+        .orElseThrow(() -> conflict(key));
   }
 
   private Optional<StoredContent> tryShare(
@@ -142,7 +140,19 @@ public final class ContentWriter {
             document.withObject("/status").remove(List.of("conditions", "observedGeneration")),
             sharing);
     ObjectNode submitted = ResourceDocument.read(document.toString());
-    return tryWrite(caller, key, submitted, unchanged, Optional.of(old), change);
+    Optional<StoredContent> written =
+        tryWrite(caller, key, submitted, unchanged, Optional.of(old), change);
+    written.ifPresent(stored -> auditSharing(caller, summary, stored.summary()));
+    return written;
+  }
+
+  private void auditSharing(Caller caller, ContentSummary before, ContentSummary after) {
+    String label = ObjectLabel.of(after.key().kind(), after.key().slug());
+    audit.record(
+        caller,
+        "share",
+        SharingChange.describe(label, before.sharing(), after.sharing()),
+        AuditLog.OK);
   }
 
   private static void requireValid(ContentValidation validation) {
@@ -196,7 +206,14 @@ public final class ContentWriter {
             () -> {
               Optional<StoredContent> old = repository.find(key);
               checkChange(caller, key, submitted, validation, old, change.expectedVersion());
-              return tryWrite(caller, key, submitted, validation, old, change);
+              Optional<StoredContent> written =
+                  tryWrite(caller, key, submitted, validation, old, change);
+              if (old.isPresent()
+                  && written.isPresent()
+                  && !old.get().summary().sharing().equals(written.get().summary().sharing())) {
+                auditSharing(caller, old.get().summary(), written.get().summary());
+              }
+              return written;
             })
         .orElseThrow(() -> conflict(key));
   }
@@ -275,6 +292,7 @@ public final class ContentWriter {
         before ->
             ContentPermissions.checkEditor(caller, before, validation.sharing(), expectedVersion));
     checkVersion(key, expectedVersion, old);
+    DeclaredCertification.check(caller, key.kind(), submitted, old);
     // An applier that reverts a manual edit confirms the object by its UID instead.
     boolean reverts =
         caller.admin()

@@ -20,11 +20,13 @@ import dev.weir.queue.Coordination;
 import dev.weir.server.component.MetadataComponent;
 import dev.weir.server.component.PodProcess;
 import dev.weir.server.component.ProcessComponents;
+import dev.weir.server.component.WorkerComponent;
 import dev.weir.server.tracing.TraceExport;
 import dev.weir.web.background.BackgroundGateway;
 import dev.weir.web.background.ExportService;
 import dev.weir.web.catalog.CatalogAccess;
 import dev.weir.web.history.HistoryGateway;
+import dev.weir.web.mail.Mailer;
 import dev.weir.web.output.GuardedGateway;
 import io.prometheus.client.CollectorRegistry;
 import jakarta.enterprise.inject.Disposes;
@@ -171,6 +173,12 @@ public class ServerBeans {
         live.socketsOfUserMax(),
         live.messagesWaitingMax(),
         live.pingEvery().toMillis());
+  }
+
+  @Produces
+  @Singleton
+  Mailer mailer(ServerSettings settings, @ConfigProperty(name = "quarkus.http.port") int port) {
+    return WorkerComponent.accountMail(settings, port)::send;
   }
 
   @Produces

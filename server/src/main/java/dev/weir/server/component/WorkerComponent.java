@@ -8,6 +8,7 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.report.document.DocumentWriter;
 import dev.weir.worker.WorkerNode;
+import dev.weir.worker.report.AccountMail;
 import dev.weir.worker.report.ReportDeliveryConfig;
 import dev.weir.worker.report.ReportRunner;
 import io.prometheus.client.CollectorRegistry;
@@ -33,13 +34,6 @@ public final class WorkerComponent {
     ServerConfig config = settings.config();
     MetadataDatabase database = adapters.metadata().database();
     QueryGateway gateway = adapters.gateway();
-    ReportDeliveryConfig delivery =
-        new ReportDeliveryConfig(
-            config.mail().server().orElse(null),
-            config.mail().from().orElse(null),
-            settings.secrets(),
-            config.webhook().allow().orElse(List.of()),
-            settings.publicUrl(httpPort));
     return WorkerNode.start(
         config.pod().orElse("process-" + ProcessHandle.current().pid()),
         config.jobsMax(),
@@ -54,8 +48,23 @@ public final class WorkerComponent {
                 ReportReaders.create(
                     gateway, database, new WarehouseSettingsCache(adapters.meta())),
                 new DocumentWriter(adapters.cache()),
-                delivery),
+                delivery(settings, httpPort)),
             adapters.cache()),
         metrics);
+  }
+
+  /** Returns the sender of invitations and sign-in links, which needs no running worker. */
+  public static AccountMail accountMail(ServerSettings settings, int httpPort) {
+    return new AccountMail(delivery(settings, httpPort));
+  }
+
+  private static ReportDeliveryConfig delivery(ServerSettings settings, int httpPort) {
+    ServerConfig config = settings.config();
+    return new ReportDeliveryConfig(
+        config.mail().server().orElse(null),
+        config.mail().from().orElse(null),
+        settings.secrets(),
+        config.webhook().allow().orElse(List.of()),
+        settings.publicUrl(httpPort));
   }
 }

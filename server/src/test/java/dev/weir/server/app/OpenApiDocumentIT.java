@@ -124,7 +124,7 @@ class OpenApiDocumentIT {
     List<Call> calls = calls();
     for (Call call : calls) {
       if (call.operation().path("operationId").asText().equals("signIn")
-          || call.path().matches("/api/v1/(oidc|invitations).*")) {
+          || call.path().matches("/api/v1/(oidc|invitations|sign-in-links).*")) {
         continue;
       }
       assertRejected(call, call.request(base), "");

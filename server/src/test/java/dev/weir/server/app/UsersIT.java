@@ -13,6 +13,8 @@ import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.session.InvitationRepository;
 import dev.weir.web.api.access.InvitationSecret;
+import dev.weir.web.mail.Mailer;
+import dev.weir.web.user.InvitationMail;
 import dev.weir.web.user.InvitationService;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -129,7 +131,12 @@ class UsersIT {
     InstantSource later = InstantSource.offset(InstantSource.system(), Duration.ofDays(8));
     InvitationService nextWeek =
         new InvitationService(
-            new MetaServiceCalls(meta), new InvitationRepository(database), audit, "", later);
+            new MetaServiceCalls(meta),
+            new InvitationRepository(database),
+            new InvitationMail(false, Mailer.NONE),
+            audit,
+            "",
+            later);
 
     assertThatThrownBy(() -> nextWeek.accept(new InvitationSecret(ofDroppedUser)))
         .hasMessage("This invitation has expired.");

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,6 +105,21 @@ public final class CatalogService {
   /** Lists the relations visible to the caller, as {@code namespace.table}. */
   public List<String> listNames(Caller caller) {
     return List.copyOf(visible(caller).relations().keySet());
+  }
+
+  /**
+   * Returns the names of the relations visible to the caller, by UUID. A UUID that several
+   * relations have, because one was registered from the metadata of another, identifies none of
+   * them.
+   */
+  public Map<String, String> loadNamesById(Caller caller) {
+    return visible(caller).relations().values().stream()
+        .collect(Collectors.groupingBy(VisibleRelation::uuid))
+        .values()
+        .stream()
+        .filter(relations -> relations.size() == 1)
+        .map(List::getFirst)
+        .collect(Collectors.toMap(VisibleRelation::uuid, VisibleRelation::qualifiedName));
   }
 
   /**

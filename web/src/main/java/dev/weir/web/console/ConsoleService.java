@@ -1,5 +1,6 @@
 package dev.weir.web.console;
 
+import dev.weir.content.SharingChange;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -117,7 +118,11 @@ public final class ConsoleService {
   /** Replaces the sharing of a query that {@link #loadOwnQuery} returned. */
   public void shareQuery(Caller caller, StoredQuery query, Sharing sharing) {
     repository.share(caller.tenant(), query.id(), sharing, clock.millis());
-    audit.record(caller, "share", "SavedQuery " + query.title(), AuditLog.OK);
+    audit.record(
+        caller,
+        "share",
+        SharingChange.describe("SavedQuery " + query.title(), query.sharing(), sharing),
+        AuditLog.OK);
   }
 
   /** Lists the caller's tabs in order. */

@@ -95,8 +95,9 @@ public final class RoleService {
   }
 
   private RoleResponse store(Caller caller, Role.Builder role) {
+    Role before = find(caller, role.getName()).orElse(Role.getDefaultInstance());
     Role stored = meta.call(stub -> stub.putRole(role.build()));
-    audit.record(caller, "apply", "WarehouseRole " + role.getName(), AuditLog.OK);
+    audit.record(caller, "apply", RoleChange.describe(before, stored), AuditLog.OK);
     return RoleMessages.toResponse(stored, listClosed(caller, stored.getName()));
   }
 

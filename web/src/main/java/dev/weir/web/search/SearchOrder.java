@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Orders search matches: first by how well the name matches, then by use. It runs on the matches of
- * any {@link SearchIndex}, so no index stores use. Pure functions.
+ * Orders search matches: first by how well the name matches, then by certification, then by use. It
+ * runs on the matches of any {@link SearchIndex}, so no index stores use or certification. Pure
+ * functions.
  */
 final class SearchOrder {
   /** Rank penalty that sorts charts and cells after whole objects with the same name. */
@@ -19,8 +21,10 @@ final class SearchOrder {
 
   private static final Comparator<Ranked> BEST_FIRST =
       Comparator.comparingInt((Ranked ranked) -> SearchRank.tier(ranked.rank()))
+          .thenComparing(ranked -> !ranked.favored())
           .thenComparingDouble(ranked -> -ranked.weight())
           .thenComparingInt(Ranked::rank)
+          .thenComparing(ranked -> !ranked.certified())
           .thenComparingDouble(ranked -> -ranked.use())
           .thenComparing(ranked -> ranked.match().entry().kind())
           .thenComparing(ranked -> ranked.match().entry().title().length())
@@ -34,24 +38,40 @@ final class SearchOrder {
    *
    * @param weight orders the matches within a tier; higher is better
    * @param use the score of the object that the match is, or is a part of
+   * @param certified whether that object is certified
    */
-  private record Ranked(SearchIndex.Match match, int rank, double weight, double use) {}
+  private record Ranked(
+      SearchIndex.Match match, int rank, double weight, double use, boolean certified) {
+    /** Excludes parts, or all columns of a certified table would precede a dashboard. */
+    boolean favored() {
+      return certified && match.entry().part().isEmpty();
+    }
+  }
 
   /**
    * Returns the best matches, best first.
    *
-   * @param words the search text; if empty, only use decides
+   * @param words the search text; if empty, only certification and use decide
    * @param use returns the use score of an entry's object
+   * @param certified returns whether an entry's object is certified
    */
   static List<SearchIndex.Match> best(
       List<SearchIndex.Match> matches,
       String words,
       ToDoubleFunction<SearchEntry> use,
+      Predicate<SearchEntry> certified,
       long nowMillis,
       int limit) {
     String lowercase = words.toLowerCase(Locale.ROOT);
     return matches.stream()
-        .map(match -> toRanked(match, lowercase, use.applyAsDouble(match.entry()), nowMillis))
+        .map(
+            match ->
+                toRanked(
+                    match,
+                    lowercase,
+                    use.applyAsDouble(match.entry()),
+                    certified.test(match.entry()),
+                    nowMillis))
         .sorted(BEST_FIRST)
         .limit(limit)
         .map(Ranked::match)
@@ -59,16 +79,16 @@ final class SearchOrder {
   }
 
   private static Ranked toRanked(
-      SearchIndex.Match match, String lowercase, double use, long nowMillis) {
+      SearchIndex.Match match, String lowercase, double use, boolean certified, long nowMillis) {
     SearchEntry entry = match.entry();
     int rank = rank(entry, lowercase);
     if (rank < SearchRank.NONE) {
       // Otherwise all columns of a popular table would precede a dashboard.
-      return new Ranked(match, rank, entry.part().isEmpty() ? use : 0, use);
+      return new Ranked(match, rank, entry.part().isEmpty() ? use : 0, use, certified);
     }
     double months = Math.max(0, (nowMillis - entry.updatedEpochMillis()) / MONTH_MILLIS);
     double recency = 1 + 1 / (1 + months);
-    return new Ranked(match, rank, match.score() * recency * (1 + Math.log1p(use)), use);
+    return new Ranked(match, rank, match.score() * recency * (1 + Math.log1p(use)), use, certified);
   }
 
   /**

@@ -14,6 +14,8 @@ import dev.weir.web.content.UseScores;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,28 +28,33 @@ public final class SearchService implements AutoCloseable {
   private final CatalogService catalog;
   private final SearchSources sources;
   private final UseScores scores;
+  private final Function<Caller, Set<ContentKey>> certified;
   private final SynchronizingIndex local;
   private final @Nullable SharedIndex shared;
 
   /**
    * Creates the service.
    *
+   * @param certified lists the certified objects that a user may see
    * @param server the index shared by all web servers; null to use only a local index
    */
   public SearchService(
       CatalogService catalog,
       SearchSources sources,
       UseScores scores,
+      Function<Caller, Set<ContentKey>> certified,
       @Nullable SearchServer server) {
     this.catalog = catalog;
     this.sources = sources;
     this.scores = scores;
+    this.certified = certified;
     this.local = new SynchronizingIndex(LuceneIndex.open(), sources);
     this.shared = server == null ? null : new SharedIndex(server, sources);
   }
 
   /**
-   * Returns the best hits in rank order. Empty text lists content and tables, most used first.
+   * Returns the best hits in rank order. Empty text lists content and tables: certified ones first,
+   * then by use.
    *
    * @param text the search words, with typos tolerated; a prefix such as {@code @ana} restricts
    *     results to that user's objects
@@ -127,10 +134,12 @@ public final class SearchService implements AutoCloseable {
       String words,
       int limit) {
     Map<ContentKey, Double> use = scores.load(caller.tenant());
+    Set<ContentKey> marked = certified.apply(caller);
     return SearchOrder.best(
         matches.stream().filter(match -> visible.contains(match.entry())).toList(),
         words,
         entry -> entry.kind() == HitKind.PERSON ? 0 : use.getOrDefault(visible.keyOf(entry), 0.0),
+        entry -> entry.kind() != HitKind.PERSON && marked.contains(visible.keyOf(entry)),
         System.currentTimeMillis(),
         limit);
   }

@@ -17,6 +17,7 @@ import dev.weir.web.LibraryServices;
 import dev.weir.web.WebNode;
 import dev.weir.web.catalog.CatalogAccess;
 import dev.weir.web.live.LiveConnectionLimiter;
+import dev.weir.web.mail.Mailer;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -39,11 +40,12 @@ public class WebBeans {
       MetadataDatabase database,
       Coordination coordination,
       AuditLog audit,
-      SharedCache cache) {
+      SharedCache cache,
+      Mailer mailer) {
     return WebNode.start(
         config,
         new WebNode.Ports(
-            gateway, authenticator, meta, catalog, database, coordination, audit, cache));
+            gateway, authenticator, meta, catalog, database, coordination, audit, cache, mailer));
   }
 
   void stop(@Disposes WebNode node) {

@@ -123,7 +123,7 @@ public final class SessionService {
    * Returns the Warehouse's {@code spec.auth.sessionLifetime}, or the configured lifetime if it is
    * not set.
    */
-  private long lifetimeMillis() {
+  public long lifetimeMillis() {
     long millis = settings.load().getSessionLifetimeMillis();
     return millis > 0 ? millis : configuredLifetimeMillis;
   }

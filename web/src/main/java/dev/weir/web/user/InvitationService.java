@@ -20,11 +20,9 @@ import dev.weir.web.api.access.InvitationRequest;
 import dev.weir.web.api.access.InvitationSecret;
 import dev.weir.web.api.access.NewInvitationResponse;
 import dev.weir.web.api.access.NewTokenResponse;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -40,15 +38,14 @@ public final class InvitationService {
   private static final String PREFIX = "invite_";
   private static final String TOKEN_LABEL = "Personal sign-in token";
   private static final String NEW_LINK = "Ask an administrator for a new link.";
-  private static final int SECRET_BYTES = 32;
   private static final Duration LIFETIME = Duration.ofDays(7);
   private static final Duration LIFETIME_MAX = Duration.ofDays(30);
   private static final Duration TOKEN_LIFETIME = Duration.ofDays(365);
-  private static final SecureRandom RANDOM = new SecureRandom();
 
   private final MetaServiceCalls meta;
   private final AccessRecords records;
   private final InvitationRepository invitations;
+  private final InvitationMail mail;
   private final AuditLog audit;
   private final String publicUrl;
   private final InstantSource clock;
@@ -61,19 +58,22 @@ public final class InvitationService {
   public InvitationService(
       MetaServiceCalls meta,
       InvitationRepository invitations,
+      InvitationMail mail,
       AuditLog audit,
       String publicUrl,
       InstantSource clock) {
     this.meta = meta;
     this.records = new AccessRecords(meta);
     this.invitations = invitations;
+    this.mail = mail;
     this.audit = audit;
     this.publicUrl = publicUrl;
     this.clock = clock;
   }
 
   /**
-   * Creates an invitation for an existing user, and revokes that user's earlier one.
+   * Creates an invitation for an existing user, mails it if possible, and revokes that user's
+   * earlier one.
    *
    * @throws WeirException PERMISSION_DENIED, RESOURCE_NOT_FOUND, BAD_REQUEST
    */
@@ -93,9 +93,7 @@ public final class InvitationService {
         parent.getExpiresEpochMillis() == 0 ? Long.MAX_VALUE : parent.getExpiresEpochMillis();
     long requested = now + lifetimeMillis(request);
     long expires = Math.min(requested, limit);
-    byte[] random = new byte[SECRET_BYTES];
-    RANDOM.nextBytes(random);
-    String secret = PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+    String secret = LinkSecrets.random(PREFIX);
     invitations.replace(
         new Invitation(
             Sha256.hex(secret),
@@ -107,10 +105,21 @@ public final class InvitationService {
             expires,
             Invitation.State.PENDING));
     audit.record(caller, "invite", "User " + name, AuditLog.OK);
+    String url = publicUrl + "/invite#" + secret;
+    InvitationMail.Outcome mailed =
+        request != null && Boolean.FALSE.equals(request.mail())
+            ? InvitationMail.Outcome.NOT_REQUESTED
+            : mail.send(caller, user, url, expires);
+    if (mailed.address() != null) {
+      audit.record(
+          caller, "send", "Invitation of " + name + " to " + mailed.address(), AuditLog.OK);
+    }
     return new NewInvitationResponse(
-        publicUrl + "/invite#" + secret,
+        url,
         expires,
-        limit == Long.MAX_VALUE ? List.of() : warnings(name, limit, expires < requested));
+        limit == Long.MAX_VALUE ? List.of() : warnings(name, limit, expires < requested),
+        mailed.address(),
+        mailed.problem());
   }
 
   private static List<String> warnings(String name, long limitMillis, boolean linkShortened) {

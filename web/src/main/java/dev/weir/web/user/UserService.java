@@ -16,6 +16,7 @@ import dev.weir.database.activity.AuditLog;
 import dev.weir.database.session.Invitation;
 import dev.weir.database.session.InvitationRepository;
 import dev.weir.database.session.SessionRepository;
+import dev.weir.database.session.SignInLinkRepository;
 import dev.weir.web.api.access.NewUserRequest;
 import dev.weir.web.api.access.UserChange;
 import dev.weir.web.api.access.UserResponse;
@@ -39,6 +40,7 @@ public final class UserService {
   private final MetaServiceCalls meta;
   private final AccessRecords records;
   private final InvitationRepository invitations;
+  private final SignInLinkRepository links;
   private final SessionRepository sessions;
   private final AuditLog audit;
   private final InstantSource clock;
@@ -48,6 +50,7 @@ public final class UserService {
     this.meta = meta;
     this.records = new AccessRecords(meta);
     this.invitations = new InvitationRepository(database);
+    this.links = new SignInLinkRepository(database);
     this.sessions = new SessionRepository(database);
     this.audit = audit;
     this.clock = clock;
@@ -212,6 +215,7 @@ public final class UserService {
 
   private void endSessions(Principal user) {
     boolean unused = invitations.revoke(user.getTenant(), user.getId());
+    links.revoke(user.getTenant(), user.getId());
     sessions.deleteAll(user.getTenant(), user.getName());
   }
 

@@ -25,7 +25,8 @@ class SearchOrderTest {
 
     // When
     List<SearchIndex.Match> ordered =
-        SearchOrder.best(expected.reversed(), "Sales", entry -> use.get(entry.object()), 0, 10);
+        SearchOrder.best(
+            expected.reversed(), "Sales", entry -> use.get(entry.object()), entry -> false, 0, 10);
 
     // Then
     assertThat(ordered).containsExactlyElementsOf(expected);

@@ -16,6 +16,7 @@ import dev.weir.queue.Coordination;
 import dev.weir.web.WebNode;
 import dev.weir.web.background.ExportService;
 import dev.weir.web.catalog.CatalogAccess;
+import dev.weir.web.mail.Mailer;
 import dev.weir.web.testing.TestingWebWarehouse;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
@@ -46,6 +47,12 @@ public class TestingBeans {
   @Singleton
   WebNode.Ports ports(TestingWebWarehouse warehouse) throws IOException {
     return warehouse.ports(Files.createTempDirectory("weir-web"));
+  }
+
+  @Produces
+  @Singleton
+  Mailer mailer() {
+    return Mailer.NONE;
   }
 
   @Produces

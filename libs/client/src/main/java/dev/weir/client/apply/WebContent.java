@@ -10,6 +10,7 @@ import dev.weir.crds.ApiGroup;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.cost.Cost;
 import dev.weir.crds.yaml.ResourceWriter;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,8 +112,14 @@ final class WebContent {
       return false;
     }
     return ResourceWriter.fromTree(resource.getClass(), stored)
-        .map(existing -> resource.getSpec().equals(existing.getSpec()))
+        .filter(existing -> resource.getSpec().equals(existing.getSpec()))
+        .map(existing -> certification(stored).equals(certification(body(resource))))
         .orElse(false);
+  }
+
+  private static List<JsonNode> certification(JsonNode resource) {
+    JsonNode annotations = resource.at("/metadata/annotations");
+    return List.of(annotations.path(ApiGroup.CERTIFIED), annotations.path(ApiGroup.CERTIFIED_NOTE));
   }
 
   /** Moves the object to the trash, unless it is a namesake that the resource never applied. */

@@ -38,6 +38,11 @@ public final class ContentRepository {
     this.database = database;
   }
 
+  /** Returns the certified marks in the same database. */
+  public CertificationRepository certifications() {
+    return new CertificationRepository(database);
+  }
+
   public Optional<StoredContent> find(ContentKey key) {
     return database.transact(connection -> find(connection, key));
   }

@@ -42,7 +42,12 @@ public class AuthFilter implements ContainerRequestFilter {
   private static final Set<String> SESSION_PATHS =
       Set.of("/api/v1/session", "/api/v1/session/view-as");
   private static final Set<String> SIGN_IN_PATHS =
-      Set.of("/api/v1/session", "/api/v1/invitations/preview", "/api/v1/invitations/accept");
+      Set.of(
+          "/api/v1/session",
+          "/api/v1/invitations/preview",
+          "/api/v1/invitations/accept",
+          SignInLinkEndpoint.PATH + "/preview",
+          SignInLinkEndpoint.PATH + "/accept");
   private static final Set<String> SINGLE_SIGN_ON_PATHS =
       Stream.of("", "/start", "/callback", "/authorizations", "/tokens")
           .map(OidcEndpoint.PATH::concat)
@@ -111,6 +116,7 @@ public class AuthFilter implements ContainerRequestFilter {
   private static boolean isSignIn(ContainerRequestContext request, String path) {
     return (SIGN_IN_PATHS.contains(path) && request.getMethod().equals(HttpMethod.POST))
         || SINGLE_SIGN_ON_PATHS.contains(path)
+        || path.equals(SignInLinkEndpoint.PATH)
         || path.equals(ResourceMetadataEndpoint.PATH);
   }
 
