@@ -124,8 +124,8 @@ spec:
                                 minLength: 1
                                 type: string
                               title:
-                                description: Column header. Defaults to the column
-                                  name.
+                                description: Column header. Defaults to a label derived
+                                  from the column name.
                                 maxLength: 200
                                 type: string
                             required:
@@ -137,6 +137,73 @@ spec:
                           description: Display options, such as axes, colors and labels.
                             An option that does not apply to the chart is rejected.
                           properties:
+                            cellColors:
+                              description: Conditional colors of a Table or PivotTable.
+                              items:
+                                properties:
+                                  column:
+                                    description: A column of a Table, or a column
+                                      in `encoding.value` or `encoding.values` of
+                                      a PivotTable.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  rules:
+                                    description: Rules for the color of a cell. The
+                                      first that matches applies.
+                                    items:
+                                      properties:
+                                        color:
+                                          description: Color of the cell, which adapts
+                                            to the theme.
+                                          enum:
+                                          - Amber
+                                          - Blue
+                                          - Gray
+                                          - Green
+                                          - Red
+                                          type: string
+                                        operator:
+                                          description: Comparison of the cell with
+                                            `value` or `text`.
+                                          enum:
+                                          - AtLeast
+                                          - AtMost
+                                          - Equal
+                                          - GreaterThan
+                                          - LessThan
+                                          type: string
+                                        text:
+                                          description: For Equal, the value of a string
+                                            or boolean column. The comparison ignores
+                                            case.
+                                          maxLength: 1000
+                                          minLength: 1
+                                          type: string
+                                        value:
+                                          description: The threshold for a numeric
+                                            column; a fraction for percentages. Mutually
+                                            exclusive with `text`.
+                                          type: number
+                                      required:
+                                      - color
+                                      - operator
+                                      type: object
+                                    maxItems: 10
+                                    type: array
+                                  scale:
+                                    description: 'Colors the cells that match no rule
+                                      by their number: Sequential from the lowest
+                                      to the highest, Diverging on both sides of zero.'
+                                    enum:
+                                    - Diverging
+                                    - Sequential
+                                    type: string
+                                required:
+                                - column
+                                type: object
+                              maxItems: 50
+                              type: array
                             colors:
                               description: Colors of individual values of `encoding.series`,
                                 or of `encoding.x` in a Pie, a Sankey or a Bar chart
@@ -161,6 +228,23 @@ spec:
                                 type: object
                               maxItems: 100
                               type: array
+                            gauge:
+                              description: The target and shape of a Gauge.
+                              properties:
+                                shape:
+                                  description: Whether the progress is shown as an
+                                    arc or as a bar. Defaults to Arc. With `encoding.x`,
+                                    each row is a bar.
+                                  enum:
+                                  - Arc
+                                  - Bar
+                                  type: string
+                                target:
+                                  description: The target, greater than zero; a fraction
+                                    for percentages. Mutually exclusive with `encoding.compare`,
+                                    which names a column with the target.
+                                  type: number
+                              type: object
                             labels:
                               default: false
                               description: Whether to label each mark with its value
@@ -242,7 +326,8 @@ spec:
                                     type: string
                                   title:
                                     description: Name of the measure in legends, tooltips
-                                      and headers. Defaults to the column name.
+                                      and headers. Defaults to a label derived from
+                                      its definition or name.
                                     maxLength: 200
                                     type: string
                                 required:
@@ -325,10 +410,10 @@ spec:
                               maxItems: 5
                               type: array
                             compare:
-                              description: Column with a comparison value. BigNumber
+                              description: 'Column with a comparison value. BigNumber
                                 shows its first row after the subtitle, Bar shows
                                 its first row as a dashed line, and TimeSeries shows
-                                it as a dashed series.
+                                it as a dashed series. Gauge: the target.'
                               type: string
                             label:
                               description: Column that labels each mark instead of
@@ -344,7 +429,7 @@ spec:
                               type: string
                             value:
                               description: 'Column with the measure: the displayed
-                                number (BigNumber, first row), the color scale (HeatMap,
+                                number (BigNumber, Gauge), the color scale (HeatMap,
                                 PointMap, RegionMap) or the slice size (Pie).'
                               type: string
                             values:
@@ -360,7 +445,8 @@ spec:
                                 the lower bound of a bin. BigNumber: the time axis
                                 of the sparkline. PointMap: the longitude. RegionMap:
                                 the name or ISO code of a country, state or province.
-                                PivotTable: the outermost column header.'
+                                PivotTable: the outermost column header. Gauge: the
+                                label of each bar.'
                               type: string
                             "y":
                               description: 'Columns for the vertical axis, one series
@@ -737,6 +823,7 @@ spec:
                           - BoxPlot
                           - Calendar
                           - Funnel
+                          - Gauge
                           - HeatMap
                           - Histogram
                           - Line

@@ -414,10 +414,24 @@ export interface DashboardSpec {
       filter: string;
     };
     display?: {
+      cellColors?: {
+        column: string;
+        rules?: {
+          color: "Amber" | "Blue" | "Gray" | "Green" | "Red";
+          operator: "AtLeast" | "AtMost" | "Equal" | "GreaterThan" | "LessThan";
+          text?: string;
+          value?: number;
+        }[];
+        scale?: "Diverging" | "Sequential";
+      }[];
       colors?: {
         color: string;
         value: string;
       }[];
+      gauge?: {
+        shape?: "Arc" | "Bar";
+        target?: number;
+      };
       labels?: boolean;
       map?: string;
       measures?: {
@@ -540,7 +554,7 @@ export interface DashboardSpec {
     text?: string;
     threshold?: number;
     title?: string;
-    type: "Area" | "Bar" | "BigNumber" | "BoxPlot" | "Calendar" | "Funnel" | "HeatMap" | "Histogram" | "Line" | "Pie" | "PivotTable" | "PointMap" | "RegionMap" | "Sankey" | "Scatter" | "Table" | "Text" | "TimeSeries" | "Treemap";
+    type: "Area" | "Bar" | "BigNumber" | "BoxPlot" | "Calendar" | "Funnel" | "Gauge" | "HeatMap" | "Histogram" | "Line" | "Pie" | "PivotTable" | "PointMap" | "RegionMap" | "Sankey" | "Scatter" | "Table" | "Text" | "TimeSeries" | "Treemap";
   }[];
   computeClusterRef?: {
     name: string;
@@ -1227,10 +1241,24 @@ export interface NotebookSpec {
         title?: string;
       }[];
       display?: {
+        cellColors?: {
+          column: string;
+          rules?: {
+            color: "Amber" | "Blue" | "Gray" | "Green" | "Red";
+            operator: "AtLeast" | "AtMost" | "Equal" | "GreaterThan" | "LessThan";
+            text?: string;
+            value?: number;
+          }[];
+          scale?: "Diverging" | "Sequential";
+        }[];
         colors?: {
           color: string;
           value: string;
         }[];
+        gauge?: {
+          shape?: "Arc" | "Bar";
+          target?: number;
+        };
         labels?: boolean;
         map?: string;
         measures?: {
@@ -1334,7 +1362,7 @@ export interface NotebookSpec {
       subtitle?: string;
       threshold?: number;
       title?: string;
-      type: "Area" | "Bar" | "BigNumber" | "BoxPlot" | "Calendar" | "Funnel" | "HeatMap" | "Histogram" | "Line" | "Pie" | "PivotTable" | "PointMap" | "RegionMap" | "Sankey" | "Scatter" | "Table" | "Text" | "TimeSeries" | "Treemap";
+      type: "Area" | "Bar" | "BigNumber" | "BoxPlot" | "Calendar" | "Funnel" | "Gauge" | "HeatMap" | "Histogram" | "Line" | "Pie" | "PivotTable" | "PointMap" | "RegionMap" | "Sankey" | "Scatter" | "Table" | "Text" | "TimeSeries" | "Treemap";
     };
     name: string;
     sql?: string;

@@ -57,7 +57,10 @@ describe('every chart type, with random rows', () => {
   const split = { x: 'a', series: 'b', y: ['n'] };
   const grid = { x: 'a', y: ['b'], value: 'n' };
   const parts = { x: 'a', value: 'n' };
-  const CHARTS: Record<Exclude<ChartSpec['type'], 'Text'>, [keyof typeof X, ChartSpec['encoding']]> = {
+  const CHARTS: Record<
+    Exclude<Exclude<ChartSpec['type'], 'Text'>, 'Gauge'>,
+    [keyof typeof X, ChartSpec['encoding']]
+  > = {
     BigNumber: ['DATE', parts],
     TimeSeries: ['DATE', split],
     Line: ['INTEGER', split],

@@ -16,7 +16,7 @@ public record ChartColumn(
         @JsonPropertyDescription("Name of a column in the query result.")
         String name,
     @Size(max = Patterns.TITLE_MAX)
-        @JsonPropertyDescription("Column header. Defaults to the column name.")
+        @JsonPropertyDescription("Column header. Defaults to a label derived from the column name.")
         @Nullable String title,
     @JsonPropertyDescription("Display format of the column's values.") @Nullable ValueFormat format,
     @Default("false")

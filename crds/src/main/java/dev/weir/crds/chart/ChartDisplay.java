@@ -42,7 +42,10 @@ public record ChartDisplay(
             "The map of a RegionMap: `World` for countries, or a country's ISO 3166-1 alpha-2 "
                 + "code, such as `US`, for its states or provinces. Detected from the values "
                 + "if omitted.")
-        @Nullable String map) {
+        @Nullable String map,
+    @JsonPropertyDescription("The target and shape of a Gauge.") @Nullable GaugeOptions gauge,
+    @Size(max = 50) @JsonPropertyDescription("Conditional colors of a Table or PivotTable.")
+        List<CellColors> cellColors) {
 
   /** A color of the palette, which adapts to the theme, or a fixed RGB color. */
   static final String COLOR = "^(Blue|Orange|Green|Magenta|Sky|Olive|Gray|Brown|#[0-9A-Fa-f]{6})$";
@@ -54,5 +57,6 @@ public record ChartDisplay(
   public ChartDisplay {
     measures = SpecDefaults.copyOf(measures);
     colors = SpecDefaults.copyOf(colors);
+    cellColors = SpecDefaults.copyOf(cellColors);
   }
 }

@@ -77,5 +77,11 @@ public enum ChartType {
   PIVOT_TABLE,
   /** Static Markdown from the chart's {@code text} field. It has no query. */
   @JsonProperty("Text")
-  TEXT
+  TEXT,
+  /**
+   * The progress of the {@code value} column toward a target, which is the {@code compare} column
+   * or a constant. With {@code x}, each row is a bar.
+   */
+  @JsonProperty("Gauge")
+  GAUGE
 }

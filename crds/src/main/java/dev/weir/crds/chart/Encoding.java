@@ -14,7 +14,7 @@ public record Encoding(
             "Column for the horizontal axis. Histogram: the lower bound of a bin. "
                 + "BigNumber: the time axis of the sparkline. PointMap: the longitude. "
                 + "RegionMap: the name or ISO code of a country, state or province. "
-                + "PivotTable: the outermost column header.")
+                + "PivotTable: the outermost column header. Gauge: the label of each bar.")
         @Nullable String x,
     @Size(max = 20)
         @JsonPropertyDescription(
@@ -29,7 +29,7 @@ public record Encoding(
     @JsonPropertyDescription("Column whose values determine the color of each mark.")
         @Nullable String color,
     @JsonPropertyDescription(
-            "Column with the measure: the displayed number (BigNumber, first row), the "
+            "Column with the measure: the displayed number (BigNumber, Gauge), the "
                 + "color scale (HeatMap, PointMap, RegionMap) or the slice size (Pie).")
         @Nullable String value,
     @JsonPropertyDescription(
@@ -39,7 +39,7 @@ public record Encoding(
     @JsonPropertyDescription(
             "Column with a comparison value. BigNumber shows its first row after the "
                 + "subtitle, Bar shows its first row as a dashed line, and TimeSeries shows "
-                + "it as a dashed series.")
+                + "it as a dashed series. Gauge: the target.")
         @Nullable String compare,
     @Size(max = 20)
         @JsonPropertyDescription(

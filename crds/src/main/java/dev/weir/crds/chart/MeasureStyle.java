@@ -20,7 +20,7 @@ public record MeasureStyle(
         String column,
     @Size(max = Patterns.TITLE_MAX)
         @JsonPropertyDescription(
-            "Name of the measure in legends, tooltips and headers. Defaults to the column name.")
+            "Name of the measure in legends, tooltips and headers. Defaults to a label derived from its definition or name.")
         @Nullable String title,
     @JsonPropertyDescription("Display format of the measure. Defaults to the chart's `format`.")
         @Nullable ValueFormat format,

@@ -3,6 +3,7 @@ package dev.weir.crds.validation;
 import static dev.weir.crds.chart.ChartType.AREA;
 import static dev.weir.crds.chart.ChartType.BAR;
 import static dev.weir.crds.chart.ChartType.BOX_PLOT;
+import static dev.weir.crds.chart.ChartType.GAUGE;
 import static dev.weir.crds.chart.ChartType.HEAT_MAP;
 import static dev.weir.crds.chart.ChartType.HISTOGRAM;
 import static dev.weir.crds.chart.ChartType.LINE;
@@ -11,10 +12,14 @@ import static dev.weir.crds.chart.ChartType.REGION_MAP;
 import static dev.weir.crds.chart.ChartType.SCATTER;
 import static dev.weir.crds.chart.ChartType.TIME_SERIES;
 
+import dev.weir.crds.chart.CellColors;
 import dev.weir.crds.chart.ChartAxis;
+import dev.weir.crds.chart.ChartColumn;
 import dev.weir.crds.chart.ChartDisplay;
 import dev.weir.crds.chart.ChartType;
+import dev.weir.crds.chart.ColorRule;
 import dev.weir.crds.chart.Encoding;
+import dev.weir.crds.chart.GaugeOptions;
 import dev.weir.crds.chart.MeasureStyle;
 import dev.weir.crds.chart.RegionMaps;
 import dev.weir.crds.dashboard.Chart;
@@ -52,7 +57,7 @@ final class DisplayRules {
   /** Returns the violations of the chart at {@code path}. */
   static List<Problem> check(String path, Chart chart) {
     if (chart.display() == null) {
-      return List.of();
+      return checkTarget(path, chart, null);
     }
     DisplayRules rules = new DisplayRules(path, chart, chart.display());
     rules.checkSwitches();
@@ -60,7 +65,26 @@ final class DisplayRules {
     rules.checkMeasures();
     rules.checkColors();
     rules.checkMap();
+    rules.checkGauge();
+    rules.checkCellColors();
+    rules.problems.addAll(checkTarget(path, chart, chart.display().gauge()));
     return rules.problems;
+  }
+
+  /** Requires a value and exactly one target for a gauge. */
+  private static List<Problem> checkTarget(String path, Chart chart, @Nullable GaugeOptions gauge) {
+    if (chart.type() == GAUGE && chart.encoding().value() == null) {
+      return List.of(Problem.of(path + ".encoding", "this chart type requires value", null));
+    }
+    boolean constant = gauge != null && gauge.target() != null;
+    if (chart.type() != GAUGE || constant != (chart.encoding().compare() != null)) {
+      return List.of();
+    }
+    return List.of(
+        Problem.of(
+            path + ".display.gauge.target",
+            "the Gauge \"" + chart.name() + "\" has " + (constant ? "two targets" : "no target"),
+            "set either this field or encoding.compare"));
   }
 
   private void checkSwitches() {
@@ -201,6 +225,58 @@ final class DisplayRules {
           "there is no map of \"" + map + "\"",
           "use World or the ISO 3166-1 alpha-2 code of a country with states or provinces, such"
               + " as US or GB");
+    }
+  }
+
+  private void checkGauge() {
+    GaugeOptions gauge = display.gauge();
+    require("gauge", gauge != null, chart.type() == GAUGE, "Gauge");
+    if (gauge == null) {
+      return;
+    }
+    if (gauge.target() != null && gauge.target() <= 0) {
+      add("gauge.target", "must be greater than zero", null);
+    }
+    require(
+        "gauge.shape",
+        gauge.shape() != null,
+        chart.encoding().x() == null,
+        "a Gauge without encoding.x");
+  }
+
+  private void checkCellColors() {
+    boolean pivot = chart.type() == PIVOT_TABLE;
+    boolean table = pivot || chart.type() == ChartType.TABLE;
+    require("cellColors", !display.cellColors().isEmpty(), table, "Table and PivotTable");
+    List<String> shown =
+        pivot ? styledMeasures() : chart.columns().stream().map(ChartColumn::name).toList();
+    Set<String> seen = new HashSet<>();
+    for (int i = 0; table && i < display.cellColors().size(); i++) {
+      CellColors colors = display.cellColors().get(i);
+      String field = ResourcePaths.item("cellColors", i);
+      String column = "\"" + colors.column() + "\"";
+      if (!shown.isEmpty() && !shown.contains(colors.column())) {
+        add(
+            field + ".column",
+            column + " is not a " + (pivot ? "measure" : "column") + " of this chart",
+            Suggestion.hint(colors.column(), shown).orElse("use " + String.join(", ", shown)));
+      } else if (!seen.add(colors.column())) {
+        add(field + ".column", column + " is listed twice", null);
+      }
+      if (colors.rules().isEmpty() && colors.scale() == null) {
+        add(field, "has neither rules nor a scale", "add one, or remove the entry");
+      }
+      for (int j = 0; j < colors.rules().size(); j++) {
+        checkRule(ResourcePaths.item(field + ".rules", j), colors.rules().get(j));
+      }
+    }
+  }
+
+  private void checkRule(String field, ColorRule rule) {
+    if ((rule.value() == null) == (rule.text() == null)) {
+      add(field, "exactly one of value and text must be given", null);
+    } else if (rule.text() != null && rule.operator() != ColorRule.Operator.EQUAL) {
+      add(field + ".operator", "a rule with text accepts only Equal", "use value for a threshold");
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.weir.content.dashboard;
 
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.crds.chart.CellColors;
 import dev.weir.crds.chart.ChartAxis;
 import dev.weir.crds.chart.ChartColumn;
 import dev.weir.crds.chart.ChartType;
@@ -49,7 +50,29 @@ public final class EncodingChecks {
     if (xAxis != null && xAxis.hasRange()) {
       checks.requireNumeric("display.xAxis", chart.encoding().x());
     }
+    if (chart.display() != null) {
+      checks.checkCellColors(chart.display().cellColors());
+    }
     return checks.problems;
+  }
+
+  private void checkCellColors(List<CellColors> all) {
+    for (int i = 0; i < all.size(); i++) {
+      CellColors colors = all.get(i);
+      String field = "display.cellColors[" + i + "].column";
+      requireColumn(field, colors.column());
+      if (colors.scale() != null || colors.rules().stream().anyMatch(r -> r.value() != null)) {
+        requireNumeric(field, colors.column());
+      }
+      String type = types.get(colors.column());
+      if (type != null
+          && colors.rules().stream().anyMatch(rule -> rule.text() != null)
+          && (SqlType.of(type).isNumber() || SqlType.of(type).hasDate())) {
+        problems.add(
+            wrongType(
+                field, colors.column(), type, "a rule with text needs a string or boolean column"));
+      }
+    }
   }
 
   private void checkColumnsExist(Chart chart) {
@@ -98,6 +121,10 @@ public final class EncodingChecks {
       }
       case REGION_MAP, FUNNEL, TREEMAP, SANKEY, PIVOT_TABLE ->
           requireNumeric("encoding.value", encoding.value());
+      case GAUGE -> {
+        requireNumeric("encoding.value", encoding.value());
+        requireNumeric("encoding.compare", encoding.compare());
+      }
       case BOX_PLOT -> {
         for (int i = 0; i < encoding.y().size(); i++) {
           requireNumeric("encoding.y[" + i + "]", encoding.y().get(i));
