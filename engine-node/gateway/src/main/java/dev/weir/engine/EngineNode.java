@@ -6,6 +6,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.FinishedQuery;
+import dev.weir.contracts.query.ModelCatalog;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.cache.file.PeerCaches;
@@ -68,6 +69,7 @@ public final class EngineNode implements AutoCloseable {
    * @param finished receives each statement when it finishes; must not block
    * @param metrics registry for the node's metrics
    * @param cache the process's shared cache; null to open one in {@code store}
+   * @param models the models that SQL can name
    */
   public record Dependencies(
       ObjectStore store,
@@ -76,9 +78,10 @@ public final class EngineNode implements AutoCloseable {
       BiFunction<SessionOpener, WriteScheduler, CommandRunner> commands,
       Consumer<FinishedQuery> finished,
       CollectorRegistry metrics,
-      @Nullable SharedCache cache) {
+      @Nullable SharedCache cache,
+      ModelCatalog models) {
 
-    /** Creates the dependencies of a node that opens its own cache. */
+    /** Creates the dependencies of a node that opens its own cache and has no models. */
     public Dependencies(
         ObjectStore store,
         FileIO io,
@@ -86,7 +89,7 @@ public final class EngineNode implements AutoCloseable {
         BiFunction<SessionOpener, WriteScheduler, CommandRunner> commands,
         Consumer<FinishedQuery> finished,
         CollectorRegistry metrics) {
-      this(store, io, meta, commands, finished, metrics, null);
+      this(store, io, meta, commands, finished, metrics, null, ModelCatalog.NONE);
     }
   }
 
@@ -151,6 +154,7 @@ public final class EngineNode implements AutoCloseable {
         new SqlGateway(
             config,
             components.parser(),
+            dependencies.models(),
             components.sessions(),
             clusters,
             commands,

@@ -2,6 +2,7 @@ package dev.weir.server.component;
 
 import dev.weir.config.FlightPorts;
 import dev.weir.config.ServerSettings;
+import dev.weir.content.dashboard.StoredModels;
 import dev.weir.content.dependency.DependencyFinder;
 import dev.weir.content.dependency.DependencyWarnings;
 import dev.weir.contracts.cache.SharedCache;
@@ -10,6 +11,7 @@ import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.meta.MetaAuthenticator;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.UserDirectory;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.rows.RowStreams;
 import dev.weir.database.MetadataDatabase;
@@ -147,7 +149,11 @@ public final class GatewayComponent implements AutoCloseable {
                                   config, scratch, imports, adapters, sessions, scheduler, metrics),
                           adapters.history()::record,
                           metrics,
-                          adapters.cache())));
+                          adapters.cache(),
+                          new StoredModels(
+                              adapters.database(),
+                              new UserDirectory(adapters.meta()),
+                              new WarehouseSettingsCache(adapters.meta())))));
       lifecycle.add(maintenance).start(engine::snapshotTimes);
       streams.tasks().register("stream", streamRunner(config, adapters, metrics));
       lifecycle.add(streams).start();

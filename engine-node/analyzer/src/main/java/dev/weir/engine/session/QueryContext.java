@@ -49,6 +49,11 @@ public record QueryContext(
         queryId, request.withParameters(values), submitted, deadline, peer, source);
   }
 
+  /** Returns a copy with a rewritten request. */
+  public QueryContext withRequest(QueryRequest rewritten) {
+    return new QueryContext(queryId, rewritten, submitted, deadline, peer, source);
+  }
+
   /** Returns a copy whose write takes its rows from a source. */
   public QueryContext withSource(RowSource rows) {
     return new QueryContext(queryId, request, submitted, deadline, peer, rows);

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueryExecution implements AutoCloseable {
   private final StatementCache statements;
+  private final ModelExpander models;
   private final DuckSessions sessions;
   private final Clusters clusters;
   private final CommandRunner commands;
@@ -53,6 +54,7 @@ final class QueryExecution implements AutoCloseable {
   QueryExecution(
       EngineConfig config,
       StatementCache statements,
+      ModelExpander models,
       DuckSessions sessions,
       Clusters clusters,
       CommandRunner commands,
@@ -61,6 +63,7 @@ final class QueryExecution implements AutoCloseable {
       BufferAllocator allocator,
       ScheduledExecutorService deadlines) {
     this.statements = statements;
+    this.models = models;
     this.sessions = sessions;
     this.clusters = clusters;
     this.commands = commands;
@@ -88,6 +91,18 @@ final class QueryExecution implements AutoCloseable {
   void execute(TrackedQuery query, @Nullable BatchSink sink) {
     query.canceller().check();
     query.moveTo(QueryState.PLANNING);
+    TrackedQuery unused =
+        models.apply(
+            query.context(),
+            query.limits().isTrino(),
+            expanded -> {
+              query.rewritten(expanded);
+              executeExpanded(query, sink);
+              return query;
+            });
+  }
+
+  private void executeExpanded(TrackedQuery query, @Nullable BatchSink sink) {
     Caller caller = query.context().caller();
     switch (parse(query.context().request(), query.limits().isTrino())) {
       case StatementCache.CommandStatement(Command command) -> {
@@ -130,6 +145,9 @@ final class QueryExecution implements AutoCloseable {
 
   /** Implements {@link EngineGateway#descriptor}. */
   Descriptor descriptor(QueryRequest request) {
+    if (models.isQueryOnModel(request.sql())) {
+      return Descriptor.QUERY;
+    }
     return switch (parse(request)) {
       case StatementCache.CommandStatement(Command command) -> command.descriptor();
       case StatementCache.QueryStatement _ -> Descriptor.QUERY;
@@ -138,12 +156,17 @@ final class QueryExecution implements AutoCloseable {
 
   /** Implements {@link EngineGateway#supportsBatch}. */
   boolean supportsBatch(QueryRequest request) {
-    return parse(request) instanceof StatementCache.CommandStatement commandStatement
+    return !models.isQueryOnModel(request.sql())
+        && parse(request) instanceof StatementCache.CommandStatement commandStatement
         && commands.supportsBatch(commandStatement.command());
   }
 
   /** Describes a statement's result from table schemas alone, without reading data files. */
   StatementDescription describe(QueryContext context, ClusterLimits limits) {
+    return models.apply(context, limits.isTrino(), expanded -> describeExpanded(expanded, limits));
+  }
+
+  private StatementDescription describeExpanded(QueryContext context, ClusterLimits limits) {
     StatementDescription description = describeStatement(context, limits);
     return context.origin().equals(Origin.EXPORT)
             && parse(context.request()) instanceof StatementCache.QueryStatement query
@@ -168,6 +191,10 @@ final class QueryExecution implements AutoCloseable {
 
   /** Returns the part of its cluster that a query would need; nothing for any other statement. */
   ClusterWarmer.Need needOf(QueryContext context, ClusterLimits limits) {
+    return models.apply(context, limits.isTrino(), expanded -> needOfExpanded(expanded, limits));
+  }
+
+  private ClusterWarmer.Need needOfExpanded(QueryContext context, ClusterLimits limits) {
     return parse(context.request(), limits.isTrino())
                 instanceof StatementCache.QueryStatement(ParsedStatement query)
             && query.mode() == Dialect.Mode.RUN
@@ -177,6 +204,12 @@ final class QueryExecution implements AutoCloseable {
 
   /** Implements {@link SqlGateway#describeAfter}. */
   StatementDescription describeAfter(Removal removal, QueryContext context, ClusterLimits limits) {
+    return models.apply(
+        context, limits.isTrino(), expanded -> describeExpandedAfter(removal, expanded, limits));
+  }
+
+  private StatementDescription describeExpandedAfter(
+      Removal removal, QueryContext context, ClusterLimits limits) {
     if (parse(context.request(), limits.isTrino())
         instanceof StatementCache.QueryStatement(ParsedStatement query)) {
       Resolution resolution = RemovalPreview.apply(removal, sessions.resolve(context, query));

@@ -7,6 +7,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.GatewayReport;
+import dev.weir.contracts.query.ModelCatalog;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
@@ -70,6 +71,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   public SqlGateway(
       EngineConfig config,
       StatementParser parser,
+      ModelCatalog models,
       DuckSessions sessions,
       Clusters clusters,
       CommandRunner commands,
@@ -89,7 +91,16 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     timer.setRemoveOnCancelPolicy(true);
     this.execution =
         new QueryExecution(
-            config, statements, sessions, clusters, commands, spool, shared, allocator, timer);
+            config,
+            statements,
+            new ModelExpander(models, parser, commands, sessions, config.statement().bytesMax()),
+            sessions,
+            clusters,
+            commands,
+            spool,
+            shared,
+            allocator,
+            timer);
     this.registry = new QueryRegistry(config.result().retainedMax(), config.result().keepMillis());
     this.lifecycle =
         new QueryLifecycle(

@@ -41,7 +41,7 @@ final class TrackedQuery implements QueryHandle {
   /** Warnings beyond this number are replaced by a single notice. */
   private static final int WARNINGS_MAX = 100;
 
-  private final QueryContext context;
+  private final QueryContext submitted;
   private final ClusterLimits limits;
   private final String shownSql;
   private final QueryMeter meter = new QueryMeter();
@@ -52,6 +52,7 @@ final class TrackedQuery implements QueryHandle {
   private final QueryCanceller canceller;
   private final Consumer<QueryStatus> onFinished;
 
+  private volatile QueryContext context;
   private volatile QueryState state = QueryState.QUEUED;
   private volatile OutputAccess access;
   private volatile boolean rowCountsHidden;
@@ -98,6 +99,7 @@ final class TrackedQuery implements QueryHandle {
       QueryCanceller canceller,
       StatementUsage use,
       Consumer<QueryStatus> onFinished) {
+    this.submitted = context;
     this.context = context;
     this.limits = limits;
     this.use = use;
@@ -113,6 +115,11 @@ final class TrackedQuery implements QueryHandle {
 
   QueryContext context() {
     return context;
+  }
+
+  /** Replaces the request with the one to run. The history and the audit log show the original. */
+  void rewritten(QueryContext replacement) {
+    context = replacement;
   }
 
   /** Returns the limits of the query's cluster at submission time. */
@@ -189,7 +196,7 @@ final class TrackedQuery implements QueryHandle {
   void parsed(Descriptor statement) {
     history = statement.history();
     kind = statement.kind();
-    use.auditAs(statement.audit().object(context));
+    use.auditAs(statement.audit().object(submitted));
   }
 
   /** Records that the query does not run because its cluster is suspended, which is no failure. */

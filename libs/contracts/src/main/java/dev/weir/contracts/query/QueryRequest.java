@@ -90,6 +90,10 @@ public record QueryRequest(
     return with(copy -> copy.parameters = replacement);
   }
 
+  public QueryRequest withCaller(Caller replacement) {
+    return with(copy -> copy.caller = replacement);
+  }
+
   public QueryRequest withSql(String replacement) {
     return with(copy -> copy.sql = replacement);
   }

@@ -22,6 +22,11 @@ public final class StatementParser {
     this.policy = policy;
   }
 
+  /** Returns a parser that also accepts these functions. */
+  public StatementParser allowing(List<String> functions) {
+    return new StatementParser(converter, policy.allowing(functions));
+  }
+
   /**
    * Parses and checks a query.
    *

@@ -12,6 +12,7 @@ import dev.weir.sql.UserFunctions;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -148,6 +149,16 @@ final class StatementScan {
   }
 
   private WeirException unknownFunction(String name, Node node, Iterable<String> known) {
+    if (name.equals("model") || name.equals("measure")) {
+      // The gateway has replaced every valid use.
+      return new WeirException(
+          ErrorCode.FUNCTION_NOT_ALLOWED,
+          name.toUpperCase(Locale.ROOT) + " cannot be used here",
+          "Write SELECT MEASURE(name) FROM MODEL('name'), as a query or as a subquery of a write."
+              + " Views, dynamic tables and policies cannot use models.",
+          position(node),
+          null);
+    }
     if (policy.denies(name)) {
       return notAllowed(
           ErrorCode.FUNCTION_NOT_ALLOWED,

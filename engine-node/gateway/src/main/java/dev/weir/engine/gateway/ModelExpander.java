@@ -1,0 +1,184 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ModelCatalog;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.SqlModel;
+import dev.weir.contracts.query.TableFilter;
+import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.model.ModelExpansion;
+import dev.weir.engine.analyzer.model.ModelQueries;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.StatementParser;
+import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SessionOpener;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Replaces the models in a request with SQL over their tables. Every later step, including the
+ * result cache and the compute node, sees only that SQL. Thread-safe.
+ */
+final class ModelExpander {
+  private final ModelCatalog models;
+  private final StatementParser parser;
+  private final CommandRunner commands;
+  private final SessionOpener sessions;
+  private final int charsMax;
+
+  ModelExpander(
+      ModelCatalog models,
+      StatementParser parser,
+      CommandRunner commands,
+      SessionOpener sessions,
+      int charsMax) {
+    this.models = models;
+    this.parser = parser.allowing(ModelExpansion.FUNCTIONS);
+    this.commands = commands;
+    this.sessions = sessions;
+    this.charsMax = charsMax;
+  }
+
+  /** Returns whether a statement is a query that can be parsed only after its expansion. */
+  boolean isQueryOnModel(String sql) {
+    return ModelQueries.mayOccurIn(sql) && commands.parse(sql).isEmpty();
+  }
+
+  /**
+   * Applies an action to the expanded request, and explains its failure in terms of the statement
+   * that the user wrote.
+   */
+  <T> T apply(QueryContext context, boolean trino, Function<QueryContext, T> action) {
+    String sql = context.request().sql();
+    if (!ModelQueries.mayOccurIn(sql)) {
+      return action.apply(context);
+    }
+    Optional<Command> command = commands.parse(sql);
+    List<String> texts = command.map(one -> ModelQueries.listIn(one, sql)).orElse(List.of(sql));
+    if (trino && !texts.isEmpty()) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "models cannot be queried on the Trino cluster " + context.request().cluster(),
+          "Choose a DuckDB cluster.");
+    }
+    List<ParsedStatement> queries = texts.stream().map(parser::parse).toList();
+    Map<String, SqlModel> loaded = new HashMap<>();
+    ModelExpansion expansion =
+        ModelExpansion.of(
+            sql,
+            queries,
+            name -> loaded.computeIfAbsent(name, key -> models.load(context.request(), key)),
+            table -> listColumns(context, table));
+    if (expansion.parts().isEmpty()) {
+      return action.apply(context);
+    }
+    requireSmall(expansion);
+    boolean onlyModels = command.isEmpty() && queries.getFirst().tables().isEmpty();
+    QueryRequest expanded =
+        context
+            .request()
+            .withSql(expansion.text())
+            .withCaller(findReader(context, expansion, onlyModels))
+            .withFilters(listFilters(context, expansion, onlyModels));
+    try {
+      return action.apply(context.withRequest(expanded));
+    } catch (WeirException e) {
+      WeirException explained =
+          e.code() == ErrorCode.COLUMN_NOT_FOUND
+              ? expansion.explainMissingColumn(
+                  e, table -> listReadableColumns(context.withRequest(expanded), table))
+              : e;
+      throw new WeirException(
+          e.code(),
+          String.valueOf(explained.getMessage()),
+          explained.hint(),
+          expansion.toOriginal(e.position()),
+          e);
+    }
+  }
+
+  private void requireSmall(ModelExpansion expansion) {
+    if (expansion.edits().stream().mapToLong(edit -> edit.replacement().length()).sum()
+        > charsMax - expansion.sql().length()) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_TOO_LARGE,
+          "with the definitions of its models, the statement is longer than " + charsMax + " bytes",
+          "Use fewer measures and calculated columns in one statement.");
+    }
+  }
+
+  /** Omits the filters that the models' relations have already applied. */
+  private static List<TableFilter> listFilters(
+      QueryContext context, ModelExpansion expansion, boolean onlyModels) {
+    return context.request().filters().stream()
+        .filter(
+            filter ->
+                !onlyModels
+                    || expansion.parts().stream()
+                        .anyMatch(part -> part.relation().filters().contains(filter)))
+        .toList();
+  }
+
+  /**
+   * Returns the caller of the expanded statement. The authors of a model limit only what is read
+   * through it, but a caller applies to the whole statement. If the statement reads or writes
+   * anything else, the limits must therefore make no difference.
+   */
+  private Caller findReader(QueryContext context, ModelExpansion expansion, boolean onlyModels) {
+    Set<Caller> readers =
+        expansion.parts().stream().map(part -> part.model().reader()).collect(Collectors.toSet());
+    if (onlyModels && readers.size() == 1) {
+      return readers.iterator().next();
+    }
+    for (ModelExpansion.Part part : expansion.parts()) {
+      Caller reader = part.model().reader();
+      String sql = part.relation().sql();
+      if (!reader.equals(context.caller())
+          && !listPolicies(context, reader, sql)
+              .equals(listPolicies(context, context.caller(), sql))) {
+        throw new WeirException(
+            ErrorCode.PERMISSION_DENIED,
+            "unattended work reads the model '%s' with the row filters and masks of its authors, so the statement cannot also use other tables"
+                .formatted(part.name()),
+            "Query the model in a statement of its own, or have a user without these policies become its only author.");
+      }
+    }
+    return context.caller();
+  }
+
+  private Set<List<?>> listPolicies(QueryContext context, Caller caller, String sql) {
+    QueryContext other = context.withRequest(context.request().withCaller(caller));
+    return sessions.resolve(other, sessions.parse(sql)).relations().values().stream()
+        .map(
+            relation ->
+                List.of(
+                    relation.name(),
+                    relation.policy().toBuilder().clearPrivileges().clearHash().build()))
+        .collect(Collectors.toSet());
+  }
+
+  private List<String> listColumns(QueryContext context, String table) {
+    ParsedStatement query = sessions.parse("SELECT * FROM " + table);
+    Resolution resolution = sessions.resolve(context, query);
+    return resolution
+        .find(query.references().getFirst(), context.defaultNamespace(), resolution.defaultPin())
+        .columns();
+  }
+
+  private List<String> listReadableColumns(QueryContext context, String table) {
+    try {
+      return listColumns(context, table);
+    } catch (WeirException unreadable) {
+      return List.of();
+    }
+  }
+}
