@@ -111,10 +111,6 @@ export interface CertificationResponse {
   changed: boolean;
 }
 
-export interface ChangeWarnings {
-  warnings: string[];
-}
-
 export interface ChannelStatus {
   channel: string;
   offset?: number | null;
@@ -1047,6 +1043,8 @@ export interface ModelResponse {
   editable: boolean;
   problems: string[];
   usedBy: UsedBy[];
+  warnings: string[];
+  caveats: string[];
 }
 
 export interface ModelSpec {
@@ -1128,6 +1126,12 @@ export interface ModelSummary {
   tables: string[];
   updatedEpochMillis: number;
   owner: string;
+}
+
+export interface ModelWarnings {
+  warnings: string[];
+  updates: string[];
+  caveats: string[];
 }
 
 export interface NewInvitationResponse {
@@ -1847,6 +1851,7 @@ export interface SharingResponse {
   owner: string;
   managed: boolean;
   editable: boolean;
+  unsharedModels: UnsharedModel[];
 }
 
 export interface SignInLinkPreview {
@@ -2135,6 +2140,17 @@ export interface TrashRequest {
 export interface TrashResponse {
   items: TrashItem[];
   retentionDays: number;
+}
+
+export interface UnsharedModel {
+  slug: string;
+  title: string;
+  owner: string;
+  inSql: boolean;
+  everyone: boolean;
+  recipients: SharingGrant[];
+  managed: boolean;
+  editable: boolean;
 }
 
 export interface UploadTargets {
@@ -3080,9 +3096,9 @@ export interface Operations {
   };
   'POST /models/{slug}/warnings': {
     path: { slug: string };
-    query: undefined;
+    query: { renames?: string };
     body: Model;
-    response: ChangeWarnings;
+    response: ModelWarnings;
   };
   'POST /notebooks/{slug}/cells/{cell}/run': {
     path: { cell: string; slug: string };
@@ -3338,7 +3354,7 @@ export interface Operations {
   };
   'PUT /models/{slug}': {
     path: { slug: string };
-    query: undefined;
+    query: { renames?: string };
     body: Model;
     response: ModelResponse;
   };

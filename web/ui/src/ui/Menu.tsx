@@ -5,6 +5,8 @@ export interface MenuItem {
   label: string;
   icon?: ReactNode;
   keys?: string;
+  /** The reason why the action is unavailable. The item stays focusable and shows it. */
+  unavailable?: string | undefined;
   run: () => void;
 }
 
@@ -38,13 +40,21 @@ export function Menu({ label, button, buttonClass, items }: MenuProps) {
               role="menuitem"
               tabIndex={-1}
               data-autofocus
+              aria-disabled={item.unavailable === undefined ? undefined : true}
               onClick={() => {
+                if (item.unavailable !== undefined) return;
                 close();
                 item.run();
               }}
             >
               {item.icon}
-              {item.label}
+              {item.unavailable === undefined ? (
+                item.label
+              ) : (
+                <span>
+                  {item.label} <small>{item.unavailable}</small>
+                </span>
+              )}
               {item.keys && <kbd>{item.keys}</kbd>}
             </button>
           ))}

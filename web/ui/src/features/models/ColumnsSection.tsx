@@ -22,6 +22,7 @@ import {
   namesOf,
 } from './modelSpec.ts';
 import { Item, Labeled, NameInput, Section, type SectionProps, TextInput } from './parts.tsx';
+import type { Rename } from './renames.ts';
 
 const CUSTOM = 'SQL expression';
 /** The value of "Constant" in the list of fields; no field has an empty name. */
@@ -53,7 +54,7 @@ function example(formula: Formula, fields: Field[]): string {
 }
 
 /** Edits the calculated columns of a model. */
-export function ColumnsSection({ spec, relations, fields, problems, onChange }: SectionProps) {
+export function ColumnsSection({ spec, relations, fields, problems, fixed, onChange }: SectionProps) {
   const { columns = [] } = spec;
   const add = () => {
     const expression = example(FORMULAS[0] as Formula, fields);
@@ -68,13 +69,14 @@ export function ColumnsSection({ spec, relations, fields, problems, onChange }: 
       hint="Computed for each row. Charts can group, filter and aggregate them like any column."
     >
       {columns.map((column, i) => {
-        const set = (next: CalculatedColumn | null) =>
+        const set = (next: CalculatedColumn | null, rename?: Rename) =>
           onChange(
             followColumn(
               { ...spec, columns: replaced(columns, i, next) },
               column.name,
               next?.name ?? column.name,
             ),
+            rename,
           );
         return (
           <Item
@@ -85,9 +87,10 @@ export function ColumnsSection({ spec, relations, fields, problems, onChange }: 
             onRemove={() => set(null)}
           >
             <NameInput
+              fixed={fixed?.columns}
               value={column.name}
               taken={namesOf(fields)}
-              onRename={(name) => set({ ...column, name })}
+              onRename={(name) => set({ ...column, name }, { kind: 'column', from: column.name, to: name })}
             />
             <Calculation
               expression={column.expression}

@@ -1,27 +1,21 @@
 import { useState } from 'react';
 import type { NumberFormatSpec } from '../../api/types.ts';
 import { Settings2 } from '../../ui/icons.ts';
+import { humanize } from '../../ui/labels.ts';
 import { quoteIdentifier } from '../../ui/sql.ts';
-import { AddButton, FieldSelect, Select } from '../structured-query/controls.tsx';
+import { AddButton, Checkbox, FieldSelect, Select } from '../structured-query/controls.tsx';
 import { FilterList } from '../structured-query/FilterList.tsx';
 import { AGGREGATES, type Aggregate, type Field, fieldFor, fieldsFor } from '../structured-query/fields.ts';
 import { patched } from '../structured-query/patch.ts';
 import type { ValueSource } from '../structured-query/ValuePicker.tsx';
 import { ExpressionInput } from './ExpressionInput.tsx';
+import { DecimalsSelect, FormatSelect, UnitInput } from './FormatControls.tsx';
 import { addAggregate, addRatio, withMeasure } from './measureEdits.ts';
 import { type ModelMeasure, type ModelSpec, namesOf } from './modelSpec.ts';
 import { Item, Labeled, NameInput, Section, type SectionProps, TextInput } from './parts.tsx';
+import type { Rename } from './renames.ts';
 
 type MeasureKind = Aggregate | 'Ratio' | 'Expression';
-
-const FORMATS: Partial<Record<NonNullable<NumberFormatSpec['kind']>, string>> = {
-  Number: 'Number',
-  Percent: 'Percent',
-  Money: 'Currency',
-  Duration: 'Duration',
-  Bytes: 'Bytes',
-};
-const DECIMALS_MAX = 10;
 
 /** Lists the values of a field from its table, because the model may be unsaved. */
 function valueSource(
@@ -42,6 +36,7 @@ export function MeasuresSection({
   spec,
   fields,
   problems,
+  fixed,
   saved,
   onChange,
 }: SectionProps & { saved: string[] }) {
@@ -49,11 +44,12 @@ export function MeasuresSection({
   return (
     <Section
       title="Measures"
-      hint="Computed for each group of a chart. A ratio divides after aggregating, so its totals are correct."
+      hint="Computed for each group of a chart. A row of a joined table counts once, however many rows match it. A ratio divides after aggregating, so its totals are correct."
     >
       {measures.map((measure, i) => {
-        const set = (next: ModelMeasure | null) => onChange(withMeasure(spec, i, next, saved));
-        const props = { measure, fields, onChange: set };
+        const set = (next: ModelMeasure | null, rename?: Rename) =>
+          onChange(withMeasure(spec, i, next, saved), rename);
+        const props = { measure, fields, onChange: (next: ModelMeasure) => set(next) };
         return (
           <Item
             key={i}
@@ -63,9 +59,12 @@ export function MeasuresSection({
             onRemove={() => set(null)}
           >
             <NameInput
+              fixed={fixed?.measures}
               value={measure.name}
               taken={namesOf(measures)}
-              onRename={(name) => set({ ...measure, name })}
+              onRename={(name) =>
+                set({ ...measure, name }, { kind: 'measure', from: measure.name, to: name })
+              }
             />
             <Definition {...props} earlier={namesOf(measures.slice(0, i))} />
             <Presentation {...props} valuesOf={(field) => valueSource(spec, field)} />
@@ -162,37 +161,19 @@ function Presentation({
   valuesOf,
   onChange,
 }: MeasureProps & { valuesOf: (field: string) => ValueSource | null }) {
-  const { format = {}, filters = [] } = measure;
+  const { format, filters = [] } = measure;
   const [isOpen, setOpen] = useState(false);
-  const setFormat = (changes: NumberFormatSpec) => {
-    const next = patched(format, changes);
-    onChange(patched(measure, { format: Object.keys(next).length > 0 ? next : undefined }));
-  };
-  const isMoney = format.kind === 'Money';
-  const unit = (
-    <TextInput
-      label={isMoney ? 'Currency' : 'Unit'}
-      maxLength={20}
-      value={format.unit}
-      onChange={(text) => setFormat({ unit: text })}
-    />
-  );
-  const digits = Array.from({ length: DECIMALS_MAX + 1 }, (_, i) => [i, String(i)]);
+  const setFormat = (next: NumberFormatSpec | undefined) => onChange(patched(measure, { format: next }));
   return (
     <>
       <Labeled label="Format">
         <div className="control-row">
-          <Select
-            label="Format"
-            value={format.kind ?? 'Number'}
-            options={FORMATS}
-            onChange={(kind) => setFormat({ kind, unit: kind === 'Money' ? 'USD' : undefined })}
-          />
+          <FormatSelect label="Format" format={format} onChange={setFormat} />
           <button
             type="button"
             className="btn ghost small icon"
             aria-label="More options"
-            title="Title, description, decimals and filters"
+            title="Label, description, decimals, visibility and filters"
             aria-expanded={isOpen}
             onClick={() => setOpen(!isOpen)}
           >
@@ -200,19 +181,13 @@ function Presentation({
           </button>
         </div>
       </Labeled>
-      {(isMoney || isOpen) && unit}
+      {(format?.kind === 'Money' || isOpen) && <UnitInput format={format} onChange={setFormat} />}
       {isOpen && (
         <>
-          <Labeled label="Decimals">
-            <Select
-              label="Decimals"
-              value={String(format.decimals ?? '')}
-              options={{ '': 'Automatic', ...Object.fromEntries(digits) }}
-              onChange={(text) => setFormat({ decimals: text === '' ? undefined : Number(text) })}
-            />
-          </Labeled>
+          <DecimalsSelect format={format} onChange={setFormat} />
           <TextInput
-            label="Title"
+            label="Label"
+            placeholder={humanize(measure.name)}
             maxLength={200}
             value={measure.title}
             onChange={(title) => onChange(patched(measure, { title }))}
@@ -224,6 +199,14 @@ function Presentation({
             value={measure.description}
             onChange={(description) => onChange(patched(measure, { description }))}
           />
+          <div className="model-check">
+            <Checkbox
+              checked={measure.hidden === true}
+              onChange={(hidden) => onChange(patched(measure, { hidden: hidden || undefined }))}
+            >
+              Hidden in the builder
+            </Checkbox>
+          </div>
         </>
       )}
       {measure.aggregate && (isOpen || filters.length > 0) && (

@@ -16,6 +16,7 @@ function changesBetween(old: ModelSpec, now: ModelSpec): string[] {
     ...settings.filter((key) => !isSame(old[key], now[key])).map((key) => `The field “${key}” was changed`),
     ...changesOf('Join', old.joins ?? [], now.joins ?? []),
     ...changesOf('Column', old.columns ?? [], now.columns ?? []),
+    ...changesOf('Field', old.fields ?? [], now.fields ?? []),
     ...changesOf('Measure', old.measures ?? [], now.measures ?? []),
   ];
 }

@@ -2,6 +2,7 @@ import type { ModelResponse } from '../../api/structured.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
+import { BreakageDialog } from './BreakageDialog.tsx';
 import { ModelConflict } from './ModelConflict.tsx';
 import { CheckStatus, ModelForm } from './ModelForm.tsx';
 import { type ModelSpec, namesOf } from './modelSpec.ts';
@@ -39,8 +40,9 @@ function Editor({ initial, stored, onSaved, onClose }: EditorProps) {
   const done = ({ slug, resource }: ModelResponse) =>
     onSaved(
       slug,
-      namesOf(resource.spec.measures).findLast((name) => !namesOf(initial.measures).includes(name)),
+      namesOf(resource.spec.measures).findLast((name) => !draft.savedMeasures.includes(name)),
     );
+  if (draft.breakage) return <BreakageDialog breakage={draft.breakage} />;
   if (draft.hasConflict) return <ModelConflict draft={draft} onSaved={done} />;
   return (
     <Dialog label={title} className="model-dialog" onClose={onClose}>
@@ -54,7 +56,7 @@ function Editor({ initial, stored, onSaved, onClose }: EditorProps) {
             ? 'Changes apply to every chart that uses this model.'
             : 'A model adds joins, calculated columns and measures to a table. This chart will use it, and other charts can too. It is private until you share it.'}
         </p>
-        <ModelForm draft={draft} keepsTable />
+        <ModelForm draft={draft} inBuilder />
       </div>
       {draft.error && <ErrorNote error={draft.error} />}
       <div className="dialog-foot">

@@ -16,10 +16,13 @@ const STORED: ModelResponse = {
   editable: true,
   problems: [],
   usedBy: [],
+  warnings: [],
+  caveats: [],
 };
 
 async function respond(url: string): Promise<Response> {
-  if (url.endsWith('/models/orders/warnings')) return Response.json({ warnings: [WARNING] });
+  if (url.endsWith('/models/orders/warnings'))
+    return Response.json({ warnings: [WARNING], updates: [], caveats: [] });
   if (url.endsWith('/check')) return new Response(null, { status: 204 });
   return Response.json({ namespaces: [], version: 1 });
 }

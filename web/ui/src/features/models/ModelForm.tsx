@@ -6,22 +6,35 @@ import { Warnings } from '../../ui/Warnings.tsx';
 import { patched } from '../structured-query/patch.ts';
 import { findRelation, relationsOf } from '../structured-query/tables.ts';
 import { ColumnsSection } from './ColumnsSection.tsx';
+import { FieldsSection } from './FieldsSection.tsx';
 import { JoinsSection, TableSelect } from './JoinsSection.tsx';
 import { MeasuresSection } from './MeasuresSection.tsx';
-import { fieldsOf, namesOf, newModel } from './modelSpec.ts';
-import { Problems, Section, TextInput } from './parts.tsx';
+import { fieldsOf, newModel, withoutLostFields } from './modelSpec.ts';
+import { Problems, Section, type SectionProps, TextInput } from './parts.tsx';
 import type { ModelDraft } from './useModelDraft.ts';
 import './models.css';
 
-/** The form of a model, with the server's problems beside their fields. */
-export function ModelForm({ draft, keepsTable }: { draft: ModelDraft; keepsTable?: boolean }) {
-  const { spec, problems, change } = draft;
+/**
+ * The form of a model, with the server's problems beside their fields. `inBuilder` fixes the table and the
+ * stored names, because an unsaved chart or dashboard would not follow them.
+ */
+export function ModelForm({ draft, inBuilder }: { draft: ModelDraft; inBuilder?: boolean }) {
+  const { spec, problems } = draft;
   const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog });
   if (catalog.error) return <ErrorNote error={catalog.error} />;
   if (!catalog.data) return <Loading label="Loading the tables" />;
   const relations = relationsOf(catalog.data);
   const base = findRelation(relations, spec.table, spec.namespace);
-  const section = { spec, relations, fields: fieldsOf(spec, relations), problems, onChange: change };
+  const change: SectionProps['onChange'] = (next, rename) =>
+    draft.change(withoutLostFields(spec, next, relations), rename);
+  const section = {
+    spec,
+    relations,
+    fields: fieldsOf(spec, relations),
+    problems,
+    fixed: inBuilder ? draft.stored?.resource.spec : undefined,
+    onChange: change,
+  };
   return (
     <fieldset className="model-form" disabled={!draft.editable || draft.isSaving}>
       {!draft.editable && (
@@ -30,13 +43,13 @@ export function ModelForm({ draft, keepsTable }: { draft: ModelDraft; keepsTable
         </p>
       )}
       <Problems problems={problems} place="" />
-      <Warnings warnings={draft.warnings} />
+      <Effects draft={draft} />
       <Section title="Base table" hint="A model has one row for each row of this table.">
         <div className="model-fields">
           <TableSelect
             label="Table"
             value={base?.path ?? spec.table}
-            relations={keepsTable && base ? [base] : relations}
+            relations={inBuilder && base ? [base] : relations}
             onChange={({ path }) => {
               const isDefault = spec.title === newModel('', spec.table).title;
               change({ ...spec, table: path, title: isDefault ? newModel('', path).title : spec.title });
@@ -62,10 +75,30 @@ export function ModelForm({ draft, keepsTable }: { draft: ModelDraft; keepsTable
         <>
           <JoinsSection {...section} />
           <ColumnsSection {...section} />
-          <MeasuresSection {...section} saved={namesOf(draft.stored?.resource.spec.measures)} />
+          <MeasuresSection {...section} saved={draft.savedMeasures} />
+          <FieldsSection {...section} />
         </>
       )}
     </fieldset>
+  );
+}
+
+/** The effects of the draft on other content, and its questionable definitions. Stays in view while the form scrolls. */
+function Effects({ draft: { warnings, updates } }: { draft: ModelDraft }) {
+  if (warnings.length + updates.length === 0) return null;
+  return (
+    <div className="card model-effects">
+      <Warnings warnings={warnings} />
+      {updates.length > 0 && (
+        <div className="warnings" role="status" aria-label="Updates">
+          {updates.map((update) => (
+            <p key={update} className="note">
+              {update}
+            </p>
+          ))}
+        </div>
+      )}
+    </div>
   );
 }
 

@@ -5,16 +5,20 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { ChartColumn, FileText, Trash2 } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
+import { CertifiedBadge } from '../certification/CertifiedBadge.tsx';
+import { LibraryMenu } from '../library/LibraryMenu.tsx';
 import { YamlDialog } from '../resources/YamlDialog.tsx';
 import { useCanShare } from '../sharing/roles.ts';
 import { ShareButton } from '../sharing/ShareButton.tsx';
 import { SharingDialog } from '../sharing/SharingDialog.tsx';
 import { objectPath } from '../shell/sections.ts';
 import { useMoveToTrash } from '../trash/useMoveToTrash.ts';
+import { BreakageDialog } from './BreakageDialog.tsx';
 import { ModelConflict } from './ModelConflict.tsx';
 import { CheckStatus, ModelForm } from './ModelForm.tsx';
 import type { ModelSpec } from './modelSpec.ts';
 import { exploreModelPath, modelPath } from './requests.ts';
+import { SqlUsage } from './SqlUsage.tsx';
 import { type ModelDraft, useModelDraft } from './useModelDraft.ts';
 import { useModelStart } from './useModelStart.ts';
 
@@ -54,9 +58,11 @@ function Editor({ initial, opened }: { initial: ModelSpec; opened: ModelResponse
           <span className="sep">/</span>
           <h1>{title}</h1>
         </nav>
+        {stored && <CertifiedBadge kind="model" slug={stored.slug} />}
         <CheckStatus draft={draft} />
         <span className="grow" />
         {stored && draft.editable && <TrashButton model={stored} />}
+        {stored && <LibraryMenu kind="model" slug={stored.slug} />}
         <YamlButton draft={draft} />
         {stored && <Sharing model={stored} onClosed={draft.reloadSharing} />}
         <button
@@ -93,7 +99,9 @@ function Editor({ initial, opened }: { initial: ModelSpec; opened: ModelResponse
       <div className="page-body model-scroll scroll">
         {stored && <UsedBy model={stored} />}
         <ModelForm draft={draft} />
+        {stored && <SqlUsage model={stored} />}
       </div>
+      {draft.breakage && <BreakageDialog breakage={draft.breakage} />}
       {draft.hasConflict && <ModelConflict draft={draft} onSaved={onSaved} />}
     </>
   );

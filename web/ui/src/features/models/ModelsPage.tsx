@@ -6,6 +6,7 @@ import { ago, dateTime } from '../../ui/format.ts';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { Plus } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
+import { CertifiedMark } from '../certification/CertifiedMark.tsx';
 import { exploreModelPath, modelPath, modelsRequest } from './requests.ts';
 
 /** Lists the models, with search. */
@@ -70,7 +71,7 @@ export function ModelsPage() {
                   <tr key={slug}>
                     <td>
                       <Link href={modelPath(slug)}>
-                        <b>{title}</b>
+                        <b>{title}</b> <CertifiedMark kind="model" slug={slug} />
                       </Link>
                     </td>
                     <td className="t2">{tables.join(', ')}</td>

@@ -63,7 +63,9 @@ function added(spec: ModelSpec, definition: Definition): ModelSpec {
 
 /** Adds the sum of a column that has none yet, or else the row count. */
 export function addAggregate(spec: ModelSpec, fields: Field[]): ModelSpec {
-  const field = fieldsFor('Sum', fields).find(({ name }) => !spec.measures?.some((m) => m.field === name));
+  const field = fieldsFor('Sum', fields).find(
+    ({ name, joined }) => !joined && !spec.measures?.some((m) => m.field === name),
+  );
   return added(spec, field ? { aggregate: 'Sum', field: field.name } : { aggregate: 'Count' });
 }
 

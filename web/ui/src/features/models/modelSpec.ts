@@ -4,13 +4,15 @@ import { tokenizeSql } from '../../ui/sqlLexer.ts';
 import { metadataOf } from '../resources/names.ts';
 import type { Field } from '../structured-query/fields.ts';
 import { isComplete } from '../structured-query/filters.ts';
-import { freeName, patched } from '../structured-query/patch.ts';
+import { freeName, patched, replaced } from '../structured-query/patch.ts';
 import { type CatalogRelation, findRelation, unquoted } from '../structured-query/tables.ts';
 
 export type ModelSpec = ModelResource['spec'];
 export type Join = NonNullable<ModelSpec['joins']>[number];
 export type CalculatedColumn = NonNullable<ModelSpec['columns']>[number];
 export type ModelMeasure = NonNullable<ModelSpec['measures']>[number];
+
+export type ModelField = NonNullable<ModelSpec['fields']>[number];
 
 export const NAME_MAX = 63;
 /** Leaves room for the suffix that makes a name unique. */
@@ -74,6 +76,7 @@ function withFields(
       ...join,
       keys: join.keys.map((key) => ({ ...key, field: field(key.field) })),
     })),
+    fields: spec.fields?.map((entry) => ({ ...entry, name: field(entry.name) })),
     columns: spec.columns?.map((column) => ({ ...column, expression: sql(column.expression) })),
     measures: spec.measures?.map((measure) =>
       patched(measure, {
@@ -120,6 +123,25 @@ export function followMeasure(spec: ModelSpec, from: string, to: string): ModelS
   return { ...spec, measures };
 }
 
+/** Replaces the label, description, format and visibility of a field. An entry without any is removed. */
+export function withField(spec: ModelSpec, entry: ModelField): ModelSpec {
+  const { fields = [] } = spec;
+  const index = fields.findIndex(({ name }) => name.toLowerCase() === entry.name.toLowerCase());
+  const next = Object.keys(entry).length > 1 ? entry : null;
+  return {
+    ...spec,
+    fields: index < 0 ? [...fields, ...(next ? [next] : [])] : replaced(fields, index, next),
+  };
+}
+
+/** Removes the entries of the fields that an edit has removed, such as those of a join. */
+export function withoutLostFields(old: ModelSpec, next: ModelSpec, relations: CatalogRelation[]): ModelSpec {
+  const namesIn = (spec: ModelSpec) => namesOf(fieldsOf(spec, relations)).map((name) => name.toLowerCase());
+  const [before, after] = [namesIn(old), namesIn(next)];
+  const isLost = (name: string) => before.includes(name) && !after.includes(name);
+  return patched(next, { fields: next.fields?.filter(({ name }) => !isLost(name.toLowerCase())) });
+}
+
 const orNone = <T>(list: T[] | undefined) => (list?.length ? list : undefined);
 
 /** Wraps a spec in a Model resource, without empty lists and incomplete filters. */
@@ -130,6 +152,7 @@ export const resourceOf = (slug: string, spec: ModelSpec, old?: ModelResource): 
   spec: patched(spec, {
     joins: orNone(spec.joins),
     columns: orNone(spec.columns),
+    fields: orNone(spec.fields),
     measures: orNone(
       spec.measures?.map((m) => patched(m, { filters: orNone(m.filters?.filter(isComplete)) })),
     ),

@@ -5,13 +5,16 @@ import type { Field } from '../structured-query/fields.ts';
 import type { CatalogRelation } from '../structured-query/tables.ts';
 import { identifierFrom, type ModelSpec, NAME_MAX } from './modelSpec.ts';
 import type { Problem } from './problems.ts';
+import type { Rename } from './renames.ts';
 
 export interface SectionProps {
   spec: ModelSpec;
   relations: CatalogRelation[];
   fields: Field[];
   problems: Problem[];
-  onChange: (spec: ModelSpec) => void;
+  /** The stored model, if its joins, columns and measures cannot be renamed. */
+  fixed: ModelSpec | undefined;
+  onChange: (spec: ModelSpec, rename?: Rename) => void;
 }
 
 export const Section = ({ title, hint, children }: { title: string; hint: string; children: ReactNode }) => (
@@ -76,14 +79,20 @@ interface NameInputProps {
   value: string;
   /** The names that are in use, which may include `value`. */
   taken: string[];
+  /** The names that cannot be changed here. */
+  fixed: { name: string }[] | undefined;
   onRename: (name: string) => void;
 }
 
-export const NameInput = ({ value, taken, onRename }: NameInputProps) => (
+export const NameInput = ({ value, taken, fixed, onRename }: NameInputProps) => (
   <Labeled label="Name">
     <DeferredInput
       label="Name"
       live={false}
+      {...(fixed?.some(({ name }) => name === value) && {
+        readOnly: true,
+        title: "Rename it on the model's page, which also updates its charts.",
+      })}
       maxLength={NAME_MAX}
       spellCheck={false}
       value={value}
@@ -105,16 +114,18 @@ interface TextInputProps {
   value: string | undefined;
   maxLength: number;
   wide?: boolean;
+  placeholder?: string;
   /** Receives undefined for empty text. */
   onChange: (text: string | undefined) => void;
 }
 
-export const TextInput = ({ label, value = '', maxLength, wide, onChange }: TextInputProps) => (
+export const TextInput = ({ label, value = '', maxLength, wide, placeholder, onChange }: TextInputProps) => (
   <Labeled label={label} wide={wide}>
     <input
       className="field"
       aria-label={label}
       maxLength={maxLength}
+      placeholder={placeholder}
       value={value}
       onChange={(event) => onChange(event.target.value || undefined)}
     />

@@ -5,7 +5,7 @@ export interface Problem {
   message: string;
 }
 
-const LOCATED = /^spec\.((?:joins|columns|measures)\[\d+\]|table\b)\S*?:? (.*)$/;
+const LOCATED = /^spec\.((?:joins|columns|measures|fields)\[\d+\]|table\b)\S*?:? (.*)$/;
 
 /** Parses the lines `spec.joins[0]: message` of a validation error. */
 export const parseProblems = (lines: string[]): Problem[] =>

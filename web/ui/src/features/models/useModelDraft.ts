@@ -7,8 +7,10 @@ import { createPrivate } from '../resources/create.ts';
 import { nameFrom } from '../resources/names.ts';
 import { withSharingOf } from '../sharing/visibility.ts';
 import { useDebounced } from '../structured-query/useDebounced.ts';
-import { type ModelSpec, resourceOf } from './modelSpec.ts';
+import type { Breakage } from './BreakageDialog.tsx';
+import { type ModelSpec, namesOf, resourceOf } from './modelSpec.ts';
 import { parseProblems } from './problems.ts';
+import { canRename, loadWarnings, type Rename, saveModel, trackRename } from './renames.ts';
 import { modelsRequest } from './requests.ts';
 
 const CHECK_MILLIS = 400;
@@ -40,6 +42,8 @@ export function useModelDraft(initial: ModelSpec, opened: ModelResponse | undefi
   const client = useQueryClient();
   const [stored, setStored] = useState(opened);
   const [spec, setSpec] = useState(initial);
+  const [renames, setRenames] = useState<Rename[]>([]);
+  const [breakage, setBreakage] = useState<Breakage | null>(null);
   const slug = stored?.slug ?? 'new-model';
   const resource = resourceOf(slug, spec, stored?.resource);
   const dirty = !stored || !isSame(resource.spec, resourceOf(slug, stored.resource.spec).spec);
@@ -56,9 +60,9 @@ export function useModelDraft(initial: ModelSpec, opened: ModelResponse | undefi
 
   // The warnings are advice, so a failure to load them is not shown and does not prevent saving.
   const impact = useQuery({
-    queryKey: ['model-warnings', settled],
-    queryFn: () => modelApi.warnings(slug, JSON.parse(settled)),
-    enabled: stored !== undefined && dirty && spec.table !== '' && settled === text,
+    queryKey: ['model-warnings', settled, renames],
+    queryFn: () => loadWarnings(slug, JSON.parse(settled), renames),
+    enabled: dirty && spec.table !== '' && settled === text,
     placeholderData: (old) => old,
     gcTime: 0,
     retry: false,
@@ -67,13 +71,15 @@ export function useModelDraft(initial: ModelSpec, opened: ModelResponse | undefi
   const adopt = (response: ModelResponse) => {
     setStored(response);
     setSpec(response.resource.spec);
+    setRenames([]);
   };
   const save = useMutation({
     mutationFn: (replaced: ModelResponse | null) => {
       if (!replaced) return createModel(stored ? { ...spec, title: `${spec.title} (copy)` } : spec);
       // Overwriting another user's version must not undo a change of its sharing.
       const own = replaced === stored ? spec : withSharingOf(spec, replaced.resource.spec);
-      return modelApi.save(slug, resourceOf(slug, own, replaced.resource), replaced.version);
+      const valid = renames.filter((rename) => canRename(replaced.resource.spec, rename));
+      return saveModel(slug, resourceOf(slug, own, replaced.resource), replaced.version, valid);
     },
     onSuccess: async (response) => {
       adopt(response);
@@ -84,6 +90,26 @@ export function useModelDraft(initial: ModelSpec, opened: ModelResponse | undefi
       await client.invalidateQueries({ queryKey: ['structured'] });
     },
   });
+
+  // The displayed warnings may lag behind the draft, so saving asks again.
+  const review = useMutation({
+    mutationFn: () =>
+      loadWarnings(slug, resource, renames).then(
+        ({ warnings }) => warnings,
+        () => [],
+      ),
+  });
+  const saveReviewed = async (onSaved: (saved: ModelResponse) => void, replaced: ModelResponse | null) => {
+    const warnings = replaced && replaced === stored ? await review.mutateAsync() : [];
+    const cancel = () => setBreakage(null);
+    const confirm = () => {
+      cancel();
+      save.mutate(replaced, { onSuccess: (saved) => onSaved(saved) });
+    };
+    if (warnings.length > 0) setBreakage({ warnings, confirm, cancel });
+    else confirm();
+  };
+  const effects = dirty ? impact.data : stored;
 
   const isEdited = dirty && spec !== initial;
   useEffect(() => {
@@ -102,19 +128,28 @@ export function useModelDraft(initial: ModelSpec, opened: ModelResponse | undefi
     isEdited,
     editable: stored?.editable ?? true,
     problems: parseProblems((dirty ? checked.data : stored.problems) ?? []),
-    /** Name the content that saving the draft would break. */
-    warnings: (dirty ? impact.data?.warnings : undefined) ?? [],
+    /** Name the content that the draft breaks, and its questionable definitions. */
+    warnings: [...(effects?.warnings ?? []), ...(effects?.caveats ?? [])],
+    /** Name the dashboards that follow the draft's renames. */
+    updates: (dirty ? impact.data?.updates : undefined) ?? [],
+    /** The question of a save that breaks other content. */
+    breakage,
+    /** The measures that charts may refer to, by their names in the draft. */
+    savedMeasures: namesOf(stored?.resource.spec.measures).map(
+      (name) => renames.find(({ kind, from }) => kind === 'measure' && from === name)?.to ?? name,
+    ),
     isChecking: dirty && (settled !== text || checked.isFetching),
     error: (hasConflict ? null : save.error) ?? (dirty ? checked.error : null),
     hasConflict,
-    isSaving: save.isPending,
-    change: (next: ModelSpec) => {
+    isSaving: save.isPending || review.isPending,
+    change: (next: ModelSpec, rename?: Rename) => {
       setSpec(next);
+      if (stored) setRenames(trackRename(renames, stored.resource.spec, next, rename));
       if (save.error) save.reset();
     },
     /** Replaces a stored version, by default the one that was opened. With null, saves a new model. */
     save: (onSaved: (saved: ModelResponse) => void, replaced: ModelResponse | null = stored ?? null) =>
-      save.mutate(replaced, { onSuccess: (saved) => onSaved(saved) }),
+      void saveReviewed(onSaved, replaced),
     /** Discards the draft in favor of a stored version. */
     adopt,
     /** Follows a change of the model's sharing, which is saved separately. Other changes remain conflicts. */

@@ -8,6 +8,7 @@ import { Loading } from '../../ui/Loading.tsx';
 import { objectPath } from '../shell/sections.ts';
 import { RecipientList } from './RecipientList.tsx';
 import { RecipientPicker } from './RecipientPicker.tsx';
+import { UnsharedModels } from './UnsharedModels.tsx';
 import { useSharing } from './useSharing.ts';
 import '../../ui/forms.css';
 import './sharing.css';
@@ -38,6 +39,7 @@ export function SharingDialog({ kind, slug, title, onClose, children }: SharingD
         {stored.data && wanted && (
           <>
             <Access kind={kind} stored={stored.data} wanted={wanted} onChange={save.mutate} />
+            <UnsharedModels kind={kind} slug={slug} models={stored.data.unsharedModels} />
             {children}
           </>
         )}
@@ -104,7 +106,8 @@ function Access({ kind, stored, wanted, onChange }: AccessProps) {
       <p className="sm t2">
         Sharing does not grant access to data: each viewer sees only the tables and rows that their roles
         allow.
-        {kind === 'model' && ' Viewers of a dashboard do not need access to its models.'}
+        {kind === 'model' &&
+          ' Viewers of a dashboard need access to its models only to explore or copy it, and for charts with SQL.'}
       </p>
       {managed ? (
         <p className="sm t2">

@@ -190,7 +190,7 @@ class StatusValuesIT {
             ok(access.admin.post(access.named("/api/v1/models/#/warnings"), draft))
                 .path("warnings"))
         .map(JsonNode::asText)
-        .containsExactly(total, sent);
+        .containsExactly("This change breaks the dashboard 'Total' (chart 'c').", sent);
     assertThat(apply("Model", "#", model.formatted("total").replace("M,", "Money,"))).isEmpty();
     apply("Model", "#3", "title: Twice, table: #, columns: [{name: twice, expression: pay * 2}]");
     assertThat(

@@ -7,8 +7,13 @@ import dev.weir.content.ContentValidation;
 import dev.weir.content.Slug;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.SourceResolver;
+import dev.weir.content.dependency.DashboardUpdate;
 import dev.weir.content.dependency.DependencyFinder;
 import dev.weir.content.dependency.DependencyWarnings;
+import dev.weir.content.dependency.Dependent;
+import dev.weir.content.dependency.ModelChange;
+import dev.weir.content.dependency.ModelRenames;
+import dev.weir.content.query.QueryCompiler;
 import dev.weir.content.query.QuerySource;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -31,14 +36,19 @@ import dev.weir.web.api.content.UsedBy;
 import dev.weir.web.api.content.VersionResponse;
 import dev.weir.web.api.model.ModelResponse;
 import dev.weir.web.api.model.ModelSummary;
+import dev.weir.web.api.model.ModelWarnings;
 import dev.weir.web.api.model.SourceFields;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.content.ContentStore;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Lists, reads, stores and deletes models. Thread-safe. */
 public final class ModelService {
@@ -47,6 +57,7 @@ public final class ModelService {
   private final String publicUrl;
   private final SourceResolver sources;
   private final DependencyFinder dependents;
+  private final DashboardUpdater updater;
   private final ContentCache<LoadedDashboard> dashboards;
   private final ContentStore<Model, QuerySource> store;
 
@@ -64,6 +75,7 @@ public final class ModelService {
       ContentStore.Dependencies dependencies,
       DependencyFinder dependents) {
     this.dependents = dependents;
+    this.updater = new DashboardUpdater(catalog, dependencies);
     this.gateway = gateway;
     this.catalog = catalog;
     this.publicUrl = publicUrl;
@@ -101,18 +113,50 @@ public final class ModelService {
     return toResponse(
         caller,
         stored,
-        new ModelChecks(gateway, catalog, caller, QuerySource.parse(stored)).run(readData));
+        new ModelChecks(gateway, catalog, caller, QuerySource.parse(stored)).run(readData),
+        readData,
+        List.of());
   }
 
   /**
    * Validates and stores a model. On failure the stored version is unchanged.
    *
    * @param version the expected current version; empty to overwrite any version
+   * @param renames see {@link ModelRenames#parse}; the dashboards that use these names follow
    * @throws WeirException INVALID_RESOURCE listing the problems, TABLE_NOT_FOUND if every problem
    *     is a missing table, PERMISSION_DENIED, COMMIT_CONFLICT
    */
+  public ModelResponse put(
+      Caller caller, String slug, String json, OptionalLong version, @Nullable String renames) {
+    Slug name = Slug.parse(slug);
+    List<DashboardUpdate> updates = List.of();
+    OptionalLong expected = version;
+    if (renames != null && !renames.isEmpty()) {
+      StoredContent old = store.readWithoutVisit(caller, slug);
+      // The names of another version may not match, and the conflict is the better error.
+      if (version.orElse(old.version()) == old.version()) {
+        QuerySource next = QuerySource.ofModel(slug, store.parse(name, json).getSpec(), List.of());
+        updates = planChange(caller, old, next, renames).updates();
+      }
+      expected = OptionalLong.of(version.orElse(old.version()));
+    }
+    StoredContent stored = store.put(caller, name, json, expected);
+    List<String> warnings =
+        DependencyWarnings.describe(updater.apply(caller, updates), user -> user.mayRead(caller));
+    return toResponse(caller, stored, List.of(), true, warnings);
+  }
+
+  /** Like the other overload, without renames. */
   public ModelResponse put(Caller caller, String slug, String json, OptionalLong version) {
-    return toResponse(caller, store.put(caller, Slug.parse(slug), json, version), List.of());
+    return put(caller, slug, json, version, null);
+  }
+
+  private ModelChange planChange(
+      Caller caller, StoredContent stored, QuerySource next, @Nullable String renames) {
+    QuerySource current = QuerySource.parse(stored);
+    ModelRenames names = ModelRenames.parse(renames, current, next);
+    List<DashboardUpdate> updates = dependents.modelUsers().planUpdates(stored.summary(), names);
+    return new ModelChange(stored.summary(), current, next, names, updater.check(caller, updates));
   }
 
   /** Performs a dry run of {@link #put}. */
@@ -123,7 +167,7 @@ public final class ModelService {
   /**
    * Deletes a model.
    *
-   * @param force whether to delete it although dashboards use it
+   * @param force whether to delete it although other content uses it
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED, IN_USE
    */
   public void delete(Caller caller, String slug, boolean force) {
@@ -134,12 +178,23 @@ public final class ModelService {
   }
 
   /**
-   * Checks that an object is not a model that a dashboard uses.
+   * Checks that an object is not a model that a dashboard, notebook or report uses.
    *
-   * @throws WeirException IN_USE, naming the dashboards that the caller may view
+   * @throws WeirException IN_USE, naming the users that the caller may view
    */
   public void requireUnused(Caller caller, ContentKey key) {
-    List<ContentSummary> users = key.kind() == ContentKind.MODEL ? listDashboards(key) : List.of();
+    List<ContentSummary> users =
+        key.kind() == ContentKind.MODEL
+            ? sources.models().find(key.tenant(), key.slug()).stream()
+                .flatMap(model -> listUsers(model.stored().summary(), true).stream())
+                .toList()
+            : List.of();
+    String kinds =
+        users.stream()
+            .map(user -> user.key().kind().label() + "s")
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(" and "));
     List<String> names =
         users.stream()
             .filter(user -> user.mayRead(caller))
@@ -151,8 +206,14 @@ public final class ModelService {
     if (!users.isEmpty()) {
       throw new WeirException(
           ErrorCode.IN_USE,
-          "The model '" + key.slug() + "' is used by dashboards: " + String.join(", ", names) + ".",
-          "Change or remove their charts first.");
+          "The model '"
+              + key.slug()
+              + "' is used by "
+              + kinds
+              + ": "
+              + String.join(", ", names)
+              + ".",
+          "Change or remove their charts and queries first.");
     }
   }
 
@@ -175,29 +236,56 @@ public final class ModelService {
    */
   public List<String> listWarnings(
       Caller caller, String slug, String json, Predicate<ContentSummary> visible) {
+    ModelWarnings effect = predict(caller, slug, json, null, visible);
+    return Stream.concat(effect.warnings().stream(), effect.caveats().stream()).toList();
+  }
+
+  /** Like {@link #listWarnings}, for a change with renames. */
+  public ModelWarnings predict(
+      Caller caller,
+      String slug,
+      String json,
+      @Nullable String renames,
+      Predicate<ContentSummary> visible) {
     Slug name = Slug.parse(slug);
     store.checkReader(caller, name);
-    ModelSpec spec = store.parse(name, json).getSpec();
+    QuerySource next = QuerySource.ofModel(slug, store.parse(name, json).getSpec(), List.of());
     StoredContent stored =
         store.find(caller, name).filter(found -> found.summary().mayEdit(caller)).orElse(null);
-    if (stored == null || listDashboards(stored.key()).isEmpty()) {
+    if (stored == null || listUsers(stored.summary(), true).isEmpty()) {
+      return new ModelWarnings(List.of(), List.of(), listCaveats(next));
+    }
+    ModelChange change = planChange(caller, stored, next, renames);
+    List<String> warnings =
+        DependencyWarnings.list(
+            () -> {
+              // The search has more privileges than the caller, so it must not reveal other tables.
+              ModelChecks checks = new ModelChecks(gateway, catalog, caller, change.after());
+              return checks.run(false).isEmpty()
+                  ? dependents.list(change, DependencyWarnings.RESOURCE_TIMEOUT)
+                  : List.of();
+            },
+            visible,
+            DependencyWarnings.RESOURCE_TIMEOUT);
+    List<Dependent> updated =
+        change.updates().stream()
+            .filter(update -> update.obstacle() == null)
+            .map(DashboardUpdate::toDependent)
+            .toList();
+    return new ModelWarnings(
+        warnings,
+        Dependent.describe(updated, visible).stream()
+            .map(dashboard -> "Saving updates " + dashboard + ".")
+            .toList(),
+        listCaveats(next));
+  }
+
+  private static List<String> listCaveats(QuerySource model) {
+    try {
+      return QueryCompiler.listWarnings(model);
+    } catch (WeirException invalid) {
       return List.of();
     }
-    return DependencyWarnings.list(
-        () -> {
-          // The search has more privileges than the caller, so it must not reveal other tables.
-          ModelChecks checks =
-              new ModelChecks(
-                  gateway, catalog, caller, QuerySource.ofModel(name.text(), spec, List.of()));
-          return checks.run(false).isEmpty()
-              ? dependents.list(
-                  stored.summary(),
-                  QuerySource.ofModel(name.text(), spec, checks.joins()),
-                  DependencyWarnings.RESOURCE_TIMEOUT)
-              : List.of();
-        },
-        visible,
-        DependencyWarnings.RESOURCE_TIMEOUT);
   }
 
   /** Lists a model's saved versions, newest first. */
@@ -251,7 +339,29 @@ public final class ModelService {
         .toList();
   }
 
-  private ModelResponse toResponse(Caller caller, StoredContent stored, List<Problem> problems) {
+  /**
+   * Lists the content that uses a model.
+   *
+   * @param inSql whether to include hand-written SQL, which takes a scan of all content
+   */
+  private List<ContentSummary> listUsers(ContentSummary model, boolean inSql) {
+    Map<ContentKey, ContentSummary> users = new LinkedHashMap<>();
+    listDashboards(model.key()).forEach(user -> users.put(user.key(), user));
+    if (inSql) {
+      dependents
+          .modelUsers()
+          .listSqlUsers(model)
+          .forEach(user -> users.put(user.key(), user.summary()));
+    }
+    return List.copyOf(users.values());
+  }
+
+  private ModelResponse toResponse(
+      Caller caller,
+      StoredContent stored,
+      List<Problem> problems,
+      boolean withSqlUsers,
+      List<String> warnings) {
     ObjectNode document = store.document(stored);
     if (!problems.isEmpty()) {
       markBroken(document, Problems.text(problems));
@@ -263,10 +373,12 @@ public final class ModelService {
         stored.summary().owner(),
         store.isEditable(caller, stored, document),
         problems.stream().map(Problem::text).toList(),
-        listDashboards(stored.key()).stream()
+        listUsers(stored.summary(), withSqlUsers).stream()
             .filter(user -> user.mayRead(caller))
-            .map(user -> new UsedBy(ContentKind.DASHBOARD, user.key().slug(), user.title()))
-            .toList());
+            .map(user -> new UsedBy(user.key().kind(), user.key().slug(), user.title()))
+            .toList(),
+        warnings,
+        listCaveats(QuerySource.parse(stored)));
   }
 
   /** Replaces the stored status, which describes the tables at the time of the last change. */

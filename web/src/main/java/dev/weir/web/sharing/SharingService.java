@@ -1,28 +1,29 @@
 package dev.weir.web.sharing;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.content.ContentValidation;
 import dev.weir.content.ContentWriter;
 import dev.weir.content.ResourceDocument;
 import dev.weir.content.SharingBinder;
 import dev.weir.content.Slug;
+import dev.weir.content.dependency.ModelMentions;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
-import dev.weir.crds.Patterns;
 import dev.weir.crds.sharing.ContentGrant;
-import dev.weir.crds.sharing.ContentPrivilege;
 import dev.weir.crds.sharing.Visibility;
 import dev.weir.database.console.StoredQuery;
 import dev.weir.database.content.ContentRepository;
+import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.Sharing;
 import dev.weir.database.content.StoredContent;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
-import dev.weir.web.api.sharing.SharingGrant;
 import dev.weir.web.api.sharing.SharingRequest;
 import dev.weir.web.api.sharing.SharingResponse;
+import dev.weir.web.api.sharing.UnsharedModel;
 import dev.weir.web.console.ConsoleService;
 import dev.weir.web.content.ContentChanges;
 import dev.weir.web.content.ContentStore;
@@ -44,6 +45,7 @@ public final class SharingService {
   private final ConsoleService console;
   private final UserDirectory users;
   private final RecipientInspector inspector;
+  private final UnsharedModels models;
 
   public SharingService(
       ContentRepository repository,
@@ -57,6 +59,7 @@ public final class SharingService {
     this.console = console;
     this.users = users;
     this.inspector = inspector;
+    this.models = new UnsharedModels(repository, users);
   }
 
   /**
@@ -72,7 +75,12 @@ public final class SharingService {
           caller.isAdminOr(query.owner()) && !query.sharing().grants().isEmpty()
               ? inspector.listTables(caller, query.statement())
               : List.of();
-      return toResponse(caller, query.sharing(), query.owner(), false, tables);
+      List<UnsharedModel> unshared =
+          caller.isAdminOr(query.owner())
+              ? models.list(
+                  caller, query.sharing(), List.of(), ModelMentions.listModels(query.statement()))
+              : List.of();
+      return toResponse(caller, query.sharing(), query.owner(), false, tables, unshared);
     }
     return toResponse(caller, load(caller, kind, slug));
   }
@@ -85,26 +93,18 @@ public final class SharingService {
    */
   public SharingResponse put(
       Caller caller, String kind, String slug, @Nullable SharingRequest request) {
-    if (request == null || request.visibility() == null || request.grants() == null) {
-      throw badRequest("The request must contain both 'visibility' and 'grants'.");
-    }
-    if (request.grants().size() > ContentGrant.GRANTS_MAX) {
-      throw new WeirException(
-          ErrorCode.BAD_REQUEST,
-          "An object can be shared with at most " + ContentGrant.GRANTS_MAX + " users and roles.",
-          "Share it with a role instead of its members.");
-    }
-    List<ContentGrant> grants = request.grants().stream().map(SharingService::toGrant).toList();
+    List<ContentGrant> grants = SharingRequests.toGrants(request);
+    Visibility visibility = Objects.requireNonNull(request).visibility();
     if (parseKind(kind) == ContentKind.QUERY) {
       StoredQuery query = console.loadOwnQuery(caller, slug);
-      Sharing wanted = ContentValidation.sharing(request.visibility(), grants);
+      Sharing wanted = ContentValidation.sharing(visibility, grants);
       console.shareQuery(
           caller, query, SharingBinder.bind(users, caller.tenant(), wanted, query.sharing()));
       return read(caller, kind, slug);
     }
     StoredContent old = load(caller, kind, slug);
     ContentStore.checkUnmanaged(old, "Set 'visibility' and 'grants' at its source.");
-    StoredContent stored = writer.share(caller, old.key(), request.visibility(), grants);
+    StoredContent stored = writer.share(caller, old.key(), visibility, grants);
     changes.publish(old.key());
     return toResponse(caller, stored);
   }
@@ -117,39 +117,37 @@ public final class SharingService {
   }
 
   private SharingResponse toResponse(Caller caller, StoredContent stored) {
+    ContentSummary summary = stored.summary();
+    JsonNode resource = ResourceDocument.read(stored.resource());
     return toResponse(
         caller,
-        stored.summary().sharing(),
-        stored.summary().ownerId(),
-        ContentStore.isManaged(ResourceDocument.read(stored.resource())),
-        stored.summary().isOwnedBy(caller) ? stored.summary().relations() : List.of());
+        summary.sharing(),
+        summary.ownerId(),
+        ContentStore.isManaged(resource),
+        summary.isOwnedBy(caller) ? summary.relations() : List.of(),
+        summary.isOwnedBy(caller)
+            ? models.list(
+                caller,
+                summary.sharing(),
+                models.listBound(summary),
+                ModelMentions.listModels(resource))
+            : List.of());
   }
 
   private SharingResponse toResponse(
-      Caller caller, Sharing sharing, String ownerId, boolean managed, List<String> tables) {
+      Caller caller,
+      Sharing sharing,
+      String ownerId,
+      boolean managed,
+      List<String> tables,
+      List<UnsharedModel> unshared) {
     return new SharingResponse(
         sharing.audience() == Sharing.Audience.EVERYONE ? Visibility.EVERYONE : Visibility.PRIVATE,
         inspector.inspect(caller, sharing.grants(), tables),
         Ids.name(ownerId),
         managed,
-        !managed && caller.viewer() == null && caller.isAdminOr(ownerId));
-  }
-
-  private static ContentGrant toGrant(@Nullable SharingGrant grant) {
-    if (grant == null || (grant.user() == null) == (grant.role() == null)) {
-      throw badRequest("A grant must contain exactly one of 'user' and 'role'.");
-    }
-    String name = Objects.requireNonNullElse(grant.user(), grant.role());
-    if (name.isEmpty()
-        || name.length() > Patterns.IDENTIFIER_MAX
-        || name.chars().anyMatch(Character::isISOControl)) {
-      throw badRequest(
-          "The name in a grant must have 1 to "
-              + Patterns.IDENTIFIER_MAX
-              + " characters and no control characters.");
-    }
-    ContentPrivilege privilege = grant.editor() ? ContentPrivilege.UPDATE : ContentPrivilege.SELECT;
-    return new ContentGrant(grant.user(), grant.role(), List.of(privilege));
+        !managed && caller.viewer() == null && caller.isAdminOr(ownerId),
+        unshared);
   }
 
   private static ContentKind parseKind(String label) {
@@ -161,12 +159,5 @@ public final class SharingService {
                     ErrorCode.BAD_REQUEST,
                     "Objects of this kind cannot be shared.",
                     "Use dashboard, notebook, model or query."));
-  }
-
-  private static WeirException badRequest(String message) {
-    return new WeirException(
-        ErrorCode.BAD_REQUEST,
-        message,
-        "Send {\"visibility\": \"Private\", \"grants\": [{\"user\": \"…\", \"editor\": false}]}.");
   }
 }

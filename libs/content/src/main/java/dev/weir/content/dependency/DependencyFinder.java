@@ -15,7 +15,6 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.Removal;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.crds.report.Report;
-import dev.weir.database.content.ContentReferences;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.StoredContent;
@@ -107,19 +106,23 @@ public final class DependencyFinder {
     return search.finish();
   }
 
-  /** Lists the content that replacing a stored model with {@code next} breaks. */
-  public List<Dependent> list(ContentSummary model, QuerySource next, Duration timeout) {
+  public ModelUsers modelUsers() {
+    return new ModelUsers(content);
+  }
+
+  /** Lists the content that a change of a model breaks, once its possible updates are stored. */
+  public List<Dependent> list(ModelChange change, Duration timeout) {
+    ContentSummary model = change.model();
     Search search =
         new Search(
             service(model.key().tenant()),
             null,
-            source -> model.key().slug().equals(source.model()) ? next : source,
+            source -> model.key().slug().equals(source.model()) ? change.after() : source,
             timeout);
-    new ContentReferences(content)
-        .listReferrers(ContentKind.DASHBOARD, model)
-        .forEach(
-            dashboard ->
-                content.find(dashboard.key()).ifPresent(stored -> search.inspect(stored, true)));
+    Map<ContentKey, StoredContent> users = new LinkedHashMap<>();
+    modelUsers().listDashboards(model).forEach(user -> users.put(user.key(), user));
+    modelUsers().listSqlUsers(model).forEach(user -> users.putIfAbsent(user.key(), user));
+    users.values().forEach(user -> search.inspect(user, change));
     return search.finish();
   }
 
@@ -225,12 +228,82 @@ public final class DependencyFinder {
             System.nanoTime() - deadlineNanos > 0
                 ? Effect.POSSIBLE
                 : predict(current.get(i), changed.get(i), reads, restricted);
-        if (effect != Effect.NONE) {
-          add(stored.summary(), effect == Effect.CERTAIN);
-          Set<String> broken = parts.computeIfAbsent(stored.key(), key -> new HashSet<>());
-          Optional.ofNullable(current.get(i).part()).ifPresent(broken::add);
-          current.get(i).charts().forEach(chart -> broken.add(chart.name()));
+        record(stored, current.get(i), effect);
+      }
+    }
+
+    /** Records a user of a model, with its broken charts or cells, if the change breaks it. */
+    void inspect(StoredContent stored, ModelChange change) {
+      DashboardUpdate update =
+          change.updates().stream()
+              .filter(one -> one.stored().summary().equals(stored.summary()))
+              .findFirst()
+              .orElse(null);
+      boolean blocked = update != null && update.obstacle() != null;
+      List<Statement> current = before.of(stored);
+      List<Statement> changed =
+          after.of(
+              update == null || blocked
+                  ? stored
+                  : new StoredContent(stored.summary(), update.renamed().toString()));
+      boolean inSql = false;
+      for (int i = 0; i < current.size(); i++) {
+        Optional<String> sql = findSql(current.get(i));
+        if (sql.isPresent()
+            && ModelMentions.listModels(sql.get()).contains(change.model().key().slug())) {
+          Effect effect = predictSql(sql.get(), change);
+          inSql |= effect != Effect.NONE;
+          record(stored, current.get(i), effect);
+        } else if (sql.isPresent() && !sql.equals(findSql(changed.get(i)))) {
+          boolean late = System.nanoTime() - deadlineNanos > 0;
+          record(
+              stored,
+              current.get(i),
+              late ? Effect.POSSIBLE : predict(current.get(i), changed.get(i), true, false));
         }
+      }
+      if (blocked) {
+        // A chart that remains valid would show the part that has taken over the name.
+        add(stored.summary(), true);
+        parts.computeIfAbsent(stored.key(), key -> new HashSet<>()).addAll(update.charts());
+      }
+      String reason =
+          blocked
+              ? update.explainObstacle()
+              : inSql ? ", whose hand-written SQL must be edited" : "";
+      found.computeIfPresent(
+          stored.key(),
+          (key, one) ->
+              new Dependent(
+                  one.content(),
+                  one.certain(),
+                  Dependent.describeParts(stored, parts.get(key)) + reason));
+    }
+
+    private static Optional<String> findSql(Statement statement) {
+      try {
+        return Optional.of(statement.request().get().sql());
+      } catch (WeirException invalid) {
+        return Optional.empty();
+      }
+    }
+
+    /** The gateway expands only the stored version of a model, so it cannot describe the change. */
+    private static Effect predictSql(String sql, ModelChange change) {
+      if (change.losesNameIn(sql)) {
+        return Effect.CERTAIN;
+      }
+      return change.replacesTable() || (change.losesFields() && STAR.matcher(sql).find())
+          ? Effect.POSSIBLE
+          : Effect.NONE;
+    }
+
+    private void record(StoredContent stored, Statement statement, Effect effect) {
+      if (effect != Effect.NONE) {
+        add(stored.summary(), effect == Effect.CERTAIN);
+        Set<String> broken = parts.computeIfAbsent(stored.key(), key -> new HashSet<>());
+        Optional.ofNullable(statement.part()).ifPresent(broken::add);
+        statement.charts().forEach(chart -> broken.add(chart.name()));
       }
     }
 

@@ -28,9 +28,16 @@ public final class DependencyWarnings {
 
   private DependencyWarnings() {}
 
+  /** Returns one warning for each visible dependent and one for the others. */
+  public static List<String> describe(
+      List<Dependent> dependents, Predicate<ContentSummary> visible) {
+    return Dependent.describe(dependents, visible).stream()
+        .map(name -> "This change breaks " + name + ".")
+        .toList();
+  }
+
   /**
-   * Returns one warning for each visible dependent and one for the others. If the search fails, the
-   * only warning says so.
+   * Describes the result of a search. If the search fails, the only warning says so.
    *
    * @param timeout the timeout with which {@code search} calls {@link DependencyFinder}
    */
@@ -41,9 +48,7 @@ public final class DependencyWarnings {
     Thread.ofVirtual().name("find-dependents").start(task);
     try {
       List<Dependent> dependents = task.get(timeout.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
-      return Dependent.describe(dependents, visible).stream()
-          .map(name -> "This change breaks " + name + ".")
-          .toList();
+      return describe(dependents, visible);
     } catch (ExecutionException | TimeoutException e) {
       LOG.warn("cannot find the content that a change breaks", e);
     } catch (InterruptedException e) {

@@ -14,7 +14,10 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param editable whether the caller may save changes; false for a model managed by a file, Git or
  *     the Kubernetes API
  * @param problems the ways in which the model no longer matches its tables
- * @param usedBy the dashboards that use the model and that the caller may view
+ * @param usedBy the dashboards, notebooks and reports that use the model and that the caller may
+ *     view
+ * @param warnings after a save, the dashboards that did not follow its renames
+ * @param caveats the definitions that are valid but probably wrong
  */
 public record ModelResponse(
     String slug,
@@ -23,4 +26,6 @@ public record ModelResponse(
     String owner,
     boolean editable,
     List<String> problems,
-    List<UsedBy> usedBy) {}
+    List<UsedBy> usedBy,
+    List<String> warnings,
+    List<String> caveats) {}

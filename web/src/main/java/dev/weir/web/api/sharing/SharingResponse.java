@@ -10,10 +10,23 @@ import java.util.List;
  *     the object
  * @param managed whether a file, Git or the Kubernetes API manages the object
  * @param editable whether the caller may change the sharing
+ * @param unsharedModels the object's models that recipients cannot open; empty unless the caller
+ *     owns the object
  */
 public record SharingResponse(
     Visibility visibility,
     List<SharingRecipient> recipients,
     String owner,
     boolean managed,
-    boolean editable) {}
+    boolean editable,
+    List<UnsharedModel> unsharedModels) {
+  /** Creates the sharing of an object that uses no models. */
+  public SharingResponse(
+      Visibility visibility,
+      List<SharingRecipient> recipients,
+      String owner,
+      boolean managed,
+      boolean editable) {
+    this(visibility, recipients, owner, managed, editable, List.of());
+  }
+}

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.query.Caller;
 import dev.weir.web.ContentServices;
 import dev.weir.web.api.content.VersionResponse;
-import dev.weir.web.api.model.ChangeWarnings;
 import dev.weir.web.api.model.ModelResponse;
 import dev.weir.web.api.model.ModelSummary;
+import dev.weir.web.api.model.ModelWarnings;
 import dev.weir.web.api.model.SourceFields;
 import dev.weir.web.model.ModelService;
 import dev.weir.web.server.http.Callers;
@@ -31,6 +31,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -43,6 +44,10 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @Tag(name = "Models")
 public class ModelEndpoint {
+  private static final String RENAMES =
+      "The renamed measures, joins and calculated columns, which the structured queries and filters of"
+          + " dashboards follow, as in `measure:sales:revenue,join:client:customer,column:a:b`";
+
   private final ModelService models;
 
   public ModelEndpoint(ContentServices content) {
@@ -76,12 +81,13 @@ public class ModelEndpoint {
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
       @HeaderParam("If-Match") @Nullable String version,
+      @Parameter(description = RENAMES) @QueryParam("renames") @Nullable String renames,
       @RequestBody(
               required = true,
               description = "The Model resource",
               content = @Content(schema = @Schema(ref = "#/components/schemas/Model")))
           String resource) {
-    return models.put(Callers.of(request), slug, resource, IfMatch.parse(version));
+    return models.put(Callers.of(request), slug, resource, IfMatch.parse(version), renames);
   }
 
   /** Validates a model without storing it. */
@@ -101,32 +107,32 @@ public class ModelEndpoint {
     models.check(Callers.of(request), slug, resource);
   }
 
-  /** Names the dashboards and reports that storing a model would break. */
+  /** Names the content that storing a model would break or update. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{slug}/warnings")
   @Operation(
       operationId = "listModelWarnings",
-      summary = "Names the dashboards and reports that storing a model would break")
-  public ChangeWarnings warnings(
+      summary = "Names the content that storing a model would break or update")
+  public ModelWarnings warnings(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
+      @Parameter(description = RENAMES) @QueryParam("renames") @Nullable String renames,
       @RequestBody(
               required = true,
               description = "The Model resource",
               content = @Content(schema = @Schema(ref = "#/components/schemas/Model")))
           String resource) {
     Caller caller = Callers.of(request);
-    return new ChangeWarnings(
-        models.listWarnings(caller, slug, resource, content -> content.mayRead(caller)));
+    return models.predict(caller, slug, resource, renames, content -> content.mayRead(caller));
   }
 
-  /** Deletes a model; one that dashboards use requires force=true. */
+  /** Deletes a model; one that other content uses requires force=true. */
   @DELETE
   @Path("/{slug}")
   @Operation(
       operationId = "deleteModel",
-      summary = "Deletes a model; one that dashboards use requires force=true")
+      summary = "Deletes a model; one that other content uses requires force=true")
   public void delete(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
