@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, describe, test } from 'node:test';
 import { allRendered, browserForTests, screenshot, token, url } from './browser.mjs';
+import { select } from './team/modelling.mjs';
 
 const title = `Made in the browser ${Date.now()}`;
 const slug = title.toLowerCase().replaceAll(' ', '-');
@@ -38,7 +39,7 @@ describe('a dashboard built in the browser', () => {
     await button(page, 'Chart').click();
     await page.getByRole('combobox', { name: 'Source' }).selectOption('default.flights');
     await rendered(page);
-    await page.getByRole('combobox', { name: 'Dimension 1' }).selectOption('origin');
+    await select(page, 'Dimension 1', 'origin');
     await button(page, 'Ranking').click();
     await page.getByRole('cell', { name: 'ORD' }).waitFor();
     await rendered(page);
@@ -48,7 +49,7 @@ describe('a dashboard built in the browser', () => {
     await button(page, 'Filter').click();
     await page
       .getByRole('region', { name: 'flights' })
-      .getByRole('button', { name: /^origin/ })
+      .getByRole('button', { name: /^Origin/ })
       .click();
     const ranking = page.locator('.edit-card').nth(1);
     const before = await ranking.boundingBox();

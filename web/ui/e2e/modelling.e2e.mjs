@@ -30,7 +30,7 @@ function watchPreviews(page) {
   return async (statement) => {
     const expected = JSON.stringify(comparable(await sql(statement)));
     const withoutMarker = ({ columns, rows }) =>
-      rows.map((row) => row.filter((_, i) => columns[i].name !== '_grouping'));
+      rows.map((row) => row.filter((_, i) => !columns[i].name.startsWith('_')));
     await eventually(
       () => ({ expected, actual: latest && JSON.stringify(comparable(withoutMarker(latest))) }),
       ({ actual }) => actual === expected,
@@ -74,7 +74,7 @@ describe('charts and models without SQL', () => {
     });
     await page.getByRole('link', { name: 'Create chart' }).click();
     await button(page, 'Add a filter').click();
-    await button(page, 'category').click();
+    await button(page, 'Category').click();
     await page.getByRole('checkbox', { name: 'Games' }).click();
     await previewed(page);
     await checkAccessibility(page, 'builder-filter');
@@ -120,7 +120,7 @@ describe('charts and models without SQL', () => {
     await select(page, 'Condition', 'NotContains');
     await page.getByRole('textbox', { name: 'Value', exact: true }).fill("' OR 1=1 --");
     await button(page, 'Add a filter').click();
-    await button(page, 'profit').click();
+    await button(page, 'Profit').click();
     await page.getByLabel('From', { exact: true }).fill('20');
     const shares = `SELECT if(channel = 'Online', channel, NULL), sum(revenue) / sum(sum(revenue)) OVER () FROM ${orders} WHERE profit >= 20 GROUP BY 1 ORDER BY 1`;
     await expectRows(shares);
@@ -129,7 +129,7 @@ describe('charts and models without SQL', () => {
 
     await page.waitForURL(/%2220%22/);
     await page.reload();
-    await button(page, 'profit is at least 20').waitFor();
+    await button(page, 'Profit is at least 20').waitFor();
     await button(page, 'Convert to SQL').click();
     await page.locator('.cm-content').getByText('profit').first().waitFor();
     await page.getByRole('region', { name: 'Result rows' }).getByText('Other').waitFor();

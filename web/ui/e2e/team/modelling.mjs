@@ -56,8 +56,14 @@ export const comparable = (rows) =>
   );
 
 export const button = (scope, name) => scope.getByRole('button', { name, exact: true });
-export const select = (scope, name, value) =>
-  scope.getByRole('combobox', { name, exact: true }).selectOption(value);
+
+/** Chooses an option of a select element, or a field in the builder's field picker. */
+export async function select(scope, name, value) {
+  const control = scope.getByRole('combobox', { name, exact: true });
+  if ((await control.getAttribute('aria-haspopup')) === null) return control.selectOption(value);
+  await control.click();
+  return scope.locator(`dialog [data-field="${value}"]`).click();
+}
 
 /** Waits until the builder's preview shows the result of its current query. */
 export const previewed = (page) =>
@@ -159,7 +165,7 @@ export async function buildDashboard(page, names) {
   await button(page, 'Explore').click();
   await select(page, 'Dimension 1', 'category');
   await button(page, 'Add a filter').click();
-  await button(page, 'channel').click();
+  await button(page, 'Channel').click();
   await page.getByRole('checkbox', { name: CHANNEL }).check();
   const filtered = await sql(
     `SELECT category, sum(revenue) FROM ${joined} WHERE channel = 'Partner''s shop' GROUP BY 1 ORDER BY 2 DESC`,

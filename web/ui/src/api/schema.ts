@@ -49,6 +49,12 @@ export interface CacheUsage {
   hotTables: number;
 }
 
+export interface CalendarSettings {
+  timeZone?: string | null;
+  weekStart?: WeekStart | null;
+  fiscalYearStartMonth?: number | null;
+}
+
 export interface CatalogColumn {
   name: string;
   type: string;
@@ -137,6 +143,8 @@ export interface ChartMarks {
   noRows?: string | null;
   noQuery?: string | null;
 }
+
+export type ChartType = "BigNumber" | "TimeSeries" | "Line" | "Area" | "Bar" | "HeatMap" | "Histogram" | "Scatter" | "Pie" | "Table" | "Calendar" | "BoxPlot" | "Funnel" | "Treemap" | "Sankey" | "PointMap" | "RegionMap" | "PivotTable" | "Text";
 
 export interface ChartValueRange {
   column: string;
@@ -747,6 +755,8 @@ export interface FieldValuesRequest {
   field: string;
   search?: string | null;
   limit?: number | null;
+  calendar?: CalendarSettings | null;
+  sourceSql?: string | null;
 }
 
 export interface FileColumn {
@@ -1476,6 +1486,12 @@ export interface QueryDimension {
   };
 }
 
+export interface QueryDrillRequest {
+  chart: StructuredQueryRequest;
+  steps?: DrillStep[] | null;
+  rows?: boolean | null;
+}
+
 export interface QueryStage {
   id: number;
   nodes: number;
@@ -1910,6 +1926,15 @@ export interface SourceMeasure {
   hidden?: boolean | null;
 }
 
+export interface SqlAnalysis {
+  marks: ChartMarks;
+  query?: StructuredQuery | null;
+}
+
+export interface SqlAnalysisRequest {
+  sql: string;
+}
+
 export interface StandaloneStatement {
   sql: string;
   parameters: string[];
@@ -1997,10 +2022,14 @@ export interface StructuredQuery {
 }
 
 export interface StructuredQueryRequest {
-  query: StructuredQuery;
+  query?: StructuredQuery | null;
   namespace?: string | null;
   cluster?: string | null;
   rowsMax?: number | null;
+  calendar?: CalendarSettings | null;
+  sourceSql?: string | null;
+  markIncomplete?: boolean | null;
+  chartType?: ChartType | null;
 }
 
 export interface SubmitQuery {
@@ -3232,17 +3261,41 @@ export interface Operations {
     body: StructuredQueryRequest;
     response: CompiledChart;
   };
+  'POST /structured-queries/csv': {
+    path: undefined;
+    query: { title?: string };
+    body: StructuredQueryRequest;
+    response: undefined;
+  };
   'POST /structured-queries/data': {
     path: undefined;
     query: undefined;
     body: StructuredQueryRequest;
     response: RowsResponse;
   };
+  'POST /structured-queries/drill': {
+    path: undefined;
+    query: undefined;
+    body: QueryDrillRequest;
+    response: DrillResponse;
+  };
+  'POST /structured-queries/excel': {
+    path: undefined;
+    query: { title?: string };
+    body: StructuredQueryRequest;
+    response: undefined;
+  };
   'POST /structured-queries/fields': {
     path: undefined;
     query: undefined;
     body: StructuredQueryRequest;
     response: SourceFields;
+  };
+  'POST /structured-queries/from-sql': {
+    path: undefined;
+    query: undefined;
+    body: SqlAnalysisRequest;
+    response: SqlAnalysis;
   };
   'POST /structured-queries/values': {
     path: undefined;

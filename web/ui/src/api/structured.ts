@@ -1,8 +1,9 @@
-import { call } from './client.ts';
+import { call, callForFile } from './client.ts';
 import type {
   DrillRequest,
   FieldValuesRequest,
   Model as ModelResource,
+  QueryDrillRequest,
   StructuredQuery,
   StructuredQueryRequest,
 } from './schema.ts';
@@ -35,6 +36,15 @@ export const structuredApi = {
     call('POST /structured-queries/fields', { body, signal }),
   values: (body: FieldValuesRequest, signal?: AbortSignal) =>
     call('POST /structured-queries/values', { body, signal }),
+  drillQuery: (body: QueryDrillRequest, signal?: AbortSignal) =>
+    call('POST /structured-queries/drill', { body, signal }),
+  fromSql: (sql: string, signal?: AbortSignal) =>
+    call('POST /structured-queries/from-sql', { body: { sql }, signal }),
+  file: (type: 'CSV' | 'Excel', body: StructuredQueryRequest, title: string | undefined) =>
+    callForFile(type === 'CSV' ? 'POST /structured-queries/csv' : 'POST /structured-queries/excel', {
+      query: { title },
+      body,
+    }),
   chartFields: (slug: string, chart: string, signal?: AbortSignal) =>
     call('GET /dashboards/{slug}/charts/{chart}/fields', { path: { slug, chart }, signal }),
   drill: (slug: string, chart: string, body: DrillRequest, signal?: AbortSignal) =>

@@ -7,6 +7,7 @@ import { useHotkeys } from '../../ui/hotkeys.ts';
 import { Redo2, Undo2 } from '../../ui/icons.ts';
 import { ColumnsPanel } from './ColumnsPanel.tsx';
 import { KindPicker } from './KindPicker.tsx';
+import { isDrawn } from './kinds.ts';
 import { OptionsPanel } from './OptionsPanel.tsx';
 import { Details, Preview } from './Preview.tsx';
 import { GroupingToggle, QueryPanel } from './QueryPanel.tsx';
@@ -27,7 +28,7 @@ interface ChartBuilderProps {
 export function ChartBuilder({ builder, filters = [], source }: ChartBuilderProps) {
   const { chart, query, rows, hasQuery, change } = builder;
   const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog, enabled: builder.readsWarehouse });
-  const columns = (rows.data?.columns ?? []).filter((column) => column.name !== '_grouping');
+  const columns = (rows.data?.columns ?? []).filter(isDrawn);
   const choosesChannels = builder.isSql || chart.type === 'Scatter' || chart.type === 'PointMap';
   return (
     <div className="builder">
@@ -47,7 +48,7 @@ export function ChartBuilder({ builder, filters = [], source }: ChartBuilderProp
         {choosesChannels && <ColumnsPanel chart={chart} columns={columns} onChange={change} />}
         {hasQuery && (
           <OptionsPanel
-            chart={chart}
+            chart={builder.spec}
             columns={columns}
             rows={rows.data?.rows}
             filters={filters}

@@ -1,6 +1,7 @@
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { ChartBuilder, UndoButtons } from './ChartBuilder.tsx';
+import { contextOf } from './context.ts';
 import { draftOf } from './draft.ts';
 import { useBuilder } from './useBuilder.ts';
 
@@ -14,7 +15,7 @@ interface ChartEditorProps {
 
 /** Opens one chart of a dashboard in the chart builder, replacing the dashboard editor. */
 export function ChartEditor({ chart, isNew, spec, onDone, onCancel }: ChartEditorProps) {
-  const builder = useBuilder(() => draftOf(chart, isNew), spec.namespace);
+  const builder = useBuilder(() => draftOf(chart, isNew), contextOf(spec));
   // Opening a chart converts the SQL of an earlier builder, but only a change stores the conversion.
   const done = () => builder.hasQuery && (builder.undo || isNew ? onDone(builder.chart) : onCancel());
   useHotkeys([{ keys: 'ctrl+s', description: 'Apply changes', run: done, inInputs: true }]);

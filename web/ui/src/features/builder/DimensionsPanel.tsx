@@ -1,13 +1,15 @@
 import type { QueryDimension, StructuredQuery } from '../../api/structured.ts';
 import { typeKind } from '../../ui/format.ts';
 import { ArrowUp } from '../../ui/icons.ts';
-import { AddButton, Checkbox, CountInput, FieldSelect, Select } from '../structured-query/controls.tsx';
+import { inSentence, type Titles } from '../../ui/labels.ts';
+import { AddButton, Checkbox, CountInput, Select } from '../structured-query/controls.tsx';
 import type { Field } from '../structured-query/fields.ts';
 import { patched } from '../structured-query/patch.ts';
-import { binWidthFor, dimensionFor } from './defaults.ts';
+import { binWidthFor, dimensionFor, isDescriptive } from './defaults.ts';
+import { FieldChooser } from './FieldChooser.tsx';
 import type { PanelProps } from './MeasuresPanel.tsx';
 import { OutputRow } from './OutputRow.tsx';
-import { dimensionName, GRAINS, type Grain, plainMeasures } from './outputs.ts';
+import { dimensionName, GRAINS, type Grain, outputLabels, plainMeasures } from './outputs.ts';
 import { addDimension, withDimension } from './queryEdits.ts';
 
 const DIMENSIONS_MAX = 20;
@@ -17,6 +19,8 @@ const TOP_MAX = 1000;
 interface DimensionsPanelProps extends PanelProps {
   /** Lists only the row fields or only the column fields of a pivot table. */
   axis?: 'Rows' | 'Columns';
+  /** Whether the first dimension is ranked in bars, which a bar for Other would dwarf. */
+  isRanking?: boolean | undefined;
 }
 
 /** Moves a dimension to the columns or the rows of a pivot table. */
@@ -30,14 +34,20 @@ function swapped(query: StructuredQuery, a: QueryDimension, b: QueryDimension): 
 }
 
 /** Edits the dimensions of a query, or the columns of an ungrouped one. */
-export function DimensionsPanel({ query, source: { fields }, axis, onChange }: DimensionsPanelProps) {
+export function DimensionsPanel({
+  query,
+  source: { fields, titles },
+  axis,
+  isRanking,
+  onChange,
+}: DimensionsPanelProps) {
   const { dimensions: all = [], ungrouped } = query;
   const isColumn = (d: QueryDimension) => query.totals?.columns?.includes(dimensionName(d)) ?? false;
   const listed = all.filter((d) => !axis || isColumn(d) === (axis === 'Columns'));
   const noun = axis ? `${axis === 'Rows' ? 'row' : 'column'} field` : ungrouped ? 'column' : 'dimension';
   const create = (field: Field) => (ungrouped ? { field: field.name } : dimensionFor(field));
   const add = () => {
-    const free = fields.filter((field) => !field.key && !all.some((d) => d.field === field.name));
+    const free = fields.filter((field) => isDescriptive(field) && !all.some((d) => d.field === field.name));
     const field = free.find(({ type }) => ungrouped || typeKind(type) !== 'number') ?? free[0] ?? fields[0];
     if (!field) return;
     const next = addDimension(query, create(field));
@@ -54,7 +64,16 @@ export function DimensionsPanel({ query, source: { fields }, axis, onChange }: D
         const above = listed[i - 1];
         const options = (
           <>
-            {!ungrouped && <TopFields label={label} dimension={dimension} query={query} onChange={set} />}
+            {!ungrouped && (
+              <TopFields
+                label={label}
+                dimension={dimension}
+                query={query}
+                titles={titles}
+                withOther={!isRanking || i > 0}
+                onChange={set}
+              />
+            )}
             <div className="control-row">
               <button
                 type="button"
@@ -85,7 +104,8 @@ export function DimensionsPanel({ query, source: { fields }, axis, onChange }: D
             options={options}
             onRemove={() => set(null)}
           >
-            <FieldSelect
+            <FieldChooser
+              titles={titles}
               label={label.charAt(0).toUpperCase() + label.slice(1)}
               value={dimension.field}
               fields={fields}
@@ -119,12 +139,16 @@ interface DimensionProps {
   onChange: (dimension: QueryDimension) => void;
 }
 
-function TopFields({
-  label,
-  dimension,
-  query,
-  onChange,
-}: DimensionProps & { label: string; query: StructuredQuery }) {
+interface TopFieldsProps extends DimensionProps {
+  label: string;
+  query: StructuredQuery;
+  titles: Titles | undefined;
+  /** Whether a new top N combines the rest as Other. */
+  withOther: boolean;
+}
+
+function TopFields({ label, dimension, query, titles, withOther, onChange }: TopFieldsProps) {
+  const labelOf = outputLabels(query, titles);
   const { top } = dimension;
   const measures = plainMeasures(query);
   const set = (changes: Partial<typeof top>) =>
@@ -137,7 +161,7 @@ function TopFields({
           value={!top ? 'all' : top.ascending ? 'bottom' : 'top'}
           options={{ all: 'All values', top: 'Top', bottom: 'Bottom' }}
           onChange={(choice) => {
-            const ranked = patched(top ?? { count: TOP_DEFAULT }, {
+            const ranked = patched(top ?? { count: TOP_DEFAULT, ...(!withOther && { other: false }) }, {
               ascending: choice === 'bottom' || undefined,
             });
             onChange(patched(dimension, { top: choice === 'all' ? undefined : ranked }));
@@ -156,7 +180,7 @@ function TopFields({
         <Select
           label={`Ranking of ${label}`}
           value={top.by ?? measures[0] ?? ''}
-          options={Object.fromEntries(measures.map((name) => [name, `By ${name}`]))}
+          options={Object.fromEntries(measures.map((name) => [name, `By ${inSentence(labelOf(name))}`]))}
           onChange={(by) => set({ by })}
         />
       )}

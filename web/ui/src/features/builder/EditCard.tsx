@@ -1,4 +1,3 @@
-import { useQueryClient } from '@tanstack/react-query';
 import { memo } from 'react';
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
@@ -13,7 +12,7 @@ import { sqlOfChart } from '../dashboard-model/spec.ts';
 import { useChartData } from '../dashboards/useChartData.ts';
 import { isSet } from '../filters/choice.ts';
 import { isSame } from '../resources/changes.ts';
-import { warehouseBackend } from './backend.ts';
+import { contextOf, type QueryContext } from './context.ts';
 import type { CardActions } from './EditGrid.tsx';
 import { useChartRows, useCompiled } from './useChartRows.ts';
 
@@ -93,7 +92,12 @@ interface CardContentProps {
   chart: ChartSpec;
 }
 
-const queryOf = (spec: DashboardSpec, chart: ChartSpec) => chart.structuredQuery ?? sqlOfChart(spec, chart);
+/** Returns all that determines the rows of a chart. */
+const queryOf = (spec: DashboardSpec, chart: ChartSpec) => [
+  chart.structuredQuery ?? sqlOfChart(spec, chart),
+  chart.type,
+  contextOf(spec),
+];
 
 /** The content of a card. Memoized so that moving one card does not re-render the other charts. */
 const CardContent = memo(
@@ -109,22 +113,22 @@ const CardContent = memo(
     const lacksValue = stored?.filters?.some((filter) => filter.required && !isSet(filter.default));
     // If the query is unchanged, reuse the rows that the dashboard page has already loaded.
     return before && stored && !lacksValue && isSame(queryOf(stored, before), queryOf(spec, chart)) ? (
-      <StoredRows slug={slug} chart={chart} namespace={spec.namespace} />
+      <StoredRows slug={slug} chart={chart} context={contextOf(spec)} />
     ) : (
-      <NewRows chart={{ ...chart, sql: sqlOfChart(spec, chart) }} namespace={spec.namespace} />
+      <NewRows chart={{ ...chart, sql: sqlOfChart(spec, chart) }} context={contextOf(spec)} />
     );
   },
   (old, now) =>
     old.chart === now.chart &&
     old.stored === now.stored &&
-    sqlOfChart(old.spec, old.chart) === sqlOfChart(now.spec, now.chart),
+    isSame(queryOf(old.spec, old.chart), queryOf(now.spec, now.chart)),
 );
 
 const UNFILTERED = { choices: {}, asOf: null, refresh: 0, everySeconds: 0 };
 
 interface RowsProps {
   chart: ChartSpec;
-  namespace: string | undefined;
+  context: QueryContext;
 }
 
 function StoredRows({ slug, ...props }: RowsProps & { slug: string }) {
@@ -133,24 +137,20 @@ function StoredRows({ slug, ...props }: RowsProps & { slug: string }) {
 }
 
 function NewRows(props: RowsProps) {
-  const rows = useChartRows(
-    props.chart,
-    warehouseBackend(useQueryClient(), props.namespace),
-    props.namespace,
-  );
-  return <ChartResult {...props} data={rows.data} error={rows.error} />;
+  const rows = useChartRows(props.chart, props.context);
+  // The rows of a previous query do not fit the chart.
+  return <ChartResult {...props} data={rows.isPlaceholderData ? undefined : rows.data} error={rows.error} />;
 }
 
 function ChartResult({
   chart,
-  namespace,
+  context,
   data,
   error,
 }: RowsProps & { data: ResultData | undefined; error: unknown }) {
-  const formats = useCompiled(chart.structuredQuery, warehouseBackend(useQueryClient(), namespace)).data
-    ?.formats;
+  const { spec } = useCompiled(chart, context);
   if (error) return <ErrorNote error={error} />;
   if (!data) return <Loading label="Running the query" />;
   if (data.rows.length === 0) return <p className="note mut">No rows</p>;
-  return <ChartView spec={{ ...chart, formats }} data={data} />;
+  return <ChartView spec={spec} data={data} />;
 }

@@ -47,7 +47,7 @@ interface ExplorerProps {
 }
 
 function Explorer({ start, error, namespace }: ExplorerProps) {
-  const builder = useBuilder(() => start, namespace);
+  const builder = useBuilder(() => start, { namespace });
   const { chart, hasQuery } = builder;
   // The URL follows the user's changes, so that a reload or a shared link shows the same chart.
   const url = hasQuery && (builder.undo || builder.redo) ? exploreUrl(chart, namespace) : null;
@@ -80,7 +80,7 @@ function Explorer({ start, error, namespace }: ExplorerProps) {
         </Popover>
       </header>
       {error && !hasQuery && <ErrorNote error={error} />}
-      <ChartBuilder builder={builder} filters={[]} />
+      <ChartBuilder builder={builder} />
     </>
   );
 }

@@ -62,7 +62,7 @@ export function FilterSettings({ spec, filter, onChange }: FilterSettingsProps) 
       ...spec,
       filters: spec.filters?.map((old) => (old.name === filter.name ? { ...old, ...part } : old)),
     });
-  const fields = useFilterSources(spec).sources.flatMap((source) => source.fields);
+  const { fields } = useFilterSources(spec);
   const used = filter.targets.map(targetText);
   const own = fields.filter(({ target }) => used.includes(targetText(target)));
   const types = (Object.keys(TYPE_LABELS) as FilterType[]).filter(
@@ -73,6 +73,7 @@ export function FilterSettings({ spec, filter, onChange }: FilterSettingsProps) 
   // A second field of the same table would have to match as well, which is rarely intended.
   const addable = fields.filter(
     (field) =>
+      field.entry &&
       filterTypesOf(field).includes(filter.type) &&
       !filter.targets.some(
         ({ table, model }) => table === field.target.table && model === field.target.model,

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import type { DashboardSpec, FilterSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { ChevronDown, Plus } from '../../ui/icons.ts';
@@ -7,6 +7,8 @@ import { Popover } from '../../ui/Popover.tsx';
 import { filterTitle, isSet } from '../filters/choice.ts';
 import { choiceText } from '../filters/filterLabels.ts';
 import { nameFrom, uniqueName } from '../resources/names.ts';
+import { FieldPicker } from '../structured-query/FieldPicker.tsx';
+import { moveFocus } from '../structured-query/ValuePicker.tsx';
 import { FilterSettings, filterTypesOf } from './FilterSettings.tsx';
 import { type FilterField, useFilterSources } from './filterSources.ts';
 import './filters-editor.css';
@@ -25,12 +27,11 @@ interface FiltersEditorProps {
 export function FiltersEditor({ children, spec, onChange }: FiltersEditorProps) {
   const filters = spec.filters ?? [];
   const add = (field: FilterField) => {
-    const { column } = field.target;
+    const { title } = field;
     const name = uniqueName(
-      nameFrom(column, 'filter'),
+      nameFrom(title, 'filter'),
       filters.map((filter) => filter.name),
     );
-    const title = column.charAt(0).toUpperCase() + column.slice(1).replace(/[_.]/g, ' ');
     const filter: FilterSpec = { name, title, type: filterTypesOf(field)[0], targets: [field.target] };
     onChange({ ...spec, filters: [...filters, filter] });
   };
@@ -58,7 +59,7 @@ export function FiltersEditor({ children, spec, onChange }: FiltersEditorProps) 
       {filters.length < FILTERS_MAX && (
         <Popover
           title="Add a filter"
-          width={280}
+          width={300}
           buttonClass="chip dashed"
           button={
             <>
@@ -84,41 +85,19 @@ export function FiltersEditor({ children, spec, onChange }: FiltersEditorProps) 
 }
 
 function FieldList({ spec, onChoose }: { spec: DashboardSpec; onChoose: (field: FilterField) => void }) {
-  const { sources, pending, error } = useFilterSources(spec);
-  const [text, setText] = useState('');
-  const matches = ({ target }: FilterField) =>
-    target.column.toLowerCase().includes(text.trim().toLowerCase());
+  const { fields, pending, error } = useFilterSources(spec);
+  const entries = fields.flatMap((field) => (field.entry ? [{ ...field.entry, field }] : []));
   return (
-    <div className="filter-fields">
-      <input
-        className="field"
-        placeholder="Find a field"
-        aria-label="Find a field"
-        value={text}
-        onChange={(event) => setText(event.target.value)}
-      />
+    // biome-ignore lint/a11y/noStaticElementInteractions: only handles keys that bubble from the controls.
+    <div className="field-list" onKeyDown={moveFocus}>
+      <FieldPicker entries={entries} onPick={({ field }) => onChoose(field)} />
       {error && <ErrorNote error={error} />}
-      <div className="filter-choices scroll">
-        {sources
-          .filter(({ fields }) => fields.some(matches))
-          .map(({ title, fields }) => (
-            <section key={title} aria-label={title}>
-              <h3>{title}</h3>
-              {fields.filter(matches).map((field) => (
-                <button key={field.target.column} type="button" onClick={() => onChoose(field)}>
-                  <span className="grow ell">{field.target.column}</span>
-                  <span className="mut">{field.type.toLowerCase()}</span>
-                </button>
-              ))}
-            </section>
-          ))}
-        {pending && <Loading lines={2} />}
-        {!pending && sources.length === 0 && (
-          <p className="note mut">
-            Add a chart first: filters apply to the tables and models that charts read.
-          </p>
-        )}
-      </div>
+      {pending && <Loading lines={2} />}
+      {!pending && fields.length === 0 && (
+        <p className="note mut">
+          Add a chart first: filters apply to the tables and models that charts read.
+        </p>
+      )}
     </div>
   );
 }

@@ -1,15 +1,33 @@
 import type { QueryMeasure, StructuredQuery } from '../../api/structured.ts';
-import { AddButton, CountInput, FieldSelect, Select } from '../structured-query/controls.tsx';
-import { AGGREGATES, type Aggregate, fieldFor, fieldsFor } from '../structured-query/fields.ts';
+import { typeKind } from '../../ui/format.ts';
+import { fieldLabel, inSentence } from '../../ui/labels.ts';
+import { AddButton, CountInput, Select } from '../structured-query/controls.tsx';
+import {
+  AGGREGATES,
+  type Aggregate,
+  fieldFor,
+  fieldsFor,
+  type NamedMeasure,
+} from '../structured-query/fields.ts';
 import { patched } from '../structured-query/patch.ts';
+import { FieldChooser } from './FieldChooser.tsx';
 import { OutputRow } from './OutputRow.tsx';
-import { CALCULATIONS, type Calculation, dimensionName, isPeriod } from './outputs.ts';
+import {
+  CALCULATIONS,
+  type Calculation,
+  dimensionName,
+  type Grain,
+  isPeriod,
+  outputLabels,
+  WINDOW_DEFAULT,
+} from './outputs.ts';
 import { addMeasure, withMeasure } from './queryEdits.ts';
 import type { SourceFields } from './source.ts';
 
 const MEASURES_MAX = 20;
 const PERIODS_MAX = 366;
 const COMPARISONS: (Calculation | undefined)[] = ['PreviousPeriod', 'Change', 'PercentChange'];
+const WINDOWS: Partial<Record<Grain, number>> = { Hour: 24, Day: 7, Week: 4, Quarter: 4 };
 /** Distinguishes a model's measure from an aggregate in the same list. */
 const NAMED = 'measure:';
 
@@ -21,8 +39,12 @@ export interface PanelProps {
 
 /** Returns a measure that the query does not have yet, if there is one. */
 function nextMeasure({ measures = [] }: StructuredQuery, source: SourceFields): QueryMeasure {
-  const named = source.measures.find(({ name }) => !measures.some((m) => m.measure === name));
-  const field = fieldsFor('Sum', source.fields).find(({ name }) => !measures.some((m) => m.field === name));
+  const named = source.measures.find(
+    ({ name, hidden }) => !hidden && !measures.some((m) => m.measure === name),
+  );
+  const field = fieldsFor('Sum', source.fields).find(
+    ({ name, hidden }) => !hidden && !measures.some((m) => m.field === name),
+  );
   return named
     ? { measure: named.name }
     : field
@@ -30,13 +52,39 @@ function nextMeasure({ measures = [] }: StructuredQuery, source: SourceFields): 
       : { aggregate: 'Count' };
 }
 
+/** Returns a measure with another calculation. A moving average starts with a window that suits the grain. */
+function withCalculation(
+  measure: QueryMeasure,
+  calculation: Calculation | undefined,
+  query: StructuredQuery,
+) {
+  const grain = query.dimensions?.find(isPeriod)?.grain;
+  const periods = calculation === 'MovingAverage' && grain ? WINDOWS[grain] : undefined;
+  return patched(measure, { calculation, within: undefined, periods });
+}
+
+function summaryOf({ calculation, periods }: QueryMeasure, unit: string | undefined) {
+  if (calculation === 'MovingAverage')
+    return `Moving average over ${periods ?? WINDOW_DEFAULT} ${unit ?? 'period'}s`;
+  return calculation && calculationTitle(calculation, unit);
+}
+
+/** Names a calculation. Without a dimension by period, a comparison is with the previous date range. */
+const calculationTitle = (calculation: Calculation, unit: string | undefined) =>
+  unit ? CALCULATIONS[calculation] : CALCULATIONS[calculation].replace('period', 'date range');
+
+const unitOf = ({ dimensions }: StructuredQuery) => dimensions?.find(isPeriod)?.grain?.toLowerCase();
+
 /** Edits the measures of a query. */
 export function MeasuresPanel({ query, source, onChange }: PanelProps) {
   const { measures = [] } = query;
   const [first] = measures;
   const hasRoom = measures.length < MEASURES_MAX;
-  const canCompare =
-    hasRoom && query.dimensions?.some(isPeriod) && !measures.some((m) => COMPARISONS.includes(m.calculation));
+  const unit = unitOf(query);
+  const canDerive = hasRoom && first && !first.calculation;
+  const hasDates = source.fields.some(({ type }) => typeKind(type) === 'time');
+  const derive = (calculation: Calculation) =>
+    first && onChange(addMeasure(query, withCalculation(first, calculation, query)));
   return (
     <fieldset>
       <legend>Measures</legend>
@@ -46,8 +94,16 @@ export function MeasuresPanel({ query, source, onChange }: PanelProps) {
           <OutputRow
             key={i}
             noun={`measure ${i + 1}`}
-            summary={measure.calculation && CALCULATIONS[measure.calculation]}
-            options={<CalculationFields number={i + 1} measure={measure} query={query} onChange={set} />}
+            summary={summaryOf(measure, unit)}
+            options={
+              <CalculationFields
+                number={i + 1}
+                measure={measure}
+                query={query}
+                source={source}
+                onChange={set}
+              />
+            }
             onRemove={measures.length > 1 ? () => set(null) : undefined}
           >
             <MeasureFields number={i + 1} measure={measure} source={source} onChange={set} />
@@ -59,10 +115,13 @@ export function MeasuresPanel({ query, source, onChange }: PanelProps) {
           Add a measure
         </AddButton>
       )}
-      {canCompare && first && !first.calculation && (
-        <AddButton onClick={() => onChange(addMeasure(query, { ...first, calculation: 'PreviousPeriod' }))}>
-          Compare with the previous period
+      {canDerive && (unit || hasDates) && !measures.some((m) => COMPARISONS.includes(m.calculation)) && (
+        <AddButton onClick={() => derive('PreviousPeriod')}>
+          Compare with the previous {unit ? 'period' : 'date range'}
         </AddButton>
+      )}
+      {canDerive && unit && !measures.some((m) => m.calculation === 'MovingAverage') && (
+        <AddButton onClick={() => derive('MovingAverage')}>Add a moving average</AddButton>
       )}
     </fieldset>
   );
@@ -84,7 +143,10 @@ function MeasureFields({ number, measure, source, onChange }: MeasureProps & { s
     );
   };
   const isMissing = measure.measure && !source.measures.some(({ name }) => name === measure.measure);
-  const named = [...source.measures, ...(isMissing ? [{ name: measure.measure, title: null }] : [])];
+  const named: NamedMeasure[] = [
+    ...source.measures.filter(({ name, hidden }) => !hidden || name === measure.measure),
+    ...(isMissing ? [{ name: measure.measure ?? '' }] : []),
+  ];
   const aggregates = (Object.keys(AGGREGATES) as Aggregate[]).filter(
     (name) => name === aggregate || fieldsFor(name, source.fields).length > 0,
   );
@@ -93,14 +155,15 @@ function MeasureFields({ number, measure, source, onChange }: MeasureProps & { s
       <select
         className="field"
         aria-label={`Measure ${number}`}
+        title={named.find(({ name }) => name === measure.measure)?.description ?? undefined}
         value={aggregate ?? NAMED + measure.measure}
         onChange={(event) => choose(event.target.value)}
       >
         {named.length > 0 && (
           <optgroup label="Measures of the model">
-            {named.map(({ name, title }) => (
-              <option key={name} value={NAMED + name}>
-                {title || name}
+            {named.map(({ name, description }) => (
+              <option key={name} value={NAMED + name} title={description ?? undefined}>
+                {fieldLabel(name, source.titles)}
               </option>
             ))}
           </optgroup>
@@ -114,7 +177,8 @@ function MeasureFields({ number, measure, source, onChange }: MeasureProps & { s
         </optgroup>
       </select>
       {aggregate && (
-        <FieldSelect
+        <FieldChooser
+          titles={source.titles}
           label={`Column of measure ${number}`}
           value={measure.field ?? ''}
           fields={fieldsFor(aggregate, source.fields)}
@@ -126,13 +190,20 @@ function MeasureFields({ number, measure, source, onChange }: MeasureProps & { s
   );
 }
 
-function CalculationFields({ number, measure, query, onChange }: MeasureProps & { query: StructuredQuery }) {
+function CalculationFields({
+  number,
+  measure,
+  query,
+  source,
+  onChange,
+}: MeasureProps & Omit<PanelProps, 'onChange'>) {
   const { dimensions = [] } = query;
   const { calculation } = measure;
-  const hasPeriod = dimensions.some(isPeriod);
-  const offered = Object.entries(CALCULATIONS).filter(
-    ([name]) => name === calculation || hasPeriod || !COMPARISONS.includes(name as Calculation),
-  );
+  const unit = unitOf(query);
+  const labelOf = outputLabels(query, source.titles);
+  const offered = (Object.keys(CALCULATIONS) as Calculation[])
+    .filter((name) => name === calculation || unit || name !== 'MovingAverage')
+    .map((name) => [name, calculationTitle(name, unit)]);
   return (
     <>
       <div className="slot">
@@ -141,11 +212,7 @@ function CalculationFields({ number, measure, query, onChange }: MeasureProps & 
           label={`Calculation of measure ${number}`}
           value={calculation ?? ''}
           options={{ '': 'Value', ...Object.fromEntries(offered) }}
-          onChange={(next) =>
-            onChange(
-              patched(measure, { calculation: next || undefined, within: undefined, periods: undefined }),
-            )
-          }
+          onChange={(next) => onChange(withCalculation(measure, next || undefined, query))}
         />
       </div>
       {calculation === 'Share' && dimensions.length > 1 && (
@@ -156,7 +223,9 @@ function CalculationFields({ number, measure, query, onChange }: MeasureProps & 
             value={measure.within?.join(', ') ?? ''}
             options={{
               '': 'All rows',
-              ...Object.fromEntries(dimensions.map(dimensionName).map((n) => [n, `Each ${n}`])),
+              ...Object.fromEntries(
+                dimensions.map(dimensionName).map((n) => [n, `Each ${inSentence(labelOf(n))}`]),
+              ),
             }}
             onChange={(name) => onChange(patched(measure, { within: name ? [name] : undefined }))}
           />
@@ -164,9 +233,9 @@ function CalculationFields({ number, measure, query, onChange }: MeasureProps & 
       )}
       {COMPARISONS.includes(calculation) && (
         <div className="slot">
-          <span className="sm t2">Periods back</span>
+          <span className="sm t2">{unit ? 'Periods' : 'Ranges'} back</span>
           <CountInput
-            label={`Periods back of measure ${number}`}
+            label={`${unit ? 'Periods' : 'Ranges'} back of measure ${number}`}
             value={measure.periods}
             placeholder="1"
             max={PERIODS_MAX}
@@ -174,7 +243,25 @@ function CalculationFields({ number, measure, query, onChange }: MeasureProps & 
           />
         </div>
       )}
-      {!hasPeriod && <p className="sm mut">To compare periods, add a date as a dimension.</p>}
+      {calculation === 'MovingAverage' && (
+        <div className="slot">
+          <span className="sm t2">Window</span>
+          <CountInput
+            label={`Window of measure ${number}`}
+            value={measure.periods}
+            placeholder={String(WINDOW_DEFAULT)}
+            max={PERIODS_MAX}
+            onCommit={(periods) => onChange(patched(measure, { periods }))}
+          />
+          <span className="sm mut">{unit ?? 'period'}s</span>
+        </div>
+      )}
+      {!unit && COMPARISONS.includes(calculation) && (
+        <p className="sm mut">
+          A date filter of the chart or of its dashboard sets the range. To compare periods, add a date as a
+          dimension.
+        </p>
+      )}
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { lazy, Suspense, useMemo, useRef, useState } from 'react';
+import { lazy, Suspense, useCallback, useMemo, useRef, useState } from 'react';
 import { WeirError } from '../../api/client.ts';
 import type { Catalog, ChartSpec } from '../../api/types.ts';
 import { LOADING_DELAY_MILLIS, useAfter } from '../../ui/Delayed.tsx';
@@ -7,8 +7,12 @@ import { duration, exact } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { Sql } from '../../ui/Sql.tsx';
 import { ChartView } from '../charts/ChartView.tsx';
+import type { SelectedMark } from '../charts/mark.ts';
+import type { Selection } from '../dashboards/MarkDrill.tsx';
 import type { EditorHandle } from '../editor/Editor.tsx';
+import { DownloadMenu } from './DownloadMenu.tsx';
 import { TITLE_MAX } from './outputs.ts';
+import { PreviewDrill } from './PreviewDrill.tsx';
 import { asSql } from './sqlChart.ts';
 import type { Builder } from './useBuilder.ts';
 
@@ -33,8 +37,11 @@ export function Preview({ builder }: { builder: Builder }) {
         {rows.data && builder.hasQuery && (
           <span className="sm mut tn">
             {exact(rows.data.rows.length)} {rows.data.rows.length === 1 ? 'row' : 'rows'} in{' '}
-            {duration(rows.data.status.stats.totalMicros / 1000)}
+            {duration(rows.data.stats.totalMicros / 1000)}
           </span>
+        )}
+        {rows.data && builder.hasQuery && builder.isSettled && (
+          <DownloadMenu spec={builder.spec} data={rows.data} context={builder.context} />
         )}
       </div>
       <div className="card-body">
@@ -49,18 +56,30 @@ export function Preview({ builder }: { builder: Builder }) {
   );
 }
 
-function ChartResult({ builder: { chart, rows, compiled, hasQuery, isSql } }: { builder: Builder }) {
-  const formats = compiled.data?.formats;
-  const latest = useMemo(() => ({ ...chart, formats }), [chart, formats]);
+function ChartResult({ builder }: { builder: Builder }) {
+  const { spec, rows, hasQuery, isSql, isSettled } = builder;
   // The previous rows stay while a query runs. Only the previous chart can draw them.
-  const [shown, setShown] = useState(latest);
-  if (!rows.isPlaceholderData && shown !== latest) setShown(latest);
+  const [shown, setShown] = useState(spec);
+  if (isSettled && shown !== spec) setShown(spec);
+  const [selection, setSelection] = useState<Selection>();
+  const { data } = rows;
+  const select = useCallback(
+    (_row: number, mark: SelectedMark) => data && setSelection({ chart: shown, data, mark }),
+    [shown, data],
+  );
   if (!hasQuery)
     return <p className="note mut">{isSql ? 'Write a query below.' : 'Choose a table or model to begin.'}</p>;
   if (rows.error) return <ErrorNote error={rows.error} />;
-  if (!rows.data) return <Loading label="Running the query" />;
-  if (rows.data.rows.length === 0) return <p className="note mut">The query returned no rows.</p>;
-  return <ChartView spec={shown} data={rows.data} />;
+  if (!data) return <Loading label="Running the query" />;
+  if (data.rows.length === 0) return <p className="note mut">The query returned no rows.</p>;
+  return (
+    <>
+      <ChartView spec={shown} data={data} onMark={select} />
+      {selection && (
+        <PreviewDrill builder={builder} selection={selection} onClose={() => setSelection(undefined)} />
+      )}
+    </>
+  );
 }
 
 interface DetailsProps {
@@ -71,8 +90,13 @@ interface DetailsProps {
 /** Shows the rows and the SQL of the chart side by side. The user can switch to editing the SQL. */
 export function Details({ builder, catalog }: DetailsProps) {
   const { rows, compiled, isSql } = builder;
-  const formats = compiled.data?.formats;
-  const table = useMemo(() => ({ ...ROWS, formats }), [formats]);
+  const { structuredQuery, formats, titles, calendar } = builder.spec;
+  const latest = useMemo(
+    () => ({ ...ROWS, structuredQuery, formats, titles, calendar }),
+    [structuredQuery, formats, titles, calendar],
+  );
+  const [table, setTable] = useState(latest);
+  if (builder.isSettled && table !== latest) setTable(latest);
   const converted = compiled.isPlaceholderData ? null : asSql(builder.chart, compiled.data);
   return (
     <div className="builder-details">

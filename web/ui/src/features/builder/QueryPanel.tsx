@@ -1,11 +1,12 @@
 import type { StructuredQuery } from '../../api/structured.ts';
+import { clausesOf } from '../structured-query/alternatives.ts';
 import { Checkbox, Select } from '../structured-query/controls.tsx';
 import { FilterList } from '../structured-query/FilterList.tsx';
 import { patched } from '../structured-query/patch.ts';
 import { DimensionsPanel } from './DimensionsPanel.tsx';
 import { groupedQuery, ungroupedQuery } from './defaults.ts';
 import { MeasuresPanel } from './MeasuresPanel.tsx';
-import { plainMeasures } from './outputs.ts';
+import { outputLabels, plainMeasures } from './outputs.ts';
 import { SortPanel } from './SortPanel.tsx';
 import type { Builder } from './useBuilder.ts';
 
@@ -16,13 +17,15 @@ interface QueryPanelProps {
 
 /** Edits a structured query. */
 export function QueryPanel({ builder, query }: QueryPanelProps) {
-  const { chart, source, backend, setQuery } = builder;
+  const { chart, source, context, setQuery } = builder;
+  const labelOf = outputLabels(query, source.titles);
   const panel = { query, source, onChange: (next: StructuredQuery) => setQuery(next) };
   const valuesOf = (field: string) => {
-    const filters = chart.structuredQuery?.filters?.filter(
-      (filter) => filter.field && filter.field !== field,
-    );
-    return { query: { table: query.table, model: query.model, filters }, field, backend };
+    // A list of alternatives applies as a whole or not at all.
+    const filters = clausesOf(chart.structuredQuery?.filters ?? [])
+      .filter((clause) => clause.every((filter) => filter.field && filter.field !== field))
+      .flat();
+    return { ...context, query: { table: query.table, model: query.model, filters }, field };
   };
   return (
     <>
@@ -33,7 +36,7 @@ export function QueryPanel({ builder, query }: QueryPanelProps) {
           <DimensionsPanel {...panel} axis="Columns" />
         </>
       ) : (
-        <DimensionsPanel {...panel} />
+        <DimensionsPanel {...panel} isRanking={chart.type === 'Bar' && chart.horizontal} />
       )}
       <Totals builder={builder} query={query} />
       <fieldset>
@@ -42,7 +45,8 @@ export function QueryPanel({ builder, query }: QueryPanelProps) {
           key={query.table ?? query.model}
           filters={query.filters ?? []}
           fields={source.fields}
-          measures={plainMeasures(query)}
+          titles={source.titles}
+          measures={Object.fromEntries(plainMeasures(query).map((name) => [name, labelOf(name)]))}
           valuesOf={valuesOf}
           onChange={(filters) => setQuery({ ...query, filters })}
         />

@@ -26,7 +26,7 @@ async function saveAlone(chart: ChartSpec, title: string, namespace: string | un
 }
 
 /** Returns the reason why a chart cannot be added to a dashboard, if there is one. */
-function obstacle({ chart, namespace }: Builder, target: DashboardResponse | undefined) {
+function obstacle({ chart, context: { namespace } }: Builder, target: DashboardResponse | undefined) {
   if (target?.editable === false)
     return 'You cannot edit this dashboard: it is managed by a file, Git or kubectl, or you may only view it.';
   const theirs = target?.resource.spec.namespace ?? 'default';
@@ -46,7 +46,7 @@ export function SaveChartForm({ builder }: { builder: Builder }) {
   const save = useMutation({
     mutationFn: async () => {
       if (slug !== ALONE) return add(chart, { slug });
-      const saved = await saveAlone(chart, title, builder.namespace);
+      const saved = await saveAlone(chart, title, builder.context.namespace);
       cacheSavedDashboard(client, saved);
       return saved.slug;
     },

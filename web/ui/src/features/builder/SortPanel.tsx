@@ -1,14 +1,14 @@
 import type { StructuredQuery } from '../../api/structured.ts';
+import { inSentence } from '../../ui/labels.ts';
 import { AddButton, CountInput, RemoveButton, Select } from '../structured-query/controls.tsx';
 import { patched, replaced } from '../structured-query/patch.ts';
 import { LIMIT_MAX } from './ColumnsPanel.tsx';
-import { dimensionName, measureName, plainMeasures } from './outputs.ts';
+import { dimensionName, measureName, outputLabels, plainMeasures } from './outputs.ts';
 import type { Builder } from './useBuilder.ts';
 
 type Sort = NonNullable<StructuredQuery['sort']>[number];
 
 const keyOf = ({ by, total }: Sort) => JSON.stringify([by, total]);
-const titleOf = ({ by, total }: Sort) => (total ? `${by} by total ${total}` : by);
 
 /** Returns the possible sort keys. With totals, a measure can only rank the values of a dimension. */
 function sortKeys(query: StructuredQuery, hasTotals: boolean): Sort[] {
@@ -26,6 +26,9 @@ export function SortPanel({ builder, query }: { builder: Builder; query: Structu
   const { sort = [], dimensions = [] } = query;
   const { chart, setQuery } = builder;
   if (dimensions.length === 0) return null;
+  const labelOf = outputLabels(query, builder.source.titles);
+  const titleOf = ({ by, total }: Sort) =>
+    total ? `${labelOf(by)} by total ${inSentence(labelOf(total))}` : labelOf(by);
   const hasTotals = chart.structuredQuery?.totals !== undefined;
   const unused = (except?: Sort) =>
     sortKeys(query, hasTotals).filter(

@@ -22,11 +22,12 @@ const MODEL = 'model:';
 
 /** Selects the table or model of a chart, and opens the model editor. */
 export function SourcePanel({ builder, catalog }: { builder: Builder; catalog: Catalog | undefined }) {
-  const { query, namespace, compiled } = builder;
+  const { query, context, compiled } = builder;
   const [isModeling, setModeling] = useState(false);
   const models = useQuery(modelsRequest).data ?? [];
   const relations = relationsOf(catalog);
-  const table = query?.table && (findRelation(relations, query.table, namespace)?.path ?? query.table);
+  const table =
+    query?.table && (findRelation(relations, query.table, context.namespace)?.path ?? query.table);
   const value = builder.isSql ? CUSTOM_SQL : query?.model ? MODEL + query.model : (table ?? '');
   const isListed =
     relations.some(({ path }) => path === table) || models.some(({ slug }) => slug === query?.model);

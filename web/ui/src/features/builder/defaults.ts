@@ -45,7 +45,14 @@ export function dimensionFor(field: Field): QueryDimension {
   return { field: field.name, ...(binWidth && { binWidth }) };
 }
 
-const isCategory = (field: Field) => !field.key && ['text', 'boolean'].includes(typeKind(field.type));
+const IDENTIFIER = /(^|[_.\p{Ll}])(ID|Id)$|(^|[_.])id$/u;
+
+/** Whether a field is likely to make a useful dimension. */
+export const isDescriptive = (field: Field) => !field.key && !field.hidden && !IDENTIFIER.test(field.name);
+
+const isCategory = (field: Field) =>
+  !field.key && !field.hidden && ['text', 'boolean'].includes(typeKind(field.type));
+const isTime = (field: Field) => !field.key && !field.hidden && typeKind(field.type) === 'time';
 
 /** Returns the query of individual rows with the given fields. */
 const rowsQuery = (query: StructuredQuery, fields: Field[]): StructuredQuery => ({
@@ -58,7 +65,7 @@ const rowsQuery = (query: StructuredQuery, fields: Field[]): StructuredQuery => 
 });
 
 export const ungroupedQuery = (query: StructuredQuery, fields: Field[]) =>
-  rowsQuery(query, fields.slice(0, COLUMNS_SHOWN));
+  rowsQuery(query, fields.filter(({ hidden }) => !hidden).slice(0, COLUMNS_SHOWN));
 
 /** Returns the query of one labeled point per row; null if the source has no coordinates. */
 export function pointsQuery(query: StructuredQuery, fields: Field[]): StructuredQuery | null {
@@ -69,15 +76,18 @@ export function pointsQuery(query: StructuredQuery, fields: Field[]): Structured
   return latitude && longitude ? rowsQuery(query, [latitude, longitude, ...(label ? [label] : [])]) : null;
 }
 
-const timeField = (fields: Field[]) =>
-  fields.find((field) => !field.key && !field.joined && typeKind(field.type) === 'time');
+const timeField = (fields: Field[]) => fields.find((field) => !field.joined && isTime(field));
 
 /** Returns the first named measure, or the row count, over time or else by category. */
-export function groupedQuery(
-  query: StructuredQuery,
-  { fields, measures: [named] }: SourceFields,
-): StructuredQuery {
-  const field = timeField(fields) ?? fields.find(isCategory);
+export function groupedQuery(query: StructuredQuery, { fields, measures }: SourceFields): StructuredQuery {
+  const named = measures.find(({ hidden }) => !hidden);
+  const categories = fields.filter(isCategory);
+  const field =
+    timeField(fields) ??
+    categories.find((own) => !own.joined && isDescriptive(own)) ??
+    fields.find(isTime) ??
+    categories.find(isDescriptive) ??
+    categories[0];
   return withOutputs(query, field ? [dimensionFor(field)] : [], [
     named ? { measure: named.name } : { aggregate: 'Count' },
   ]);

@@ -32,7 +32,7 @@ describe('a chart in the builder', () => {
   it('should start with the row count over time', () => {
     expect(chartOf(start)).toMatchObject({
       type: 'Line',
-      title: 'Flights by week',
+      title: 'Weekly flights',
       encoding: { x: 'week', y: ['count'] },
       structuredQuery: {
         dimensions: [{ field: 'date', grain: 'Week', name: 'week' }],

@@ -10,18 +10,11 @@ import { defaultQuery, groupedQuery, pointsQuery } from './defaults.ts';
 import { isRegion } from './geography.ts';
 import { appearanceOf, type ChartKind, KINDS, kindNamed, kindOf, suggestKind, unencoded } from './kinds.ts';
 import { convertLegacySql } from './legacySql.ts';
-import {
-  dimensionName,
-  isCycle,
-  isGeneratedTitle,
-  measureName,
-  outputNames,
-  queryShape,
-  titleOf,
-} from './outputs.ts';
+import { dimensionName, isCycle, measureName, outputNames, queryShape } from './outputs.ts';
 import { type StructuredChart, withPresets } from './presets.ts';
 import { withDimension, withOutputs, withValidReferences } from './queryEdits.ts';
 import type { SourceFields } from './source.ts';
+import { hasGeneratedTitle, titleOf } from './titles.ts';
 
 /** A chart while it is edited. Its query may have incomplete filters; `chartOf` returns the valid chart. */
 export interface Draft {
@@ -30,6 +23,8 @@ export interface Draft {
   chosen: ChartKind | null;
   /** A pivot's query always has `totals` here, because `totals.columns` names its column fields. */
   hidesTotals?: boolean;
+  /** The title that the builder generated last. The labels from which it did may have changed since. */
+  generatedTitle?: string;
 }
 
 /** Chart types that render every row separately, so they accept any dimensions, and ungrouped rows. */
@@ -92,11 +87,13 @@ function kindFor(query: StructuredQuery, source: SourceFields, chosen: ChartKind
   return candidates.find((kind) => fits(kind, query, source)) ?? kindNamed('Table');
 }
 
-/** Gives a pivot table its totals, with the last dimension across, and removes them from other charts. */
+/** Gives a pivot table its totals, with the years or quarters or else the last dimension across, and removes them from other charts. */
 function withTotalsFor({ type }: ChartKind, query: StructuredQuery): StructuredQuery {
   const { totals, dimensions = [] } = query;
   if (type === 'PivotTable') {
-    const last = dimensions.length > 1 ? dimensions.slice(-1).map(dimensionName) : [];
+    const across =
+      dimensions.find(({ grain }) => grain === 'Year' || grain === 'Quarter') ?? dimensions.at(-1);
+    const last = across && dimensions.length > 1 ? [dimensionName(across)] : [];
     return { ...query, totals: { ...totals, columns: totals?.columns ?? last } };
   }
   const keeps = type === 'Table' && totals && dimensions.length > 0;
@@ -144,19 +141,25 @@ function redrawn(draft: Draft, given: StructuredQuery, source: SourceFields): St
   return withPresets(draft.chart.structuredQuery ? (draft.chart as StructuredChart) : null, chart);
 }
 
+/** Whether the title of a draft is generated, so that it changes with the query. */
+const followsQuery = ({ chart, generatedTitle }: Draft, source: SourceFields) =>
+  chart.title === generatedTitle || hasGeneratedTitle(chart, source);
+
 /** Applies a query. The type and encoding are chosen anew if its columns differ, or with `redraw`. */
 export function withQuery(draft: Draft, query: StructuredQuery, source: SourceFields, redraw = false): Draft {
   const { structuredQuery: before, title } = draft.chart;
   const keeps = before && !redraw && isSame(layoutOf(before), layoutOf(query));
   const next = keeps ? { ...draft.chart, structuredQuery: query } : redrawn(draft, query, source);
   const hasTotals = next.structuredQuery.totals && !(draft.hidesTotals && next.type === 'PivotTable');
+  const generatedTitle = titleOf(next, source);
   const isRetitled =
-    isGeneratedTitle(title, before) && (!before || !title || titleOf(before) !== titleOf(query));
+    followsQuery(draft, source) &&
+    (!before || !title || title === draft.generatedTitle || titleOf(draft.chart, source) !== generatedTitle);
   const chart = patched<ChartSpec>(hasTotals ? validWithTotals(next) : next, {
     sql: undefined,
-    title: isRetitled ? titleOf(query) : title,
+    title: isRetitled ? generatedTitle : title,
   });
-  return { ...draft, chart };
+  return { ...draft, chart, ...(isRetitled && { generatedTitle }) };
 }
 
 /** Gives a box plot its five measures, and leaves only the median when the user chooses another kind. */
@@ -187,7 +190,9 @@ function queryForKind(kind: ChartKind, original: StructuredQuery, source: Source
   const grouped =
     original.ungrouped && !ROW_TYPES.includes(kind.type) ? groupedQuery(original, source) : original;
   let query = withMeasuresFor(kind, grouped, source);
-  const region = fields.find((field) => isRegion(field.name) && typeKind(field.type) === 'text');
+  const region = fields.find(
+    (field) => !field.hidden && isRegion(field.name) && typeKind(field.type) === 'text',
+  );
   if (kind.type === 'RegionMap' && region && !query.dimensions?.some((d) => isRegion(d.field)))
     query = withDimension(query, 0, { field: region.name });
   if (!kind.fits(queryShape(query, fields))) return query;
@@ -208,18 +213,37 @@ export function withKind(draft: Draft, kind: ChartKind, source: SourceFields): D
   return withQuery({ ...draft, chosen: kind }, query, source, true);
 }
 
-/** Returns the chart with which a source starts. */
-export const defaultDraft = (reference: StructuredQuery, source: SourceFields): Draft =>
-  withQuery(
-    { chart: { name: 'chart', type: 'Table' }, chosen: null },
-    defaultQuery(reference, source),
-    source,
+/**
+ * Opens a chart that may lack its type and encoding, as from a link or a drill-down. `source` has the fields of
+ * its structured query.
+ */
+export function completedDraft(given: Partial<ChartSpec>, source: SourceFields): Draft {
+  const opened = draftOf(
+    patched<ChartSpec>(
+      { name: 'chart', type: 'Table' },
+      { ...given, name: given.name ?? 'chart', type: given.type ?? 'Table' },
+    ),
+    !given.type,
   );
+  const { structuredQuery: query, ...chart } = opened.chart;
+  if (!query || isDrawable(given)) return opened;
+  const isEmpty = !query.dimensions?.length && !query.measures?.length && !query.ungrouped;
+  return withQuery({ chart, chosen: opened.chosen }, isEmpty ? defaultQuery(query, source) : query, source);
+}
+
+/** Whether a chart has its type and encoding. */
+export const isDrawable = ({ type, encoding }: Partial<ChartSpec>) =>
+  type === 'Table' || (!!type && !!encoding);
 
 /** Starts over with another source. Only a title that the user wrote and the chart's place are retained. */
-export function withSource({ chart }: Draft, query: StructuredQuery, source: SourceFields): Draft {
-  const { name, tab, subtitle, ignoreFilters } = chart;
-  const title = isGeneratedTitle(chart.title, chart.structuredQuery) ? undefined : chart.title;
+export function withSource(
+  draft: Draft,
+  query: StructuredQuery,
+  source: SourceFields,
+  previous = source,
+): Draft {
+  const { name, tab, subtitle, ignoreFilters } = draft.chart;
+  const title = followsQuery(draft, previous) ? undefined : draft.chart.title;
   const blank = patched<ChartSpec>({ name, type: 'Table' }, { title, tab, subtitle, ignoreFilters });
   return withQuery({ chart: blank, chosen: null }, query, source);
 }

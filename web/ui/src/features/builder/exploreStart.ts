@@ -2,9 +2,7 @@ import type { QueryClient } from '@tanstack/react-query';
 import type { StructuredQuery } from '../../api/structured.ts';
 import type { ChartSpec } from '../../api/types.ts';
 import { plainName, qualified } from '../structured-query/tables.ts';
-import { defaultQuery } from './defaults.ts';
-import { type Draft, draftOf, withQuery } from './draft.ts';
-import { kindOf } from './kinds.ts';
+import { completedDraft, type Draft, draftOf, isDrawable } from './draft.ts';
 import { sourceRequest } from './source.ts';
 
 const BLANK: ChartSpec = { name: 'chart', type: 'Table' };
@@ -38,16 +36,13 @@ function requestedChart(parameters: URLSearchParams): Partial<ChartSpec> {
 /** Returns the draft with which the explore page starts. It completes the type, encoding and query. */
 export async function loadStart(client: QueryClient, parameters: URLSearchParams): Promise<Draft> {
   const requested = requestedChart(parameters);
-  const { chart, ...opened } = draftOf({ ...BLANK, ...requested, name: BLANK.name }, !requested.type);
-  const { structuredQuery: given, ...rest } = chart;
-  if (!given) return { ...opened, chart };
+  const opened = draftOf({ ...BLANK, ...requested, name: BLANK.name }, !requested.type);
+  const given = opened.chart.structuredQuery;
+  if (!given) return opened;
   // The chart may be saved to a dashboard with another namespace.
   const namespace = parameters.get('namespace') ?? undefined;
   const query: StructuredQuery = given.table ? { ...given, table: qualified(given.table, namespace) } : given;
-  if (requested.type && (requested.encoding || requested.type === 'Table'))
-    return { ...opened, chart: { ...chart, structuredQuery: query } };
-  const source = await client.fetchQuery(sourceRequest(client, query, namespace));
-  const isEmpty = !query.dimensions?.length && !query.measures?.length && !query.ungrouped;
-  const chosen = requested.type ? (kindOf(chart) ?? null) : null;
-  return withQuery({ chart: rest, chosen }, isEmpty ? defaultQuery(query, source) : query, source);
+  if (isDrawable(requested)) return { ...opened, chart: { ...opened.chart, structuredQuery: query } };
+  const source = await client.fetchQuery(sourceRequest(client, query, { namespace }));
+  return completedDraft({ ...opened.chart, type: requested.type, structuredQuery: query }, source);
 }

@@ -2,8 +2,13 @@ import { useQueries, useQuery } from '@tanstack/react-query';
 import { loadCatalog } from '../../api/index.ts';
 import { structuredApi } from '../../api/structured.ts';
 import type { DashboardSpec, FilterSpec } from '../../api/types.ts';
+import type { Titles } from '../../ui/labels.ts';
 import { sqlOfChart } from '../dashboard-model/spec.ts';
 import type { OptionsSource } from '../filters/options.ts';
+import { type Pickable, pickablesOf } from '../structured-query/FieldPicker.tsx';
+import type { Field } from '../structured-query/fields.ts';
+import { contextOf } from './context.ts';
+import { nounOf } from './titles.ts';
 
 export type FilterTarget = FilterSpec['targets'][number];
 
@@ -12,12 +17,10 @@ export interface FilterField {
   target: FilterTarget;
   type: string;
   key?: boolean;
-}
-
-/** A table or model that the dashboard's charts read. */
-export interface FilterSource {
+  /** The title of a new filter on the field. */
   title: string;
-  fields: FilterField[];
+  /** Its entry in a list of fields; undefined if it is hidden. */
+  entry: Pickable | undefined;
 }
 
 const OPTIONS_MAX = 200;
@@ -36,6 +39,30 @@ function mentionsTable(spec: DashboardSpec): (name: string) => boolean {
   return (name) => identifiers.has(name.toLowerCase()) || text.includes(`"${name.toLowerCase()}"`);
 }
 
+/** A table or model that the dashboard's charts read. */
+interface FilterSource {
+  from: Omit<FilterTarget, 'column'>;
+  fields: Field[];
+  titles?: Titles | undefined;
+}
+
+/** Lists the fields of a source. The groups of its joins name the source if it is one of `several`. */
+function filterFieldsOf({ from, fields, titles }: FilterSource, several: boolean): FilterField[] {
+  const source = from.table ?? `${from.model} (model)`;
+  const entries = pickablesOf(fields, titles);
+  return fields.map(({ name, type, key, joined }) => {
+    const entry = entries.find((other) => other.name === name);
+    const group = !joined ? source : several ? `${source}: ${entry?.group}` : (entry?.group ?? '');
+    return {
+      target: { ...from, column: name },
+      type,
+      key,
+      title: nounOf(name, { fields, titles }),
+      entry: entry && { ...entry, group },
+    };
+  });
+}
+
 /** Loads the fields of the models and tables that a dashboard's charts read. */
 export function useFilterSources(spec: DashboardSpec) {
   const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog });
@@ -48,29 +75,26 @@ export function useFilterSources(spec: DashboardSpec) {
     })),
   });
   const mentioned = mentionsTable(spec);
-  const sources: FilterSource[] = [
+  const sources = [
     ...slugs.map((model, i) => ({
-      title: `${model} (model)`,
-      fields: (models[i]?.data?.fields ?? []).map(({ name, type }) => ({
-        target: { model, column: name },
-        type,
-      })),
+      from: { model },
+      fields: models[i]?.data?.fields ?? [],
+      titles: models[i]?.data?.titles ?? undefined,
     })),
     ...(catalog.data?.namespaces ?? []).flatMap((namespace) =>
       namespace.tables
         .filter(({ name }) => mentioned(name))
-        .map(({ name, columns }) => {
-          const table = namespace.name === (spec.namespace ?? 'default') ? name : `${namespace.name}.${name}`;
-          return {
-            title: table,
-            fields: columns.map(({ name: column, ...rest }) => ({ ...rest, target: { table, column } })),
-          };
-        }),
+        .map(({ name, columns }) => ({
+          from: {
+            table: namespace.name === (spec.namespace ?? 'default') ? name : `${namespace.name}.${name}`,
+          },
+          fields: columns,
+        })),
     ),
   ];
   const queries = [catalog, ...models];
   return {
-    sources,
+    fields: sources.flatMap((source) => filterFieldsOf(source, sources.length > 1)),
     pending: queries.some((query) => query.isPending),
     error: queries.find((query) => query.error)?.error,
   };
@@ -79,10 +103,7 @@ export function useFilterSources(spec: DashboardSpec) {
 /** Returns the options of a filter that need not be saved. */
 export function optionsOfDraft(spec: DashboardSpec, filter: FilterSpec): OptionsSource {
   const { column: field = '', ...source } = filter.targets[0] ?? {};
-  const scope = {
-    ...(spec.namespace && { namespace: spec.namespace }),
-    ...(spec.computeClusterRef && { cluster: spec.computeClusterRef.name }),
-  };
+  const scope = contextOf(spec);
   return {
     key: ['draft-filter-options', scope, source, field, filter.type],
     load: async (search, signal) => {

@@ -6,4 +6,4 @@ const REGION = /^(.*[_. ])?(country|nation|state|province)([_ ](code|name|iso\d?
 export const isCoordinate = (name: string) => LATITUDE.test(name) || LONGITUDE.test(name);
 
 /** Whether a column name denotes a country, state or province. */
-export const isRegion = (name: string) => REGION.test(name);
+export const isRegion = (name: string) => REGION.test(name.replace(/([a-z])([A-Z])/g, '$1_$2'));

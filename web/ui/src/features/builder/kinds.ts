@@ -18,14 +18,16 @@ export interface ResultShape {
   previous?: string | undefined;
 }
 
-/** The column with which a result marks its totals and Other. It is never drawn. */
-const GROUPING = '_grouping';
+/** The columns with which a result marks its totals, Other and incomplete periods. */
+const MARKERS = ['_grouping', '_incomplete'];
+
+export const isDrawn = (column: ResultColumn) => !MARKERS.includes(column.name);
 
 /** Classifies columns. `grouped` names the dimensions; by default, all non-numeric columns are dimensions. */
 export function shapeOf(columns: ResultColumn[], grouped?: string[]): ResultShape {
   const isGroup = (c: ResultColumn) => (grouped ? grouped.includes(c.name) : typeKind(c.type) !== 'number');
   return {
-    groups: columns.filter((c) => isGroup(c) && c.name !== GROUPING),
+    groups: columns.filter((c) => isGroup(c) && isDrawn(c)),
     numbers: columns.filter((c) => !isGroup(c) && typeKind(c.type) === 'number'),
     ...(grouped && { measured: true }),
   };
@@ -243,7 +245,10 @@ export function suggestKind(shape: ResultShape, cycles = false): ChartKind {
   if (splitCoordinates(shape)) return kindNamed('Point map');
   if (numbers.length === 0) return kindNamed('Table');
   if (groups.length === 1 && isRegion(named(groups[0])) && isText(groups[0])) return kindNamed('Region map');
-  if (groups.length === 0) return kindNamed(numbers.length === 1 ? 'Number' : 'Scatter');
+  if (groups.length === 0)
+    return kindNamed(
+      numbers.length === (shape.previous ? 2 : 1) || numbers.length === 1 ? 'Number' : 'Scatter',
+    );
   if (groups.length > 2) return kindNamed('Table');
   if (groups.length === 2 && (cycles || !groups.some(isTime))) return kindNamed('Heat map');
   if (groups.some(isTime)) return kindNamed('Line');
@@ -269,7 +274,7 @@ function encodingOf(kind: ChartKind, shape: ResultShape): Encoding {
   if (!isTime(groups[0]) && groups.length === 2 && isTime(groups[1])) groups.reverse();
   const current = shape.numbers.filter(({ name }) => name !== shape.previous);
   const compares =
-    COMPARING.includes(kind.type) && groups.length === 1 && shape.previous && current.length > 0;
+    COMPARING.includes(kind.type) && groups.length <= 1 && shape.previous && current.length > 0;
   const encoding = compares
     ? { ...kind.encode({ ...shape, numbers: current }), compare: shape.previous }
     : kind.encode({ ...shape, groups });

@@ -1,5 +1,7 @@
 import type { QueryDimension, QueryMeasure, StructuredQuery } from '../../api/structured.ts';
 import type { ResultColumn } from '../../api/types.ts';
+import { humanize, type Titles } from '../../ui/labels.ts';
+import { columnLabels } from '../charts/columnLabels.ts';
 import type { Aggregate, Field } from '../structured-query/fields.ts';
 import { type ResultShape, shapeOf } from './kinds.ts';
 
@@ -49,6 +51,12 @@ export const outputNames = ({ dimensions = [], measures = [] }: StructuredQuery)
   ...measures.map(measureName),
 ];
 
+/** Returns a function that labels the result columns of a query. */
+export function outputLabels(structuredQuery: StructuredQuery, titles: Titles | undefined) {
+  const labels = new Map(Object.entries(columnLabels({ structuredQuery }, titles)));
+  return (name: string) => labels.get(name) ?? humanize(name);
+}
+
 /** The names of the measures by which a query can filter and rank. */
 export const plainMeasures = ({ measures = [] }: StructuredQuery) =>
   measures.filter((measure) => !measure.calculation).map(measureName);
@@ -76,60 +84,7 @@ export function queryShape(query: StructuredQuery, fields: Field[]): ResultShape
   };
 }
 
-const words = (name: string) => name.replaceAll(/[_.]/g, ' ');
-
-const SUBJECTS: Record<Aggregate, string> = {
-  Count: 'count of',
-  CountDistinct: 'distinct',
-  Sum: 'sum of',
-  Average: 'average',
-  Median: 'median',
-  Min: 'lowest',
-  Max: 'highest',
-  P25: 'first quartile of',
-  P75: 'third quartile of',
-  P90: 'p90 of',
-};
-
-const PREFIXES: Record<Calculation, string> = {
-  Share: 'share of',
-  RunningTotal: 'running total of',
-  MovingAverage: 'moving average of',
-  PreviousPeriod: 'previous',
-  Change: 'change of',
-  PercentChange: '% change of',
-};
-
-/** Generates a chart title. */
-export function titleOf({
-  table,
-  model,
-  dimensions = [],
-  measures = [],
-  ungrouped,
-}: StructuredQuery): string {
-  const rows = words((table ?? model ?? '').split(/[.~]/).at(-1) ?? '').replaceAll('-', ' ');
-  const subject = ({ measure, aggregate = 'Count', field, calculation }: QueryMeasure) => {
-    const plain = measure
-      ? words(measure)
-      : field
-        ? `${SUBJECTS[aggregate]} ${words(field).toLowerCase()}`
-        : rows;
-    return calculation ? `${PREFIXES[calculation]} ${plain}` : plain;
-  };
-  // The five measures of a box plot are named by their common column.
-  const common =
-    measures.length > 2 && measures.every((m) => m.field === measures[0]?.field) && measures[0]?.field;
-  const subjects = common ? words(common) : measures.map(subject).join(', ');
-  const by = dimensions.map(({ field, grain }) => (grain ? GRAINS[grain].toLowerCase() : words(field)));
-  const title = `${subjects || rows}${by.length > 0 && !ungrouped ? ` by ${by.join(' and ')}` : ''}`;
-  return (title.charAt(0).toUpperCase() + title.slice(1)).slice(0, TITLE_MAX);
-}
+/** The periods of a moving average that does not specify them. */
+export const WINDOW_DEFAULT = 3;
 
 export const TITLE_MAX = 200;
-
-/** Whether the builder generated a title, so that it follows the query. Earlier versions wrote "mean". */
-export const isGeneratedTitle = (title: string | undefined, query: StructuredQuery | undefined) => {
-  const normal = (text: string) => text.toLowerCase().replaceAll('mean ', 'average ');
-  return !title || (query !== undefined && normal(title) === normal(titleOf(query)));
-};

@@ -1,13 +1,16 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { loadCatalog, loadTable } from '../../api/index.ts';
 import { modelApi, type StructuredQuery, structuredApi } from '../../api/structured.ts';
+import type { Titles } from '../../ui/labels.ts';
 import type { Field, NamedMeasure } from '../structured-query/fields.ts';
 import { findRelation, qualified, relationsOf } from '../structured-query/tables.ts';
+import type { QueryContext } from './context.ts';
 
 /** The fields and named measures of a table or model. */
 export interface SourceFields {
   fields: Field[];
   measures: NamedMeasure[];
+  titles?: Titles | undefined;
 }
 
 export const NO_FIELDS: SourceFields = { fields: [], measures: [] };
@@ -34,20 +37,20 @@ async function loadStatistics(client: QueryClient, { table, model }: StructuredQ
 export const sourceRequest = (
   client: QueryClient,
   { table, model }: StructuredQuery,
-  namespace?: string,
+  context: QueryContext,
 ) => ({
-  queryKey: ['structured', 'fields', table, model, namespace],
+  queryKey: ['structured', 'fields', table, model, context],
   queryFn: async (): Promise<SourceFields> => {
     const query = { table, model };
-    const [{ fields, measures }, statistics] = await Promise.all([
-      structuredApi.fields({ query, namespace }),
-      loadStatistics(client, query, namespace),
+    const [{ fields, measures, titles }, statistics] = await Promise.all([
+      structuredApi.fields({ ...context, query }),
+      context.sourceSql === undefined ? loadStatistics(client, query, context.namespace) : [],
     ]);
     const withBounds = (field: Field) => {
       const { key, min, max } = statistics.find((column) => column.name === field.name) ?? {};
       return { ...field, key, min, max };
     };
-    return { fields: fields.map(withBounds), measures };
+    return { fields: fields.map(withBounds), measures, titles: titles ?? undefined };
   },
   retry: false,
 });

@@ -4,12 +4,20 @@ import type { StructuredQuery } from '../../api/structured.ts';
 import type { ChartSpec } from '../../api/types.ts';
 import { patched } from '../structured-query/patch.ts';
 import { useDebounced } from '../structured-query/useDebounced.ts';
-import { type QueryBackend, warehouseBackend } from './backend.ts';
+import type { QueryContext } from './context.ts';
 import { defaultQuery } from './defaults.ts';
-import { availableKinds, chartOf, type Draft, withKind, withQuery, withSource } from './draft.ts';
+import {
+  availableKinds,
+  chartOf,
+  completedDraft,
+  type Draft,
+  withKind,
+  withQuery,
+  withSource,
+} from './draft.ts';
 import { appearanceOf, type ChartKind, KINDS, kindOf, shapeOf, suggestKind } from './kinds.ts';
 import { addMeasure } from './queryEdits.ts';
-import { NO_FIELDS } from './source.ts';
+import { NO_FIELDS, sourceRequest } from './source.ts';
 import { useChartRows, useCompiled } from './useChartRows.ts';
 import { useHistory } from './useHistory.ts';
 
@@ -24,38 +32,24 @@ function withChanges(draft: Draft, changes: Partial<ChartSpec>): Draft {
   return { ...draft, chart, chosen: kind && kind !== kindOf(draft.chart) ? kind : draft.chosen };
 }
 
-interface BuilderOptions {
-  /** Replaces the warehouse as the source of rows. The builder then edits only structured queries. */
-  backend?: QueryBackend;
-}
-
 /** Returns the state of the chart builder, which edits either a structured query or SQL. */
-export function useBuilder(
-  initial: () => Draft,
-  namespace: string | undefined,
-  options: BuilderOptions = {},
-) {
+export function useBuilder(initial: () => Draft, context: QueryContext) {
   const client = useQueryClient();
   const { value: draft, change: edit, amend, ...history } = useHistory(initial);
   const chart = useMemo(() => chartOf(draft), [draft]);
   const { structuredQuery: query, sql } = draft.chart;
   const isSql = sql !== undefined && !query;
-  const backend = options.backend ?? warehouseBackend(client, namespace);
-  const fieldsRequest = ({ table, model }: StructuredQuery) => ({
-    queryKey: ['structured', 'source', backend.key, table, model],
-    queryFn: () => backend.loadFields({ table, model }),
-    retry: false,
-  });
-  const found = useQuery({ ...fieldsRequest(query ?? {}), enabled: query !== undefined });
+  const found = useQuery({ ...sourceRequest(client, query ?? {}, context), enabled: query !== undefined });
   const source = found.data ?? NO_FIELDS;
   const settledSql = useDebounced(sql ?? '', TYPING_MILLIS);
-  const rows = useChartRows({ ...chart, sql: isSql ? settledSql || sql : undefined }, backend, namespace);
-  const compiled = useCompiled(chart.structuredQuery, backend);
+  const rows = useChartRows({ ...chart, sql: isSql ? settledSql || sql : undefined }, context);
+  const { compiled, spec } = useCompiled(chart, context);
   const columns = rows.data?.columns;
   const shape = shapeOf(columns ?? []);
 
   // For SQL, derive the encoding from the result: initially, and when an encoded column disappears.
-  const isCurrent = isSql && !rows.isPlaceholderData && settledSql === sql;
+  const isSettled = !rows.isPlaceholderData && (!isSql || settledSql === sql);
+  const isCurrent = isSql && isSettled;
   const used = Object.values(chart.encoding ?? {}).flat();
   const isEncoded =
     (used.length > 0 || !!draft.chosen) && used.every((name) => columns?.some((c) => c.name === name));
@@ -68,25 +62,29 @@ export function useBuilder(
     });
   }, [isCurrent, columns, isEncoded, amend]);
 
-  const loadSource = (reference: StructuredQuery) => client.fetchQuery(fieldsRequest(reference));
+  const loadSource = (reference: StructuredQuery) =>
+    client.fetchQuery(sourceRequest(client, reference, context));
   const switching = useMutation({ mutationFn: (run: () => Promise<void>) => run() });
 
   return {
     ...history,
     /** The valid chart, for the preview and for saving. */
     chart,
+    /** The chart as it is rendered. */
+    spec,
     hasQuery: query !== undefined || !!sql?.trim(),
     /** The structured query as edited, with its incomplete filters. */
     query,
     isSql,
     hidesTotals: draft.hidesTotals ?? false,
-    namespace,
-    backend,
+    context,
     /** Whether the rows come from tables and models, which SQL can read too. */
-    readsWarehouse: !options.backend,
+    readsWarehouse: context.sourceSql === undefined,
     source,
     sourceError: switching.error ?? found.error,
     rows,
+    /** Whether `rows` belong to the current query. */
+    isSettled,
     compiled,
     kind: kindOf(chart),
     kinds: query ? availableKinds(query, source) : KINDS.filter((kind) => kind.fits(shape)),
@@ -111,7 +109,15 @@ export function useBuilder(
     chooseSource: (reference: StructuredQuery) =>
       switching.mutate(async () => {
         const fields = await loadSource(reference);
-        edit((old) => withSource(old, defaultQuery(reference, fields), fields));
+        edit((old) => withSource(old, defaultQuery(reference, fields), fields, source));
+      }),
+    /** Replaces the query and the appearance. The chart retains its place on a dashboard. */
+    open: (next: Partial<ChartSpec>) =>
+      switching.mutate(async () => {
+        const fields = await loadSource(next.structuredQuery ?? {});
+        edit(({ chart: { name, tab, ignoreFilters } }) =>
+          completedDraft({ ...next, name, tab, ignoreFilters }, fields),
+        );
       }),
     /** Moves the query to a model of the same table, and adds one of the model's measures. */
     adoptModel: (model: string, measure: string | undefined) =>

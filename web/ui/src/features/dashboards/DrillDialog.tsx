@@ -1,48 +1,49 @@
 import { useQuery } from '@tanstack/react-query';
 import { Fragment, useMemo } from 'react';
-import { loadDrillFile } from '../../api/drill.ts';
-import { type DrillResponse, type QueryDimension, structuredApi } from '../../api/structured.ts';
+import type { DrillResponse } from '../../api/structured.ts';
 import type { ChartData, ChartSpec } from '../../api/types.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { exact } from '../../ui/format.ts';
 import { Download } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
+import { inSentence, type Titles } from '../../ui/labels.ts';
 import { ChartView } from '../charts/ChartView.tsx';
+import { columnLabels } from '../charts/columnLabels.ts';
 import type { RenderSpec } from '../charts/data.ts';
 import type { SelectedMark } from '../charts/mark.ts';
-import type { Mark } from './marks.ts';
+import type { DrillPath, DrillStep, DrillTarget } from './drillTarget.ts';
 import { useDownload } from './useDownload.tsx';
-import type { ViewRequest } from './view.ts';
 
 /** The number of rows that the dialog shows. A download has all of them. */
 const ROWS_SHOWN = 500;
+const TITLE_MAX = 200;
 
 /** A step of a drill, with the description of its mark. Without `by`, it leads to the rows. */
-export interface LabeledStep {
-  mark: Mark;
-  by?: QueryDimension;
-  label: string;
-}
+export type LabeledStep = DrillStep & { label: string };
 
-/** The chart on a dashboard at which a drill starts. */
-export interface DrillSource {
-  slug: string;
-  chart: ChartSpec;
-  view: ViewRequest;
+/** The chart at which a drill starts. */
+interface DrillSource {
+  target: DrillTarget;
+  chart: RenderSpec;
   /** The description of the dashboard filters that apply. */
   filterNames: string;
   /** The result column of the selected measure. */
   measure: string | undefined;
 }
 
-export const drillRequest = ({ view }: DrillSource, steps: LabeledStep[]) => ({
-  view,
+export const pathOf = (steps: LabeledStep[], rows: boolean): DrillPath => ({
   steps: steps.map(({ label: _, ...step }) => step),
+  rows,
 });
 
 /** Returns the chart for a drill's query: the selected measure by its only dimension. */
-function breakdownChart(source: DrillSource, drill: DrillResponse, data: ChartData): RenderSpec {
+function breakdownChart(
+  source: DrillSource,
+  drill: DrillResponse,
+  data: ChartData,
+  titles: Titles | undefined,
+): RenderSpec {
   const [x = '', ...measures] = data.columns.map(({ name }) => name);
   const y = measures.find((name) => name === source.measure) ?? measures[0] ?? '';
   const grain = drill.query.dimensions?.[0]?.grain;
@@ -50,15 +51,15 @@ function breakdownChart(source: DrillSource, drill: DrillResponse, data: ChartDa
   const calculated = source.chart.structuredQuery?.measures?.some((m) => m.name === y && m.calculation);
   // The chart's format belongs to its first measure, and not to that measure without its calculation.
   const format = !calculated && y === (shown?.value ?? shown?.y?.[0]) ? source.chart.format : undefined;
+  const labels = columnLabels({ structuredQuery: drill.query }, titles);
   return {
     name: 'drill',
-    title: `${y} by ${x}`,
+    title: `${labels[y] ?? y} by ${inSentence(labels[x] ?? x)}`,
     type: grain === 'Day' ? 'TimeSeries' : 'Bar',
     horizontal: !grain,
     encoding: { x, y: [y] },
     structuredQuery: drill.query,
     ...(format && { format }),
-    formats: drill.formats,
   };
 }
 
@@ -74,33 +75,40 @@ interface DrillDialogProps {
   source: DrillSource;
   steps: LabeledStep[];
   onSteps: (steps: LabeledStep[]) => void;
-  onMark: (chart: ChartSpec, data: ChartData, mark: SelectedMark) => void;
+  onMark: (chart: RenderSpec, data: ChartData, mark: SelectedMark) => void;
   onExplore: () => void;
   onClose: () => void;
 }
 
 /** Shows the rows of a mark, or its breakdown by another field, in which the user can drill further. */
 export function DrillDialog({ source, steps, onSteps, onMark, onExplore, onClose }: DrillDialogProps) {
-  const { slug, chart } = source;
+  const { target, chart } = source;
   const rows = !steps.at(-1)?.by;
-  const request = { ...drillRequest(source, steps), rows };
+  const path = pathOf(steps, rows);
   const result = useQuery({
-    queryKey: ['drill', slug, chart.name, request],
+    queryKey: ['drill', target.key, path],
     gcTime: 0,
     queryFn: async ({ signal }) => {
-      const limited = rows ? { ...request, view: { ...request.view, rowsMax: ROWS_SHOWN } } : request;
-      const [data, drill] = await Promise.all([
-        structuredApi.drillData(slug, chart.name, limited, signal),
-        rows ? undefined : structuredApi.drill(slug, chart.name, request, signal),
+      const [data, drill, fields] = await Promise.all([
+        target.loadRows(path, rows ? ROWS_SHOWN : undefined, signal),
+        // The rows need only their formats, so they are shown even if they have no query of their own.
+        rows ? target.resolve(path, signal).catch(() => undefined) : target.resolve(path, signal),
+        target.loadFields().catch(() => undefined),
       ]);
-      return { data, spec: drill ? breakdownChart(source, drill, data) : ROWS_TABLE };
+      const labels = {
+        titles: fields?.titles ?? chart.titles,
+        calendar: chart.calendar,
+        formats: drill?.formats,
+      };
+      const spec = drill && !rows ? breakdownChart(source, drill, data, labels.titles) : ROWS_TABLE;
+      return { data, spec: { ...spec, ...labels } };
     },
   });
   const download = useDownload();
   const save = (type: 'CSV' | 'Excel') =>
     download.start(async () => {
       const { saveRows } = await import('../charts/download.ts');
-      saveRows(type, { ...chart, title }, await loadDrillFile(type, slug, chart.name, request));
+      saveRows(type, { ...chart, title }, await target.loadFile(path, type, title.slice(0, TITLE_MAX)));
     });
   const { data, spec } = result.data ?? {};
   const title = `${rows ? 'Rows of' : 'Breakdown of'} ${chart.title ?? chart.name}`;

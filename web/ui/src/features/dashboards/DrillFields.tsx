@@ -1,10 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { type QueryDimension, structuredApi } from '../../api/structured.ts';
+import type { QueryDimension, SourceField } from '../../api/structured.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { typeKind } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
+import { fieldLabel, type Titles } from '../../ui/labels.ts';
 import type { Position } from '../charts/mark.ts';
+import type { DrillTarget } from './drillTarget.ts';
 import { FloatingPanel } from './MarkMenu.tsx';
 
 /** The number of values that a drill shows before it combines the rest into Other. */
@@ -19,41 +21,39 @@ const GRAINS: [NonNullable<QueryDimension['grain']>, string][] = [
 ];
 
 /** Returns the ways to group by a field. */
-function groupingsOf({
-  name: field,
-  type,
-}: {
-  name: string;
-  type: string;
-}): { label: string; by: QueryDimension }[] {
+function groupingsOf(
+  { name: field, type }: SourceField,
+  titles?: Titles,
+): { label: string; by: QueryDimension }[] {
   const kind = typeKind(type);
+  const label = fieldLabel(field, titles);
   if (kind === 'other') return [];
-  if (kind !== 'time') return [{ label: field, by: { field, top: { count: TOP_VALUES } } }];
-  return GRAINS.filter(([grain]) => grain !== 'HourOfDay' || type !== 'DATE').map(([grain, label]) => ({
-    label: `${field} by ${label}`,
-    by: { field, grain, name: `${field} by ${label}` },
+  if (kind !== 'time') return [{ label, by: { field, top: { count: TOP_VALUES } } }];
+  return GRAINS.filter(([grain]) => grain !== 'HourOfDay' || type !== 'DATE').map(([grain, unit]) => ({
+    label: `${label} by ${unit}`,
+    by: { field, grain, name: `${label} (${unit})` },
   }));
 }
 
 interface DrillFieldsProps {
-  slug: string;
-  chart: string;
+  target: DrillTarget;
   position: Position;
   onChoose: (by: QueryDimension) => void;
   onClose: () => void;
 }
 
 /** Lists the fields of a chart's table or model by which a mark can be broken down. */
-export function DrillFields({ slug, chart, position, onChoose, onClose }: DrillFieldsProps) {
+export function DrillFields({ target, position, onChoose, onClose }: DrillFieldsProps) {
   const [text, setText] = useState('');
   const fields = useQuery({
-    queryKey: ['chart-fields', slug, chart],
-    queryFn: () => structuredApi.chartFields(slug, chart),
+    queryKey: ['chart-fields', target.key],
+    queryFn: target.loadFields,
     gcTime: 0,
   });
   const found = (fields.data?.fields ?? [])
-    .flatMap(groupingsOf)
-    .filter(({ label }) => label.toLowerCase().includes(text.trim().toLowerCase()));
+    .filter(({ hidden }) => !hidden)
+    .flatMap((field) => groupingsOf(field, fields.data?.titles ?? undefined))
+    .filter(({ label, by }) => `${label} ${by.field}`.toLowerCase().includes(text.trim().toLowerCase()));
   return (
     <FloatingPanel label="Drill by" position={position} onClose={onClose}>
       <input
@@ -75,7 +75,12 @@ export function DrillFields({ slug, chart, position, onChoose, onClose }: DrillF
       {found.length > 0 && (
         <div className="menu scroll" role="menu" aria-label="Fields">
           {found.map(({ label, by }) => (
-            <button key={label} type="button" role="menuitem" onClick={() => onChoose(by)}>
+            <button
+              key={`${by.field} ${by.grain}`}
+              type="button"
+              role="menuitem"
+              onClick={() => onChoose(by)}
+            >
               <span className="ell">{label}</span>
             </button>
           ))}

@@ -1,27 +1,77 @@
 import { useEffect, useRef, useState } from 'react';
-import { groupOf } from './controls.tsx';
+import { fieldLabel, humanize, type Titles } from '../../ui/labels.ts';
 import type { Field } from './fields.ts';
-import { moveFocus } from './ValuePicker.tsx';
+import './structured-query.css';
 
-interface FieldPickerProps {
-  fields: Field[];
-  measures: string[];
-  onField: (field: Field) => void;
-  onMeasure: (name: string) => void;
+/** An entry of a field picker. */
+export interface Pickable {
+  name: string;
+  group: string;
+  /** The label that identifies the entry without its group. */
+  label: string;
+  /** The label below the header of its group. */
+  short?: string;
+  type?: string;
+  description?: string | null | undefined;
 }
 
-/** A searchable list of the fields and measures that can be filtered. Enter picks the first match. */
-export function FieldPicker({ fields, measures, onField, onMeasure }: FieldPickerProps) {
+/** Returns the entries of fields, grouped by join. A hidden field is listed only if it is in `used`. */
+export function pickablesOf(
+  fields: Field[],
+  titles: Titles = {},
+  used: (string | undefined)[] = [],
+): Pickable[] {
+  return fields
+    .filter(({ name, hidden }) => !hidden || used.includes(name))
+    .map(({ name, type, description, joined, calculated }) => {
+      const dot = joined && !calculated ? name.indexOf('.') : -1;
+      const label = fieldLabel(name, titles);
+      return {
+        name,
+        group: calculated
+          ? 'Calculated columns'
+          : dot > 0
+            ? fieldLabel(name.slice(0, dot), titles)
+            : 'Columns',
+        label,
+        short: Object.hasOwn(titles, name) ? label : humanize(name.slice(dot + 1)),
+        type,
+        description,
+      };
+    });
+}
+
+/** Returns the entries that contain all words of a text. Those that match only by description come last. */
+export function matching<T extends Pickable>(entries: T[], text: string): T[] {
+  const words = text.toLowerCase().split(/\s+/).filter(Boolean);
+  const containing = (textOf: (entry: T) => string) =>
+    entries.filter((entry) => words.every((word) => textOf(entry).toLowerCase().includes(word)));
+  return [
+    ...new Set([
+      ...entries.filter(({ label, name }) =>
+        [label, name].some((own) => own.toLowerCase() === words.join(' ')),
+      ),
+      ...containing(({ label, name }) => `${label} ${name}`),
+      ...containing(({ label, name, description }) => `${label} ${name} ${description ?? ''}`),
+    ]),
+  ];
+}
+
+interface FieldPickerProps<T> {
+  entries: T[];
+  /** The name of the current choice. */
+  selected?: string | undefined;
+  onPick: (entry: T) => void;
+}
+
+/** A searchable, grouped list of fields. Enter picks the first match. */
+export function FieldPicker<T extends Pickable>({ entries, selected, onPick }: FieldPickerProps<T>) {
   const [text, setText] = useState('');
   const search = useRef<HTMLInputElement>(null);
   useEffect(() => search.current?.focus(), []);
-  const entries = [
-    ...fields.map((field) => ({ ...field, group: groupOf(field), pick: () => onField(field) })),
-    ...measures.map((name) => ({ name, type: '', group: 'Measures', pick: () => onMeasure(name) })),
-  ].filter(({ name }) => name.toLowerCase().includes(text.trim().toLowerCase()));
+  const found = text.trim() ? matching(entries, text) : entries;
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: only handles keys that bubble from the controls.
-    <div className="inset pick-list" onKeyDown={moveFocus}>
+    <>
       <input
         ref={search}
         className="field"
@@ -29,24 +79,39 @@ export function FieldPicker({ fields, measures, onField, onMeasure }: FieldPicke
         aria-label="Search fields"
         value={text}
         onChange={(event) => setText(event.target.value)}
-        onKeyDown={(event) => event.key === 'Enter' && entries[0]?.pick()}
+        onKeyDown={(event) => {
+          if (event.key !== 'Enter' || !found[0]) return;
+          // Otherwise the key would also press the button that receives the focus.
+          event.preventDefault();
+          onPick(found[0]);
+        }}
       />
       <div className="picks scroll">
-        {[...new Set(entries.map((entry) => entry.group))].map((group) => (
+        {[...new Set(found.map((entry) => entry.group))].map((group) => (
           <section key={group} aria-label={group}>
             <p className="xs mut">{group}</p>
-            {entries
+            {found
               .filter((entry) => entry.group === group)
-              .map(({ name, type, pick }) => (
-                <button key={name} type="button" aria-label={name} onClick={pick}>
-                  <span className="ell grow">{name}</span>
-                  <span className="mut">{type.toLowerCase()}</span>
+              .map((entry) => (
+                <button
+                  key={entry.name}
+                  type="button"
+                  className="field-entry"
+                  aria-label={entry.label}
+                  aria-current={entry.name === selected}
+                  title={[entry.name, entry.description].filter(Boolean).join(': ')}
+                  data-field={entry.name}
+                  onClick={() => onPick(entry)}
+                >
+                  <span className="ell">{entry.short ?? entry.label}</span>
+                  <span className="mut">{entry.type?.toLowerCase().replace(/\(.*/, '')}</span>
+                  {entry.description && <small className="mut">{entry.description}</small>}
                 </button>
               ))}
           </section>
         ))}
-        {entries.length === 0 && <p className="note mut">No field contains “{text}”.</p>}
+        {found.length === 0 && text && <p className="note mut">No field contains “{text}”.</p>}
       </div>
-    </div>
+    </>
   );
 }

@@ -1,10 +1,11 @@
 import { useEffect, useRef } from 'react';
 import type { QueryFilter } from '../../api/structured.ts';
+import { dataTime, toTime } from '../../ui/format.ts';
+import { PERIOD_UNITS, type Period, periodOf, rangeOf } from '../../ui/relativePeriods.ts';
 import { Checkbox, CountInput, DeferredInput, Select } from './controls.tsx';
 import type { Field } from './fields.ts';
 import { type Condition, conditionOf, conditionsFor, withCondition } from './filters.ts';
 import { patched } from './patch.ts';
-import { PERIOD_UNITS, type Period, periodOf, rangeOf } from './periods.ts';
 import { ValuePicker, type ValueSource } from './ValuePicker.tsx';
 
 const PERIODS_MAX = 999;
@@ -95,7 +96,10 @@ function RangeFields({ filter, field, onChange }: Omit<FilterEditorProps, 'sourc
       </div>
     );
   };
-  const short = (text: string) => (isDate ? text.slice(0, 'YYYY-MM-DD'.length) : text);
+  const short = (text: string) => {
+    const time = isDate ? toTime(text) : null;
+    return time === null ? text : dataTime(time, 'day');
+  };
   return (
     <>
       {bound('min', 'From')}

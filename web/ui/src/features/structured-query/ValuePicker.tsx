@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { type StructuredQuery, structuredApi } from '../../api/structured.ts';
+import type { FieldValuesRequest } from '../../api/schema.ts';
+import { structuredApi } from '../../api/structured.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { exact } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
@@ -10,24 +11,8 @@ import { useDebounced } from './useDebounced.ts';
 const VALUES_MAX = 200;
 const SEARCH_MILLIS = 250;
 
-export type ValueLoader = (
-  request: { query: StructuredQuery; field: string; search?: string; limit: number },
-  signal: AbortSignal,
-) => ReturnType<typeof structuredApi.values>;
-
 /** The request for the values of a field. */
-export interface ValueSource {
-  query: StructuredQuery;
-  field: string;
-  namespace?: string;
-  /** Loads the values instead of the warehouse's endpoint. `key` distinguishes its results in the cache. */
-  backend?: { key: unknown; loadValues: ValueLoader };
-}
-
-function loadValues({ backend, ...source }: ValueSource, search: string, signal: AbortSignal) {
-  const request = { ...source, limit: VALUES_MAX, ...(search && { search }) };
-  return (backend?.loadValues ?? structuredApi.values)(request, signal);
-}
+export type ValueSource = Omit<FieldValuesRequest, 'search' | 'limit'>;
 
 interface ValuePickerProps {
   title: string;
@@ -42,8 +27,9 @@ export function ValuePicker({ title, source, chosen, onChange }: ValuePickerProp
   const [text, setText] = useState('');
   const search = useDebounced(text.trim(), SEARCH_MILLIS);
   const options = useQuery({
-    queryKey: ['field-values', { ...source, backend: source?.backend?.key }, search],
-    queryFn: ({ signal }) => source && loadValues(source, search, signal),
+    queryKey: ['field-values', source, search],
+    queryFn: ({ signal }) =>
+      source && structuredApi.values({ ...source, limit: VALUES_MAX, ...(search && { search }) }, signal),
     placeholderData: keepPreviousData,
     retry: false,
   });

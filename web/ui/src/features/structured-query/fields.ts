@@ -9,6 +9,9 @@ export interface Field {
   type: string;
   joined?: boolean;
   calculated?: boolean;
+  description?: string | null;
+  /** Whether field lists omit it. */
+  hidden?: boolean | null;
   key?: boolean;
   min?: string | null;
   max?: string | null;
@@ -18,6 +21,8 @@ export interface Field {
 export interface NamedMeasure {
   name: string;
   title?: string | null;
+  description?: string | null;
+  hidden?: boolean | null;
 }
 
 export type Aggregate = NonNullable<QueryMeasure['aggregate']>;
@@ -35,18 +40,21 @@ export const AGGREGATES: Record<Aggregate, string> = {
   P90: 'P90',
 };
 
-/** The aggregates whose result does not change when a join repeats a value. */
-const REPEATABLE: Aggregate[] = ['CountDistinct', 'Min', 'Max'];
+/** The aggregates that also accept dates. */
+const EXTREMES: Aggregate[] = ['Min', 'Max'];
 
 export const isNumeric = (field: Field) => field.type === '' || typeKind(field.type) === 'number';
 
 /** Returns the fields that an aggregate accepts, with quantities before keys and identifiers. */
 export function fieldsFor(aggregate: Aggregate, fields: Field[]): Field[] {
-  const allowed = REPEATABLE.includes(aggregate) ? fields : fields.filter((field) => !field.joined);
+  const allowed = [...fields.filter((field) => !field.hidden), ...fields.filter((field) => field.hidden)];
   if (aggregate === 'Count' || aggregate === 'CountDistinct') return allowed;
   const isQuantity = (field: Field) =>
-    isNumeric(field) && !field.key && !isIdentifier(field.name.split('.').at(-1) ?? '', field.type, []);
-  const isOrdered = (field: Field) => REPEATABLE.includes(aggregate) && typeKind(field.type) === 'time';
+    isNumeric(field) &&
+    !field.key &&
+    !field.hidden &&
+    !isIdentifier(field.name.split('.').at(-1) ?? '', field.type, []);
+  const isOrdered = (field: Field) => EXTREMES.includes(aggregate) && typeKind(field.type) === 'time';
   return [
     ...allowed.filter(isQuantity),
     ...allowed.filter((field) => !isQuantity(field) && (isNumeric(field) || isOrdered(field))),

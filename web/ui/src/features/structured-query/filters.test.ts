@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { QueryFilter } from '../../api/structured.ts';
+import { PERIOD_UNITS, periodOf, rangeOf } from '../../ui/relativePeriods.ts';
+import { clausesOf, filtersOf, withConnective } from './alternatives.ts';
 import { describeFilter, isComplete, newFilter, withCondition } from './filters.ts';
-import { PERIOD_UNITS, periodOf, rangeOf } from './periods.ts';
 
 describe('a filter', () => {
   it('should be incomplete until it has a value', () => {
@@ -11,8 +13,32 @@ describe('a filter', () => {
 
   it('should retain its values only for a related condition', () => {
     const filter = { ...newFilter({ name: 'state', type: 'VARCHAR' }), values: ['TX', ''], withNull: true };
-    expect(describeFilter(withCondition(filter, 'NotIn'))).toBe("state is not TX, '', null");
+    expect(describeFilter(withCondition(filter, 'NotIn'))).toBe("State is not TX, '', null");
     expect(withCondition(filter, 'Contains')).toEqual({ field: 'state', operator: 'Contains' });
+  });
+});
+
+describe('alternatives', () => {
+  const filters = ['a', 'b', 'c'].map((field) => ({ field, operator: 'IsNull' as const }));
+  const text = (list: QueryFilter[]) =>
+    clausesOf(list)
+      .map((clause) => clause.map(({ field }) => field).join('|'))
+      .join('&');
+
+  it('should be joined and split between neighbors', () => {
+    const all = withConnective(withConnective(filters, 2, true), 1, true);
+    expect([withConnective(filters, 2, true), all, withConnective(all, 2, false)].map(text)).toEqual([
+      'a&b|c',
+      'a|b|c',
+      'a|b&c',
+    ]);
+    expect(withConnective(withConnective(filters, 1, true), 1, false)).toEqual(filters);
+  });
+
+  it('should be listed together, and lose their group when one remains', () => {
+    const apart = filters.map((filter) => (filter.field === 'b' ? filter : { ...filter, group: 'x' }));
+    expect(text(apart)).toBe('a|c&b');
+    expect(filtersOf(clausesOf(apart.slice(1)))).toEqual(filters.slice(1));
   });
 });
 
@@ -24,7 +50,7 @@ describe('a relative period', () => {
       max: 'quarter-1d',
     });
     expect(describeFilter({ field: 'day', operator: 'DateRange', min: 'month', max: 'today' })).toBe(
-      'day is in this month',
+      'Day is in this month',
     );
   });
 

@@ -1,8 +1,9 @@
 import type { QueryFilter } from '../../api/structured.ts';
 import { type TypeKind, typeKind } from '../../ui/format.ts';
+import { fieldLabel, type Titles } from '../../ui/labels.ts';
+import { describePeriod, periodOf, rangeOf } from '../../ui/relativePeriods.ts';
 import type { Field } from './fields.ts';
 import { patched } from './patch.ts';
-import { describePeriod, periodOf, rangeOf } from './periods.ts';
 
 /** An entry of the filter editor's condition list. `Relative` is a `DateRange` that ends near today. */
 export type Condition = QueryFilter['operator'] | 'Relative';
@@ -80,10 +81,10 @@ export const valueTitle = (value: string | null) =>
 const VALUES_SHOWN = 3;
 
 /** Describes a filter in a few words, such as "origin is ORD, JFK". */
-export function describeFilter(filter: QueryFilter): string {
+export function describeFilter(filter: QueryFilter, titles?: Titles): string {
   const { operator, values = [], min, max, grain, binWidth } = filter;
   const bucket = grain ? ` (${grain})` : binWidth ? ` (bins of ${binWidth})` : '';
-  const subject = `${filter.field ?? filter.measure}${bucket}`;
+  const subject = `${fieldLabel(filter.field ?? filter.measure ?? '', titles)}${bucket}`;
   if (!isComplete(filter)) return `${subject}: not set`;
   const period = operator === 'DateRange' && periodOf(filter);
   if (period) return `${subject} is ${describePeriod(period)}`;

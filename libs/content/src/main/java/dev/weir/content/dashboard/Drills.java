@@ -2,6 +2,8 @@ package dev.weir.content.dashboard;
 
 import dev.weir.content.query.Mark;
 import dev.weir.content.query.Marks;
+import dev.weir.content.query.MeasureRows;
+import dev.weir.content.query.QuerySource;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.query.Aggregate;
@@ -19,6 +21,12 @@ public final class Drills {
 
   private Drills() {}
 
+  /** Like the other overload, without the filters of measures. */
+  public static StructuredQuery query(
+      StructuredQuery chart, DrillRequest drill, Function<StructuredQuery, Marks> marks) {
+    return query(chart, null, drill, marks);
+  }
+
   /**
    * Applies the steps of a drill-down. The request's view is the caller's concern.
    *
@@ -26,7 +34,10 @@ public final class Drills {
    * @throws WeirException BAD_REQUEST for an invalid step or mark
    */
   public static StructuredQuery query(
-      StructuredQuery chart, DrillRequest drill, Function<StructuredQuery, Marks> marks) {
+      StructuredQuery chart,
+      @Nullable QuerySource source,
+      DrillRequest drill,
+      Function<StructuredQuery, Marks> marks) {
     List<DrillStep> steps = drill.steps() == null ? List.of() : drill.steps();
     if (steps.size() > STEPS_MAX) {
       throw new WeirException(
@@ -35,7 +46,9 @@ public final class Drills {
           "Remove some of them.");
     }
     StructuredQuery query = chart;
+    StructuredQuery marked = chart;
     for (DrillStep step : steps) {
+      marked = query;
       query = narrow(query, marks.apply(query), step);
     }
     if (!Boolean.TRUE.equals(drill.rows())) {
@@ -46,8 +59,18 @@ public final class Drills {
         steps.isEmpty()
             ? marks.apply(query).rowFilters(new Mark(null, null))
             : query.fieldFilters();
+    String measure = steps.isEmpty() ? null : steps.getLast().mark().measure();
     return new StructuredQuery(
-        query.table(), query.model(), List.of(), List.of(), filters, List.of(), null, null, true);
+            query.table(),
+            query.model(),
+            List.of(),
+            List.of(),
+            filters,
+            List.of(),
+            null,
+            null,
+            true)
+        .withFilters(source == null ? List.of() : MeasureRows.filters(marked, source, measure));
   }
 
   private static StructuredQuery narrow(

@@ -24,7 +24,8 @@ public record ChartMarks(
     return charts;
   }
 
-  private static ChartMarks of(SqlChartQuery analysis) {
+  /** Describes one analyzed statement. */
+  public static ChartMarks of(SqlChartQuery analysis) {
     return new ChartMarks(
         analysis.dimensions().stream()
             .map(one -> new MarkColumn(one.columnName(), one.grain(), one.binWidth()))

@@ -1,5 +1,6 @@
 package dev.weir.web.api.dashboard;
 
+import dev.weir.crds.calendar.CalendarSettings;
 import dev.weir.crds.query.StructuredQuery;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param cluster name of the ComputeCluster; null for the default cluster
  * @param search case-insensitive substring that the values must contain
  * @param limit maximum number of values; null for 100
+ * @param calendar replaces these fields of the warehouse's calendar
+ * @param sourceSql a SELECT whose result is the source; the query's {@code table} is then its alias
  */
 public record FieldValuesRequest(
     @Schema(ref = "#/components/schemas/StructuredQuery") StructuredQuery query,
@@ -19,4 +22,6 @@ public record FieldValuesRequest(
     @Nullable String cluster,
     String field,
     @Nullable String search,
-    @Nullable Integer limit) {}
+    @Nullable Integer limit,
+    @Nullable CalendarSettings calendar,
+    @Nullable String sourceSql) {}

@@ -2,9 +2,13 @@ package dev.weir.web.server.dashboard;
 
 import dev.weir.web.ContentServices;
 import dev.weir.web.api.dashboard.CompiledChart;
+import dev.weir.web.api.dashboard.DrillResponse;
 import dev.weir.web.api.dashboard.FieldValuesRequest;
 import dev.weir.web.api.dashboard.FilterOptions;
+import dev.weir.web.api.dashboard.QueryDrillRequest;
 import dev.weir.web.api.dashboard.RowsResponse;
+import dev.weir.web.api.dashboard.SqlAnalysis;
+import dev.weir.web.api.dashboard.SqlAnalysisRequest;
 import dev.weir.web.api.dashboard.StructuredQueryRequest;
 import dev.weir.web.api.model.SourceFields;
 import dev.weir.web.dashboard.StructuredQueryService;
@@ -72,6 +76,30 @@ public class StructuredQueryEndpoint {
       @Context ContainerRequestContext request,
       @RequestBody(required = true) StructuredQueryRequest body) {
     return queries.compile(Callers.of(request), body);
+  }
+
+  /** Returns the structured query of a drill-down. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Path("/drill")
+  @Operation(
+      operationId = "drillStructuredQuery",
+      summary = "Returns the structured query of a drill-down into a query")
+  public DrillResponse drill(
+      @Context ContainerRequestContext request,
+      @RequestBody(required = true) QueryDrillRequest body) {
+    return queries.drill(Callers.of(request), body);
+  }
+
+  /** Returns the structured query that the marks of a chart with SQL stand for. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Path("/from-sql")
+  @Operation(
+      operationId = "analyzeChartSql",
+      summary = "Returns the drill-downs that a chart's SQL supports")
+  public SqlAnalysis fromSql(@RequestBody(required = true) SqlAnalysisRequest body) {
+    return queries.analyze(body);
   }
 
   /** Lists the fields and measures of a query's table or model. */
