@@ -144,7 +144,7 @@ export interface ChartMarks {
   noQuery?: string | null;
 }
 
-export type ChartType = "BigNumber" | "TimeSeries" | "Line" | "Area" | "Bar" | "HeatMap" | "Histogram" | "Scatter" | "Pie" | "Table" | "Calendar" | "BoxPlot" | "Funnel" | "Treemap" | "Sankey" | "PointMap" | "RegionMap" | "PivotTable" | "Text";
+export type ChartType = "BigNumber" | "TimeSeries" | "Line" | "Area" | "Bar" | "HeatMap" | "Histogram" | "Scatter" | "Pie" | "Table" | "Calendar" | "BoxPlot" | "Funnel" | "Treemap" | "Sankey" | "PointMap" | "RegionMap" | "PivotTable" | "Text" | "Gauge";
 
 export interface ChartValueRange {
   column: string;

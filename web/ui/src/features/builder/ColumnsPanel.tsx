@@ -6,6 +6,7 @@ import type { ChartSpec, Encoding, ResultColumn } from '../../api/types.ts';
  */
 const CHANNEL_LABELS: Partial<Record<ChartSpec['type'], Partial<Record<keyof Encoding, string>>>> = {
   BigNumber: { value: 'Value', x: 'Trend axis', y: 'Trend value', compare: 'Compare with' },
+  Gauge: { value: 'Value', compare: 'Target', x: 'Bar for each' },
   HeatMap: { x: 'X axis', y: 'Y axis', value: 'Color' },
   Pie: { x: 'Slices', value: 'Size' },
   Scatter: { x: 'X axis', y: 'Y axis', size: 'Size', series: 'Color', label: 'Label' },

@@ -10,7 +10,7 @@ import { defaultQuery, groupedQuery, pointsQuery } from './defaults.ts';
 import { isRegion } from './geography.ts';
 import { appearanceOf, type ChartKind, KINDS, kindNamed, kindOf, suggestKind, unencoded } from './kinds.ts';
 import { convertLegacySql } from './legacySql.ts';
-import { dimensionName, isCycle, measureName, outputNames, queryShape } from './outputs.ts';
+import { dimensionName, isCycle, isPeriod, measureName, outputNames, queryShape } from './outputs.ts';
 import { type StructuredChart, withPresets } from './presets.ts';
 import { withDimension, withOutputs, withValidReferences } from './queryEdits.ts';
 import type { SourceFields } from './source.ts';
@@ -195,6 +195,9 @@ function queryForKind(kind: ChartKind, original: StructuredQuery, source: Source
   );
   if (kind.type === 'RegionMap' && region && !query.dimensions?.some((d) => isRegion(d.field)))
     query = withDimension(query, 0, { field: region.name });
+  // A gauge starts with the total instead of a bar for each period.
+  if (kind.type === 'Gauge' && query.dimensions?.length === 1 && query.dimensions.some(isPeriod))
+    query = withDimension(query, 0, null);
   if (!kind.fits(queryShape(query, fields))) return query;
   for (const name of surplusDimensions(kind, query, source))
     query = withDimension(query, (query.dimensions ?? []).map(dimensionName).indexOf(name), null);

@@ -125,6 +125,17 @@ export const KINDS: ChartKind[] = [
       ...(isTime(groups[0]) && { x: named(groups[0]), y: [named(numbers[0])] }),
     }),
   },
+  {
+    name: 'Gauge',
+    type: 'Gauge',
+    requires: 'a measure, and at most one dimension',
+    fits: ({ groups, numbers }) => numbers.length > 0 && groups.length <= 1,
+    encode: ({ groups: [x], numbers: [value, target] }) => ({
+      value: named(value),
+      ...(target && { compare: target.name }),
+      ...(x && { x: x.name }),
+    }),
+  },
   { name: 'Line', type: 'Line', requires: ONE_GROUP, fits: oneGroup, encode: xy },
   { name: 'Area', type: 'Area', requires: ONE_GROUP, fits: oneGroup, encode: xy },
   { name: 'Bar', type: 'Bar', requires: ONE_GROUP, fits: oneGroup, encode: xy },

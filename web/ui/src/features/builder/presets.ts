@@ -24,7 +24,7 @@ function orderOf({ type, horizontal, encoding: { x } = {}, structuredQuery: quer
   const largest = [{ by: measureName(first), descending: true }];
   if (type === 'Treemap')
     return { sort: largest, limit: dimensions.length > 1 ? TREEMAP_LIMIT : RANKING_LIMIT };
-  if (type === 'Funnel') return { sort: largest, limit: RANKING_LIMIT };
+  if (type === 'Funnel' || type === 'Gauge') return { sort: largest, limit: RANKING_LIMIT };
   if (type === 'Bar' && horizontal) {
     const [total] = plainMeasures(query);
     const whole = dimensions.length > 1 && x && total;

@@ -5,6 +5,7 @@ const HALF = 6;
 const THIRD = 4;
 /** More numbers in one row would leave no room for a long amount beside its sparkline. */
 const NUMBERS_PER_ROW = 4;
+/** A comparison takes another row. */
 const NUMBER_ROWS = 5;
 const CHART_ROWS = 17;
 const SOLE_CHART_ROWS = 24;
@@ -13,7 +14,7 @@ const HALF_TABLE_COLUMNS = 4;
 /** The characters that fit one line of a text card. */
 const LINE_LENGTH = 130;
 
-const COMPACT_TYPES: ChartSpec['type'][] = ['Pie', 'Funnel'];
+const COMPACT_TYPES: ChartSpec['type'][] = ['Pie', 'Funnel', 'Gauge'];
 const TREND_TYPES: ChartSpec['type'][] = ['Line', 'Area', 'TimeSeries'];
 
 export const isNumber = (chart: ChartSpec) => chart.type === 'BigNumber';
@@ -33,7 +34,8 @@ function textRows(text: string): number {
 
 /** Returns the width that a chart needs, and its default height, in grid units. */
 export function sizeOf(chart: ChartSpec): { w: number; h: number } {
-  if (isNumber(chart)) return { w: COLUMNS / NUMBERS_PER_ROW, h: NUMBER_ROWS };
+  if (isNumber(chart))
+    return { w: COLUMNS / NUMBERS_PER_ROW, h: NUMBER_ROWS + (chart.encoding?.compare ? 1 : 0) };
   if (isText(chart)) return { w: COLUMNS, h: textRows(chart.text ?? '') };
   if (chart.type === 'Calendar' || isWideTable(chart)) return { w: COLUMNS, h: CHART_ROWS };
   return { w: COMPACT_TYPES.includes(chart.type) ? THIRD : HALF, h: CHART_ROWS };
