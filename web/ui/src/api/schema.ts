@@ -738,6 +738,7 @@ export interface ExportRequest {
   namespace?: string | null;
   cluster?: string | null;
   parameters?: (string | number | boolean | null)[] | null;
+  timeZone?: string | null;
 }
 
 export interface ExportedFile {
@@ -1938,6 +1939,7 @@ export interface SqlAnalysisRequest {
 export interface StandaloneStatement {
   sql: string;
   parameters: string[];
+  timeZone: string;
 }
 
 export interface StartedCell {
@@ -2741,7 +2743,7 @@ export interface Operations {
   };
   'GET /notebooks': {
     path: undefined;
-    query: undefined;
+    query: { templates?: boolean };
     body: undefined;
     response: NotebookSummary[];
   };

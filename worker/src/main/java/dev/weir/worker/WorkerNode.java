@@ -3,6 +3,9 @@ package dev.weir.worker;
 import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.crds.notebook.CellPreparer;
+import dev.weir.crds.notebook.CellStatement;
+import dev.weir.crds.notebook.PreparedCell;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.queue.Coordination;
 import dev.weir.report.thumbnail.ThumbnailRenderer;
@@ -62,7 +65,38 @@ public final class WorkerNode implements AutoCloseable {
       Supplier<ObjectStore> store,
       Supplier<Catalog> catalog,
       ReportRunner.Dependencies reports,
-      SharedCache cache) {}
+      SharedCache cache,
+      CellPreparer cells) {
+
+    /** Creates ports that prepare only query cells. */
+    public Ports(
+        MetadataDatabase database,
+        Coordination coordination,
+        QueryGateway gateway,
+        MetaServiceBlockingStub meta,
+        Supplier<ObjectStore> store,
+        Supplier<Catalog> catalog,
+        ReportRunner.Dependencies reports,
+        SharedCache cache) {
+      this(
+          database,
+          coordination,
+          gateway,
+          meta,
+          store,
+          catalog,
+          reports,
+          cache,
+          (caller, spec, cell, origin, tables) -> {
+            CellStatement statement = CellStatement.of(spec, cell, tables);
+            return new PreparedCell(
+                cell.name(),
+                String.valueOf(cell.sql()),
+                statement,
+                statement.request(caller, spec, origin));
+          });
+    }
+  }
 
   /**
    * Starts the worker and the scheduler.
@@ -77,7 +111,8 @@ public final class WorkerNode implements AutoCloseable {
         new Worker(
             ports.coordination().jobs(),
             List.of(
-                new NotebookRunner(ports.database(), ports.gateway(), authors, clock),
+                new NotebookRunner(
+                    ports.database(), ports.gateway(), authors, ports.cells(), clock),
                 new QueryRunner(
                     ports.gateway(),
                     authors,

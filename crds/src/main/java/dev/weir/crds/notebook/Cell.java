@@ -34,4 +34,15 @@ public record Cell(
         @Nullable String sql,
     @JsonPropertyDescription(
             "The chart of a Chart cell, which visualizes the result of an earlier Query cell.")
-        @Nullable CellChart chart) {}
+        @Nullable CellChart chart) {
+
+  /** Returns whether this is a query cell that is not empty. */
+  public boolean hasStatement() {
+    return sql != null && !sql.isBlank();
+  }
+
+  /** Returns whether the cell runs a query: its statement, or its chart's structured query. */
+  public boolean hasResult() {
+    return hasStatement() || (chart != null && chart.structuredQuery() != null);
+  }
+}

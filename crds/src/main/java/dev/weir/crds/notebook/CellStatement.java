@@ -8,6 +8,8 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlText;
+import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -119,6 +121,23 @@ public record CellStatement(
         SqlText.name(name) + " AS (SELECT * FROM (" + StatementText.inOneLine(query) + "))");
   }
 
+  /**
+   * Checks that the notebook defines every named parameter of the statement.
+   *
+   * @throws WeirException BAD_REQUEST
+   */
+  public void requireParameters() {
+    for (Token token : TokenSpan.of(sql)) {
+      if (token.kind() == Token.Kind.PARAMETER && token.text().matches("\\$\\D.*")) {
+        throw new WeirException(
+            ErrorCode.BAD_REQUEST,
+            "The notebook has no parameter " + token.text() + ".",
+            "Add the parameter to the notebook. Its name starts with a letter and has only"
+                + " letters, digits and underscores.");
+      }
+    }
+  }
+
   /** Returns the request that runs this statement for a notebook. */
   public QueryRequest request(Caller caller, NotebookSpec spec, Origin origin) {
     return QueryRequest.of(caller, sql, origin)
@@ -133,11 +152,16 @@ public record CellStatement(
    * notebook.
    */
   public String withLiterals() {
+    return withLiterals(sql);
+  }
+
+  /** Like {@link #withLiterals()}, for a statement that contains this one. */
+  public String withLiterals(String statement) {
     Map<String, String> literals = new HashMap<>();
     for (int i = 0; i < parameters.size(); i++) {
       literals.put("$" + (i + 1), literal(parameters.get(i)));
     }
-    return EditedText.replaceTokens(sql, token -> literals.get(token.text()));
+    return EditedText.replaceTokens(statement, token -> literals.get(token.text()));
   }
 
   private static String literal(@Nullable Object value) {
@@ -221,7 +245,7 @@ public record CellStatement(
   private static String toPositional(
       String token, List<Parameter> parameters, List<Parameter> used) {
     Optional<Parameter> parameter =
-        parameters.stream().filter(each -> token.equals("$" + each.name())).findFirst();
+        parameters.stream().filter(each -> token.equalsIgnoreCase("$" + each.name())).findFirst();
     if (parameter.isEmpty()) {
       return token;
     }

@@ -83,6 +83,15 @@ public record NotebookSpec(
     cells = SpecDefaults.copyOf(cells);
   }
 
+  /** Returns whether a cell has a query to run. The chart of an empty cell has none. */
+  public boolean runs(Cell cell) {
+    CellChart chart = cell.chart();
+    return cell.hasResult()
+        && (chart == null
+            || cells.stream()
+                .anyMatch(other -> other.name().equals(chart.query()) && other.hasStatement()));
+  }
+
   /** Returns whether a schedule or a table change triggers runs of the notebook. */
   public boolean runsAutomatically() {
     return schedule != null || !after.isEmpty();

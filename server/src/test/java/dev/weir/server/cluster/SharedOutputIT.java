@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.config.ServerSettings;
+import dev.weir.content.dashboard.SourceResolver;
+import dev.weir.content.notebook.CellCompiler;
 import dev.weir.content.report.ReportReaders;
 import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.CacheConfig;
@@ -86,7 +88,10 @@ class SharedOutputIT {
             cluster::store,
             cluster::catalog,
             reports,
-            cache);
+            cache,
+            new CellCompiler(
+                SourceResolver.ofDatabase(
+                    metadata.database(), new WarehouseSettingsCache(cluster.meta())::load)));
     OPENED.add(WorkerNode.start("worker", 4, ports, new CollectorRegistry()));
   }
 

@@ -32,6 +32,9 @@ import dev.weir.web.job.JobService;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -92,7 +95,8 @@ public final class ExportService {
         QueryRequest.of(caller, sql, Origin.EXPORT)
             .withParameters(JsonParameters.convert(request.parameters()))
             .withDefaultNamespace(request.namespace())
-            .withCluster(request.cluster());
+            .withCluster(request.cluster())
+            .withTimeZone(zone(request.timeZone()));
     StatementDescription description = gateway.describe(query);
     String kind = description.kind();
     if (!kind.equals("SELECT")) {
@@ -142,6 +146,18 @@ public final class ExportService {
    * Sanitizes a file name. Letters of any script are allowed; characters that are special in paths
    * or HTTP headers are replaced.
    */
+  private static ZoneId zone(@Nullable String name) {
+    try {
+      return name == null ? ZoneOffset.UTC : ZoneId.of(name);
+    } catch (DateTimeException e) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "'timeZone' is not a known time zone.",
+          "Use an IANA name such as Europe/Oslo.",
+          e);
+    }
+  }
+
   private static String fileName(@Nullable String requested) {
     String name =
         Objects.requireNonNullElse(requested, "")

@@ -12,7 +12,9 @@ import dev.weir.contracts.query.CellProgress;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.StatementDescription;
+import dev.weir.crds.notebook.Cell;
 import dev.weir.crds.notebook.NotebookSpec;
+import dev.weir.crds.notebook.PreparedCell;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.queue.ContentJobs;
 import dev.weir.queue.Job;
@@ -43,24 +45,26 @@ final class BackgroundCells {
   private static final int JOBS_MAX = 100;
 
   private final QueryGateway gateway;
+  private final RequestedCells cells;
   private final JobQueue jobs;
   private final OutputGuard guard;
 
-  BackgroundCells(QueryGateway gateway, JobQueue jobs, OutputGuard guard) {
+  BackgroundCells(RequestedCells cells, JobQueue jobs, OutputGuard guard) {
     this.guard = guard;
-    this.gateway = gateway;
+    this.gateway = cells.gateway();
+    this.cells = cells;
     this.jobs = jobs;
   }
 
   /**
    * Submits a cell as a job.
    *
-   * @throws WeirException for the same reasons as {@link PreparedCell#of}, QUEUE_FULL, or any
-   *     statement error that is detectable without running it
+   * @throws WeirException for the same reasons as {@link RequestedCells#prepare}, QUEUE_FULL, or
+   *     any statement error that is detectable without running it
    */
   StartedCell start(Caller caller, ContentSummary notebook, NotebookSpec spec, String name) {
     Slug slug = Slug.parse(notebook.key().slug());
-    PreparedCell cell = PreparedCell.of(gateway, caller, slug, spec, name);
+    PreparedCell cell = cells.prepare(caller, slug, spec, name, false);
     StatementDescription unused = gateway.describe(cell.request());
     BackgroundQuery query =
         BackgroundQuery.of(cell.request())
@@ -69,18 +73,25 @@ final class BackgroundCells {
                     slug.text(),
                     notebook.id(),
                     name,
-                    cell.sql(),
+                    cell.definition(),
                     cell.statement().reads(),
-                    cell.statement().values()));
+                    cell.statement().values(),
+                    cell.rowsMax()));
+    String text =
+        spec.cells().stream()
+            .filter(each -> each.name().equals(name) && each.sql() != null)
+            .map(Cell::sql)
+            .findFirst()
+            .orElse("chart");
     Job job =
         jobs.submit(
             NewJob.of(
                 caller.tenant(),
                 caller.id(),
                 BackgroundQuery.JOB_KIND,
-                spec.title() + " / " + name + ": " + cell.sql().strip().replaceAll("\\s+", " "),
+                spec.title() + " / " + name + ": " + text.strip().replaceAll("\\s+", " "),
                 InternalJson.write(JSON, query)));
-    return cell.started(gateway.find(job.id(), caller).orElseThrow().status());
+    return RequestedCells.started(cell, gateway.find(job.id(), caller).orElseThrow().status());
   }
 
   /** Lists the caller's queued, running and failed background cells, newest first. */

@@ -10,6 +10,7 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.crds.notebook.Cell;
 import dev.weir.crds.notebook.CellStatement;
 import dev.weir.crds.notebook.NotebookSpec;
+import dev.weir.crds.notebook.PreparedCell;
 import dev.weir.web.api.notebook.DependentCells;
 import dev.weir.web.api.notebook.StandaloneStatement;
 import java.util.ArrayList;
@@ -22,18 +23,21 @@ final class CellAnalyzer {
   private static final String QUERY = "SELECT";
 
   private final QueryGateway gateway;
+  private final RequestedCells cells;
 
-  CellAnalyzer(QueryGateway gateway) {
-    this.gateway = gateway;
+  CellAnalyzer(RequestedCells cells) {
+    this.gateway = cells.gateway();
+    this.cells = cells;
   }
 
   /**
-   * Returns a cell's query for a dashboard or an export.
+   * Returns a cell's query for a dashboard or an export. The rows of a chart are labeled for a
+   * file.
    *
    * @throws WeirException STATEMENT_NOT_SUPPORTED if the cell is not a query, or the query's error
    */
   StandaloneStatement standalone(Caller caller, Slug slug, NotebookSpec spec, String name) {
-    PreparedCell cell = PreparedCell.of(gateway, caller, slug, spec, name);
+    PreparedCell cell = cells.prepare(caller, slug, spec, name, true);
     String kind = gateway.describe(cell.request()).kind();
     if (!kind.equals(QUERY)) {
       throw new WeirException(
@@ -42,7 +46,9 @@ final class CellAnalyzer {
           "Choose a cell with a SELECT statement.");
     }
     return new StandaloneStatement(
-        cell.statement().withLiterals(), List.copyOf(cell.statement().values().keySet()));
+        cell.statement().withLiterals(cell.request().sql()),
+        List.copyOf(cell.statement().values().keySet()),
+        cell.request().timeZone().getId());
   }
 
   /** Lists the cells that use any of the parameters. */

@@ -9,6 +9,7 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.crds.notebook.NotebookSpec;
+import dev.weir.crds.notebook.PreparedCell;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.notebook.NotebookResult;
@@ -25,16 +26,18 @@ final class InteractiveCellRunner {
   private static final Logger LOG = LoggerFactory.getLogger(InteractiveCellRunner.class);
 
   private final QueryGateway gateway;
+  private final RequestedCells cells;
   private final ContentRepository contents;
   private final NotebookResultRepository results;
   private final NotebookEvents events;
 
   InteractiveCellRunner(
-      QueryGateway gateway,
+      RequestedCells cells,
       ContentRepository contents,
       NotebookResultRepository results,
       NotebookEvents events) {
-    this.gateway = gateway;
+    this.gateway = cells.gateway();
+    this.cells = cells;
     this.contents = contents;
     this.results = results;
     this.events = events;
@@ -44,17 +47,21 @@ final class InteractiveCellRunner {
    * Starts a cell's query.
    *
    * @param notebook the notebook that stores the result; null to store none
-   * @throws WeirException for the same reasons as {@link PreparedCell#of} and {@link
+   * @throws WeirException for the same reasons as {@link RequestedCells#prepare} and {@link
    *     QueryGateway#submit}
    */
   StartedCell start(
       Caller caller, Slug slug, NotebookSpec spec, String name, @Nullable ContentSummary notebook) {
-    PreparedCell cell = PreparedCell.of(gateway, caller, slug, spec, name);
+    PreparedCell cell = cells.prepare(caller, slug, spec, name, false);
     QueryHandle query = gateway.submit(cell.request());
     if (notebook != null) {
       RunDocument.ExecutedCell executed =
           new RunDocument.ExecutedCell(
-              name, cell.sql(), cell.statement().reads(), cell.statement().values());
+              name,
+              cell.definition(),
+              cell.statement().reads(),
+              cell.statement().values(),
+              cell.rowsMax());
       QueryHandle.Subscription unused =
           query.follow(
               status -> {
@@ -65,7 +72,7 @@ final class InteractiveCellRunner {
                 }
               });
     }
-    return cell.started(query.status());
+    return RequestedCells.started(cell, query.status());
   }
 
   private void storeResult(

@@ -2,6 +2,8 @@ package dev.weir.web.notebook;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.content.ContentChange;
 import dev.weir.content.Slug;
 import dev.weir.contracts.error.ErrorCode;
@@ -32,6 +34,7 @@ import dev.weir.web.content.ContentStore;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +43,7 @@ import org.slf4j.LoggerFactory;
 public final class NotebookService {
   private static final Logger LOG = LoggerFactory.getLogger(NotebookService.class);
   private static final String LAST_ERROR = "lastError";
+  private static final long TEMPLATE_FLAGS_MAX = 100_000;
 
   private final ContentStore<Notebook, StoredContent> store;
   private final NotebookRuns runs;
@@ -48,6 +52,10 @@ public final class NotebookService {
   private final BackgroundCells backgroundCells;
   private final CollaborationService collaboration;
   private final NotebookCommentService comments;
+
+  /** Whether a version of a notebook is a template, so that a list does not load every notebook. */
+  private final Cache<String, Boolean> templates =
+      Caffeine.newBuilder().maximumSize(TEMPLATE_FLAGS_MAX).build();
 
   NotebookService(
       ContentStore<Notebook, StoredContent> store,
@@ -82,6 +90,34 @@ public final class NotebookService {
     return store.list(caller).stream()
         .map(summary -> summary(caller, summary, favourites))
         .toList();
+  }
+
+  /** Lists the templates that the caller may view, sorted by title. */
+  public List<NotebookSummary> listTemplates(Caller caller) {
+    Set<String> slugs =
+        store.list(caller).stream()
+            .filter(summary -> isTemplate(caller, summary))
+            .map(summary -> summary.key().slug())
+            .collect(Collectors.toSet());
+    return list(caller).stream().filter(summary -> slugs.contains(summary.slug())).toList();
+  }
+
+  private boolean isTemplate(Caller caller, ContentSummary summary) {
+    Boolean known = templates.getIfPresent(versionKey(summary));
+    if (known != null) {
+      return known;
+    }
+    StoredContent stored = store.find(caller, Slug.parse(summary.key().slug())).orElse(null);
+    if (stored == null) {
+      return false;
+    }
+    boolean template = store.document(stored).at("/spec/template").asBoolean();
+    templates.put(versionKey(stored.summary()), template);
+    return template;
+  }
+
+  private static String versionKey(ContentSummary summary) {
+    return summary.id() + "/" + summary.version();
   }
 
   /**

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.ContentValidation;
 import dev.weir.content.Slug;
 import dev.weir.content.dashboard.EncodingChecks;
+import dev.weir.content.notebook.CellCompiler;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
@@ -35,7 +36,10 @@ import java.util.stream.Stream;
  * not prevent saving, because a notebook may contain unfinished work. Thread-safe.
  */
 final class NotebookValidator implements ContentStore.Validator<Notebook> {
+  private static final String STRUCTURED = ".structuredQuery";
+
   private final Function<QueryRequest, StatementDescription> describer;
+  private final CellCompiler compiler;
   private final String publicUrl;
 
   /**
@@ -44,7 +48,11 @@ final class NotebookValidator implements ContentStore.Validator<Notebook> {
    * @param describer describes a statement through the gateway
    * @param publicUrl base URL of the web UI, without a trailing slash
    */
-  NotebookValidator(Function<QueryRequest, StatementDescription> describer, String publicUrl) {
+  NotebookValidator(
+      Function<QueryRequest, StatementDescription> describer,
+      CellCompiler compiler,
+      String publicUrl) {
+    this.compiler = compiler;
     this.describer = describer;
     this.publicUrl = publicUrl;
   }
@@ -52,19 +60,30 @@ final class NotebookValidator implements ContentStore.Validator<Notebook> {
   @Override
   public ContentValidation validate(Caller caller, Slug slug, Notebook notebook) {
     NotebookSpec spec = notebook.getSpec();
+    Origin origin = new Origin(Origin.Kind.NOTEBOOK, slug.label(), null);
     QueryChecks queries =
-        new QueryChecks(
-            describer,
-            caller,
-            spec.namespace(),
-            spec.computeClusterRef(),
-            new Origin(Origin.Kind.NOTEBOOK, slug.label(), null));
-    Map<String, Optional<StatementDescription>> rows =
-        describe(spec, queries, CellStatement.tables(describer, caller, spec.namespace()));
+        new QueryChecks(describer, caller, spec.namespace(), spec.computeClusterRef(), origin);
+    Predicate<String> tables = CellStatement.tables(describer, caller, spec.namespace());
+    Map<String, Optional<StatementDescription>> rows = describe(spec, queries, tables);
     describeOptions(spec, queries);
     List<Problem> problems = new ArrayList<>();
     for (int i = 0; i < spec.cells().size(); i++) {
-      problems.addAll(encoding("spec.cells[" + i + "].chart", spec.cells().get(i), rows));
+      Cell cell = spec.cells().get(i);
+      String path = "spec.cells[" + i + "].chart";
+      if (cell.chart() != null && spec.runs(cell)) {
+        String owner = "cell \"" + cell.name() + "\"";
+        try {
+          String sql = compiler.prepare(caller, spec, cell, origin, tables).request().sql();
+          // If the query cell is invalid, its own problem is the only one to report.
+          rows.put(
+              cell.name(),
+              rows.get(cell.chart().query())
+                  .flatMap(_ -> queries.describeCompiled(path + STRUCTURED, owner, () -> sql)));
+        } catch (WeirException e) {
+          problems.add(QueryChecks.toProblem(path + STRUCTURED, owner + ": ", e));
+        }
+      }
+      problems.addAll(encoding(path, cell, rows));
     }
     ObjectNode status = JsonNodeFactory.instance.objectNode();
     status.put("cells", spec.cells().size());
@@ -108,6 +127,16 @@ final class NotebookValidator implements ContentStore.Validator<Notebook> {
     for (int i = 0; i < spec.cells().size(); i++) {
       Cell cell = spec.cells().get(i);
       String path = "spec.cells[" + i + "]";
+      if (cell.chart() != null && cell.hasResult() && rows.containsKey(cell.chart().query())) {
+        try {
+          QueryRequest request = compiler.prepare(caller, spec, cell, origin, tables).request();
+          rows.put(cell.name(), Optional.of(onCluster.apply(request.withCluster(null))));
+        } catch (WeirException e) {
+          problems.add(
+              QueryChecks.toProblem(
+                  path + ".chart" + STRUCTURED, "cell \"" + cell.name() + "\": ", e));
+        }
+      }
       problems.addAll(encoding(path + ".chart", cell, rows));
       if (cell.sql() == null || cell.sql().isBlank()) {
         continue;
@@ -171,7 +200,7 @@ final class NotebookValidator implements ContentStore.Validator<Notebook> {
     if (chart == null) {
       return List.of();
     }
-    return rows.getOrDefault(chart.query(), Optional.empty())
+    return rows.getOrDefault(cell.hasResult() ? cell.name() : chart.query(), Optional.empty())
         .map(
             description ->
                 EncodingChecks.check(path, chart.toChart(cell.name()), description.columns()))

@@ -1,6 +1,8 @@
 package dev.weir.web.notebook;
 
 import dev.weir.content.ContentCache;
+import dev.weir.content.dashboard.SourceResolver;
+import dev.weir.content.notebook.CellCompiler;
 import dev.weir.content.notebook.NotebookChartSource;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.UserDirectory;
@@ -30,12 +32,13 @@ public final class Notebooks {
     return new NotebookChartSource(gateway, cache);
   }
 
-  /**
-   * Creates the notebook service.
-   *
-   * @param publicUrl base URL of the web UI, without a trailing slash
-   * @param coordination provides the job queue and messaging between web servers
-   */
+  /** Creates the source from which reports load notebook charts. */
+  public static ChartSource reports(
+      QueryGateway gateway, ContentCache<StoredContent> cache, SourceResolver sources) {
+    return new NotebookChartSource(gateway, cache, sources);
+  }
+
+  /** Creates the notebook service with the ISO calendar. */
   public static NotebookService create(
       QueryGateway gateway,
       String publicUrl,
@@ -45,9 +48,41 @@ public final class Notebooks {
       OutputGuard guard,
       Coordination coordination,
       UserDirectory users) {
-    NotebookValidator validator = new NotebookValidator(gateway::describe, publicUrl);
+    return create(
+        new Sources(gateway, SourceResolver.current(new ContentRepository(database))),
+        publicUrl,
+        cache,
+        dependencies,
+        database,
+        guard,
+        coordination,
+        users);
+  }
+
+  /** The services that resolve and run the queries of cells. */
+  public record Sources(QueryGateway gateway, SourceResolver resolver) {}
+
+  /**
+   * Creates the notebook service.
+   *
+   * @param publicUrl base URL of the web UI, without a trailing slash
+   * @param coordination provides the job queue and messaging between web servers
+   */
+  public static NotebookService create(
+      Sources sources,
+      String publicUrl,
+      ContentCache<StoredContent> cache,
+      ContentStore.Dependencies dependencies,
+      MetadataDatabase database,
+      OutputGuard guard,
+      Coordination coordination,
+      UserDirectory users) {
+    QueryGateway gateway = sources.gateway();
+    CellCompiler compiler = new CellCompiler(sources.resolver());
+    RequestedCells cells = new RequestedCells(gateway, compiler);
+    NotebookValidator validator = new NotebookValidator(gateway::describe, compiler, publicUrl);
     NotebookValidator cachingValidator =
-        new NotebookValidator(new CachingDescriber(gateway), publicUrl);
+        new NotebookValidator(new CachingDescriber(gateway), compiler, publicUrl);
     Topics topics = coordination.topics();
     NotebookResultRepository results = new NotebookResultRepository(database);
     ContentStore<Notebook, StoredContent> store =
@@ -58,9 +93,9 @@ public final class Notebooks {
             new NotebookRuns(
                 new NotebookRunRepository(database), results, guard, InstantSource.system()),
             new InteractiveCellRunner(
-                gateway, new ContentRepository(database), results, new NotebookEvents(topics)),
-            new CellAnalyzer(gateway),
-            new BackgroundCells(gateway, coordination.jobs(), guard),
+                cells, new ContentRepository(database), results, new NotebookEvents(topics)),
+            new CellAnalyzer(cells),
+            new BackgroundCells(cells, coordination.jobs(), guard),
             new CollaborationService(
                 new ContentStore<>(
                     ContentKind.NOTEBOOK,

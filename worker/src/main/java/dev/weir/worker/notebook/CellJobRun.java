@@ -7,6 +7,7 @@ import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.crds.notebook.CellStatement;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.StoredContent;
 import dev.weir.database.identity.ContentKey;
@@ -18,6 +19,7 @@ import dev.weir.queue.ContentJobs;
 import dev.weir.queue.Job;
 import dev.weir.queue.NotebookEvents;
 import dev.weir.worker.run.JobRun;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,7 +82,12 @@ public final class CellJobRun implements JobRun, AutoCloseable {
     if (key != null) {
       RunDocument document = new RunDocument();
       document.add(
-          new RunDocument.ExecutedCell(cell.name(), cell.sql(), cell.reads(), cell.values()),
+          new RunDocument.ExecutedCell(
+              cell.name(),
+              cell.sql(),
+              cell.reads(),
+              cell.values(),
+              Objects.requireNonNullElse(cell.rowsMax(), CellStatement.ROWS_MAX)),
           status.ofJob(job().id(), status.submittedEpochMillis()),
           query);
       results.put(

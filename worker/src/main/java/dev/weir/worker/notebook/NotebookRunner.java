@@ -17,8 +17,10 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.crds.notebook.Cell;
+import dev.weir.crds.notebook.CellPreparer;
 import dev.weir.crds.notebook.CellStatement;
 import dev.weir.crds.notebook.NotebookSpec;
+import dev.weir.crds.notebook.PreparedCell;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.StoredContent;
@@ -39,8 +41,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a notebook's query cells in order with its author's privileges, and stores their results for
- * the notebook page. A failed cell does not stop later cells. Thread-safe.
+ * Runs a notebook's query cells and structured charts in order with its author's privileges, and
+ * stores their results for the notebook page. A failed cell does not stop later cells. Thread-safe.
  */
 public final class NotebookRunner implements JobHandler {
   private static final String BEGUN = "begun";
@@ -52,17 +54,20 @@ public final class NotebookRunner implements JobHandler {
   private final NotebookRunRepository runs;
   private final QueryGateway gateway;
   private final JobAuthorResolver authors;
+  private final CellPreparer preparer;
   private final InstantSource clock;
 
   public NotebookRunner(
       MetadataDatabase database,
       QueryGateway gateway,
       JobAuthorResolver authors,
+      CellPreparer preparer,
       InstantSource clock) {
     this.contents = new ContentRepository(database);
     this.runs = new NotebookRunRepository(database);
     this.gateway = gateway;
     this.authors = authors;
+    this.preparer = preparer;
     this.clock = clock;
   }
 
@@ -98,16 +103,20 @@ public final class NotebookRunner implements JobHandler {
       Cell cell = cells.get(i);
       run.progress(
           100.0 * i / cells.size(), "cell " + (i + 1) + " of " + cells.size() + ": " + cell.name());
-      CellStatement statement = CellStatement.of(spec, cell, tables);
-      QueryRequest request =
-          statement.request(author, spec, origin(name, cell)).withWriteId(execution + "/" + i);
+      PreparedCell prepared = preparer.prepare(author, spec, cell, origin(name, cell), tables);
+      CellStatement statement = prepared.statement();
+      QueryRequest request = prepared.request().withWriteId(execution + "/" + i);
       ResumableQuery.Outcome outcome =
           new ResumableQuery(gateway, request).run(null, NotebookRunner::await);
       QueryStatus status = outcome.status();
       boolean succeeded = status.state() == QueryState.SUCCEEDED;
       document.add(
           new RunDocument.ExecutedCell(
-              cell.name(), String.valueOf(cell.sql()), statement.reads(), statement.values()),
+              cell.name(),
+              prepared.definition(),
+              statement.reads(),
+              statement.values(),
+              prepared.rowsMax()),
           status,
           succeeded ? outcome.query() : null);
       failed = failed == null && !succeeded ? status : failed;
@@ -163,11 +172,9 @@ public final class NotebookRunner implements JobHandler {
     }
   }
 
-  /** Returns the cells that contain SQL. */
+  /** Returns the cells that run a query. The charts of an empty cell have nothing to show. */
   private static List<Cell> queries(NotebookSpec spec) {
-    return spec.cells().stream()
-        .filter(cell -> cell.sql() != null && !cell.sql().isBlank())
-        .toList();
+    return spec.cells().stream().filter(spec::runs).toList();
   }
 
   private static Origin origin(String name, Cell cell) {
@@ -190,7 +197,7 @@ public final class NotebookRunner implements JobHandler {
    */
   private void requireRepeatable(NotebookSpec spec, Caller author, String name) {
     Predicate<String> tables = CellStatement.tables(gateway::describe, author, spec.namespace());
-    for (Cell cell : queries(spec)) {
+    for (Cell cell : spec.cells().stream().filter(Cell::hasStatement).toList()) {
       CellStatement statement = CellStatement.of(spec, cell, tables);
       QueryRequest request = statement.request(author, spec, origin(name, cell));
       if (!new ResumableQuery(gateway, request).isSafeToResubmit()) {

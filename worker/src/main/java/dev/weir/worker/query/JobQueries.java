@@ -37,6 +37,7 @@ public final class JobQueries {
             query.timeoutMillis(),
             query.rowsMax(),
             query.cache())
+        .withTimeZone(query.zone())
         .withWriteId(job.id());
   }
 

@@ -66,7 +66,7 @@ public final class ChartQuery {
    * chart's {@code limit}: for bar and pie charts that limit counts categories, not rows, so the
    * rendering code applies it after the fetch.
    */
-  static int rowsToRender(Chart chart) {
+  public static int rowsToRender(Chart chart) {
     return Math.max(
         isPivot(chart) ? PIVOT_CELLS_MAX : ROWS_DEFAULT, chart.limit() == null ? 0 : chart.limit());
   }

@@ -4,6 +4,7 @@ import dev.weir.content.ResourceDocument;
 import dev.weir.content.dashboard.EncodingChecks;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.SourceResolver;
+import dev.weir.content.notebook.CellCompiler;
 import dev.weir.content.query.ModelStatements;
 import dev.weir.content.query.QueryCalendar;
 import dev.weir.content.query.QueryCompiler;
@@ -145,6 +146,7 @@ record ContentStatements(
         List<Chart> charts =
             spec.cells().stream()
                 .filter(other -> other.chart() != null && cell.name().equals(other.chart().query()))
+                .filter(other -> !other.hasResult())
                 .map(other -> other.chart().toChart(other.name()))
                 .toList();
         statements.add(
@@ -152,6 +154,13 @@ record ContentStatements(
                 cell.name(),
                 () -> CellStatement.of(spec, cell, tables).request(caller, spec, ORIGIN),
                 charts));
+      } else if (cell.chart() != null && spec.runs(cell)) {
+        statements.add(
+            new Statement(
+                cell.name(),
+                () ->
+                    new CellCompiler(sources).prepare(caller, spec, cell, ORIGIN, tables).request(),
+                List.of(cell.chart().toChart(cell.name()))));
       }
     }
     spec.parameters().stream()

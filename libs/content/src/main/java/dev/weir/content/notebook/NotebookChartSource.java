@@ -6,6 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.ContentCache;
 import dev.weir.content.ContentWriter;
 import dev.weir.content.Slug;
+import dev.weir.content.dashboard.Calendars;
+import dev.weir.content.dashboard.SourceResolver;
+import dev.weir.content.notebook.CellCompiler.CompiledCell;
+import dev.weir.content.query.CompiledQuery;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
@@ -14,6 +18,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.chart.Encoding;
 import dev.weir.crds.dashboard.Chart;
@@ -31,6 +36,8 @@ import dev.weir.report.rows.ChartSource;
 import dev.weir.report.rows.ReportCharts;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,15 +60,35 @@ public final class NotebookChartSource implements ChartSource {
 
   private final QueryGateway gateway;
   private final ContentCache<StoredContent> notebooks;
+  private final Calendars calendars;
+  private final CellCompiler compiler;
 
   public NotebookChartSource(QueryGateway gateway, ContentCache<StoredContent> notebooks) {
+    this(gateway, notebooks, SourceResolver.current(null));
+  }
+
+  public NotebookChartSource(
+      QueryGateway gateway, ContentCache<StoredContent> notebooks, SourceResolver sources) {
     this.gateway = gateway;
     this.notebooks = notebooks;
+    this.calendars = sources.calendars();
+    this.compiler = new CellCompiler(sources);
   }
 
   @Override
   public ReportCharts load(
       Caller caller, String slug, Map<String, String> values, ZonedDateTime asOf) {
+    return load(caller, slug, values, asOf, false);
+  }
+
+  @Override
+  public ReportCharts loadForFile(
+      Caller caller, String slug, Map<String, String> values, ZonedDateTime asOf) {
+    return load(caller, slug, values, asOf, true);
+  }
+
+  private ReportCharts load(
+      Caller caller, String slug, Map<String, String> values, ZonedDateTime asOf, boolean forFile) {
     StoredContent stored =
         notebooks
             .find(caller.tenant(), slug)
@@ -73,23 +100,44 @@ public final class NotebookChartSource implements ChartSource {
     ContentWriter.checkReader(caller, stored.summary());
     NotebookSpec spec = withValues(spec(stored), values);
     Predicate<String> tables = CellStatement.tables(gateway::describe, caller, spec.namespace());
-    Map<String, QueryRequest> statements = new LinkedHashMap<>();
+    EffectiveCalendar calendar = calendar(caller, asOf.getZone());
+    CellCompiler.Context context =
+        new CellCompiler.Context(caller, spec, tables, Calendars.at(calendar, asOf.toInstant()));
+    Map<String, CompiledCell> cells = new LinkedHashMap<>();
     for (Cell cell : spec.cells()) {
-      if (cell.sql() != null && !cell.sql().isBlank()) {
-        QueryRequest query = query(caller, slug, spec, cell, tables, asOf);
-        if (isQuery(query)) {
-          statements.put(cell.name(), query);
+      CellChart chart = cell.chart();
+      if (cell.hasResult() && (chart == null || cells.containsKey(chart.query()))) {
+        Origin origin = new Origin(Origin.Kind.NOTEBOOK, Slug.parse(slug).label(), cell.name());
+        CompiledCell compiled = compiler.compile(context, cell, origin, forFile);
+        if (chart != null || isQuery(compiled.prepared().request().withAsOf(asOf.toInstant()))) {
+          cells.put(cell.name(), compiled);
         }
       }
     }
     ObjectNode charts = JSON.createObjectNode();
     charts.putArray("layout");
-    Map<String, QueryRequest> queries = addCharts(spec, statements, charts.putArray("charts"));
+    charts.set("calendar", JSON.valueToTree(calendar));
+    Map<String, QueryRequest> queries = addCharts(spec, cells, charts.putArray("charts"));
+    queries.replaceAll((_, query) -> query.withAsOf(asOf.toInstant()));
     String note =
         values.entrySet().stream()
             .map(value -> value.getKey() + ": " + value.getValue())
             .collect(Collectors.joining(" · "));
     return new ReportCharts(spec.title(), note, link(slug, spec), charts, true, queries);
+  }
+
+  /**
+   * Returns the warehouse's calendar. Unless it has a time zone other than UTC, the report's
+   * applies.
+   */
+  private EffectiveCalendar calendar(Caller caller, ZoneId reportZone) {
+    EffectiveCalendar warehouse = calendars.load(caller.tenant());
+    return warehouse.zone().equals(ZoneOffset.UTC)
+        ? new EffectiveCalendar(
+            EffectiveCalendar.iso(reportZone).timeZone(),
+            warehouse.weekStart(),
+            warehouse.fiscalYearStartMonth())
+        : warehouse;
   }
 
   /**
@@ -114,7 +162,7 @@ public final class NotebookChartSource implements ChartSource {
    * queries of those charts by chart name.
    */
   private static Map<String, QueryRequest> addCharts(
-      NotebookSpec spec, Map<String, QueryRequest> statements, ArrayNode charts) {
+      NotebookSpec spec, Map<String, CompiledCell> cells, ArrayNode charts) {
     List<String> chartedCells =
         spec.cells().stream()
             .map(Cell::chart)
@@ -126,12 +174,13 @@ public final class NotebookChartSource implements ChartSource {
       String name = cell.name();
       if (cell.text() != null) {
         charts.add(JSON.<ObjectNode>valueToTree(chart(name, ChartType.TEXT, cell.text())));
-      } else if (cell.chart() != null && statements.containsKey(cell.chart().query())) {
-        charts.add(JSON.<ObjectNode>valueToTree(cell.chart().toChart(name)));
-        queries.put(name, statements.get(cell.chart().query()));
-      } else if (statements.containsKey(name) && !chartedCells.contains(name)) {
+      } else if (cell.chart() != null && cells.containsKey(cell.chart().query())) {
+        CompiledCell rows = cells.get(cell.hasResult() ? name : cell.chart().query());
+        charts.add(toJson(cell.chart().toChart(name), rows.query()));
+        queries.put(name, rows.prepared().request());
+      } else if (cells.containsKey(name) && !chartedCells.contains(name)) {
         charts.add(JSON.<ObjectNode>valueToTree(chart(name, ChartType.TABLE, null)));
-        queries.put(name, statements.get(name));
+        queries.put(name, cells.get(name).prepared().request());
       }
     }
     return queries;
@@ -162,24 +211,12 @@ public final class NotebookChartSource implements ChartSource {
         List.of());
   }
 
-  private static QueryRequest query(
-      Caller caller,
-      String slug,
-      NotebookSpec spec,
-      Cell cell,
-      Predicate<String> tables,
-      ZonedDateTime asOf) {
-    CellStatement statement = CellStatement.of(spec, cell, tables);
-    return QueryRequest.of(
-            caller,
-            statement.sql(),
-            new Origin(Origin.Kind.NOTEBOOK, Slug.parse(slug).label(), cell.name()))
-        .withParameters(statement.parameters())
-        .withDefaultNamespace(spec.namespace())
-        .withCluster(spec.computeClusterRef() == null ? null : spec.computeClusterRef().name())
-        .withAsOf(asOf.toInstant())
-        .withRowsMax(CellStatement.ROWS_MAX)
-        .withTimeZone(asOf.getZone());
+  private static ObjectNode toJson(Chart chart, @Nullable CompiledQuery query) {
+    ObjectNode json = JSON.valueToTree(chart);
+    if (query != null) {
+      json.set("formats", JSON.valueToTree(query.formats()));
+    }
+    return json;
   }
 
   /**

@@ -5,6 +5,8 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param rowsMax number of rows after which the result is truncated; 0 for the server's limit
  * @param cache whether the result cache is used
  * @param cell the notebook cell that stores the first rows of the result; null if there is none
+ * @param timeZone the session time zone; null for UTC
  */
 public record BackgroundQuery(
     String sql,
@@ -33,7 +36,8 @@ public record BackgroundQuery(
     long timeoutMillis,
     long rowsMax,
     boolean cache,
-    @Nullable Cell cell) {
+    @Nullable Cell cell,
+    @Nullable String timeZone) {
 
   /** The job kind of background queries. */
   public static final String JOB_KIND = "query";
@@ -51,7 +55,13 @@ public record BackgroundQuery(
         request.timeoutMillis(),
         request.rowsMax(),
         request.useCache(),
-        null);
+        null,
+        request.timeZone().equals(ZoneOffset.UTC) ? null : request.timeZone().getId());
+  }
+
+  /** Returns the session time zone. */
+  public ZoneId zone() {
+    return timeZone == null ? ZoneOffset.UTC : ZoneId.of(timeZone);
   }
 
   /**
@@ -60,9 +70,10 @@ public record BackgroundQuery(
    * @param notebook slug of the notebook
    * @param notebookId ID of the notebook; null in the jobs of earlier releases
    * @param name name of the cell
-   * @param sql the cell's SQL as stored in the notebook
+   * @param sql the cell's SQL as stored in the notebook, or the definition of a chart
    * @param reads SQL of the cells that this cell references, by cell name
    * @param values values of the parameters that the cell uses, by name
+   * @param rowsMax number of rows to store with the notebook; null in the jobs of earlier releases
    */
   public record Cell(
       String notebook,
@@ -70,7 +81,8 @@ public record BackgroundQuery(
       String name,
       String sql,
       Map<String, String> reads,
-      Map<String, @Nullable String> values) {}
+      Map<String, @Nullable String> values,
+      @Nullable Integer rowsMax) {}
 
   /**
    * Returns a copy that runs for a notebook cell. The copy has no row limit, although the notebook
@@ -78,7 +90,7 @@ public record BackgroundQuery(
    */
   public BackgroundQuery withCell(Cell replacement) {
     return new BackgroundQuery(
-        sql, parameters, namespace, cluster, asOf, timeoutMillis, 0, cache, replacement);
+        sql, parameters, namespace, cluster, asOf, timeoutMillis, 0, cache, replacement, timeZone);
   }
 
   /** Returns the parameters decoded to the Java types of {@link QueryRequest}. */

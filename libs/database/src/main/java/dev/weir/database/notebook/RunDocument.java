@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
  * was reached. Not thread-safe.
  */
 public final class RunDocument {
-  /** Maximum number of rows per cell, the same as the page shows for an interactive run. */
-  private static final int ROWS_MAX = 2_000;
-
   /** Maximum total size of the rows of all cells. */
   private static final int BYTES_MAX = 8 << 20;
 
@@ -46,12 +43,18 @@ public final class RunDocument {
    * A cell as it was run.
    *
    * @param name name of the cell
-   * @param sql the cell's SQL as stored in the notebook
+   * @param sql the cell's SQL as stored in the notebook, or the definition of a chart
    * @param reads SQL of the cells that it references, by cell name
    * @param values values of the parameters that it uses, by name
+   * @param rowsMax maximum number of rows to store, the same as the page shows for an interactive
+   *     run
    */
   public record ExecutedCell(
-      String name, String sql, Map<String, String> reads, Map<String, @Nullable String> values) {}
+      String name,
+      String sql,
+      Map<String, String> reads,
+      Map<String, @Nullable String> values,
+      int rowsMax) {}
 
   /**
    * Adds a cell and its result.
@@ -70,7 +73,7 @@ public final class RunDocument {
       json.writeFieldName("status");
       JSON.writeValue(json, status);
       json.writeFieldName("rows");
-      String rows = query == null ? null : rows(query);
+      String rows = query == null ? null : rows(query, cell.rowsMax());
       if (rows == null) {
         json.writeNull();
       } else {
@@ -82,10 +85,10 @@ public final class RunDocument {
     }
   }
 
-  private @Nullable String rows(QueryHandle query) {
+  private @Nullable String rows(QueryHandle query, int rowsMax) {
     BoundedOutputStream bytes = new BoundedOutputStream(remainingBytes);
     try {
-      query.writeJsonRows(0, ROWS_MAX, bytes);
+      query.writeJsonRows(0, rowsMax, bytes);
     } catch (IOException tooLarge) {
       return null;
     } catch (WeirException e) {

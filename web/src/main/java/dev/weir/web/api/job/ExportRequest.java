@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param namespace namespace for unqualified table names; null for {@code default}
  * @param cluster name of the ComputeCluster; null for the default cluster
  * @param parameters values of the query's parameters, as in a submitted query; null for none
+ * @param timeZone the session time zone, such as {@code Europe/Oslo}; null for UTC
  */
 public record ExportRequest(
     @Nullable String sql,
@@ -19,4 +20,5 @@ public record ExportRequest(
     @Nullable String name,
     @Nullable String namespace,
     @Nullable String cluster,
-    @Nullable List<@Nullable Object> parameters) {}
+    @Nullable List<@Nullable Object> parameters,
+    @Nullable String timeZone) {}

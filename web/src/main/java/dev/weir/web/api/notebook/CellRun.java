@@ -9,14 +9,15 @@ import org.jspecify.annotations.Nullable;
  * The result of a notebook cell's most recent run.
  *
  * @param name the cell name
- * @param sql the cell's SQL at the time of the run
+ * @param sql the cell's SQL at the time of the run; for a chart, a JSON object with its {@code
+ *     structuredQuery} and the {@code sql} of its query cell
  * @param reads SQL of the other cells that this cell references, by cell name; null if an older
  *     Weir version recorded the run
  * @param values values of the referenced parameters, by name; null if an older Weir version
  *     recorded the run
  * @param status the query status, including when it ran and which snapshots it read
- * @param rows at most 2,000 result rows; null if the query failed or the rows were too large to
- *     store
+ * @param rows the first result rows, at most 2,000 of a query cell; null if the query failed or the
+ *     rows were too large to store
  */
 public record CellRun(
     String name,

@@ -7,5 +7,6 @@ import java.util.List;
  *
  * @param sql the query, with the cells that it reads and with literals in place of parameters
  * @param parameters names of the parameters whose values it contains
+ * @param timeZone the session time zone in which the notebook runs it
  */
-public record StandaloneStatement(String sql, List<String> parameters) {}
+public record StandaloneStatement(String sql, List<String> parameters, String timeZone) {}

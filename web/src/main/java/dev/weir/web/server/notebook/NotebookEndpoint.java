@@ -55,9 +55,16 @@ public class NotebookEndpoint {
 
   /** Lists the notebooks that the caller may view, sorted by title. */
   @GET
-  @Operation(operationId = "listNotebooks", summary = "Lists notebooks, sorted by title")
-  public List<NotebookSummary> list(@Context ContainerRequestContext request) {
-    return notebooks.list(Callers.of(request));
+  @Operation(
+      operationId = "listNotebooks",
+      summary = "Lists notebooks, sorted by title",
+      description = "With 'templates', lists only the notebooks that are templates.")
+  public List<NotebookSummary> list(
+      @Context ContainerRequestContext request,
+      @QueryParam("templates") @DefaultValue("false") boolean templates) {
+    return templates
+        ? notebooks.listTemplates(Callers.of(request))
+        : notebooks.list(Callers.of(request));
   }
 
   /** Returns a notebook and records the visit. */
@@ -173,7 +180,8 @@ public class NotebookEndpoint {
       description =
           "Parameter defaults are used as parameter values. Follow, read and cancel the"
               + " query like any other query. With 'background', it runs as a job that "
-              + "survives server restarts and may take up to a day.")
+              + "survives server restarts and may take up to a day. A chart cell with a"
+              + " structured query runs in the same way.")
   public StartedCell run(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,

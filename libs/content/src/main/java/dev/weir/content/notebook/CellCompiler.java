@@ -1,0 +1,110 @@
+package dev.weir.content.notebook;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.content.dashboard.ChartQuery;
+import dev.weir.content.dashboard.SourceResolver;
+import dev.weir.content.query.CompiledQuery;
+import dev.weir.content.query.QueryCalendar;
+import dev.weir.content.query.QueryCompiler;
+import dev.weir.content.query.ResultOptions;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.crds.notebook.Cell;
+import dev.weir.crds.notebook.CellChart;
+import dev.weir.crds.notebook.CellPreparer;
+import dev.weir.crds.notebook.CellStatement;
+import dev.weir.crds.notebook.NotebookSpec;
+import dev.weir.crds.notebook.PreparedCell;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compiles the cells of notebooks. A chart's structured query contains the statement of its query
+ * cell, so it aggregates all rows of that cell. All cells run in the time zone of one calendar;
+ * otherwise a chart could disagree with the cell that it aggregates. Thread-safe.
+ */
+public final class CellCompiler implements CellPreparer {
+  private final SourceResolver sources;
+
+  public CellCompiler(SourceResolver sources) {
+    this.sources = sources;
+  }
+
+  /**
+   * A prepared cell.
+   *
+   * @param query the compiled structured query of a chart; null for a query cell
+   */
+  public record CompiledCell(PreparedCell prepared, @Nullable CompiledQuery query) {}
+
+  /**
+   * The inputs that all cells of a notebook share.
+   *
+   * @param tables see {@link CellStatement#tables}
+   */
+  public record Context(
+      Caller caller, NotebookSpec spec, Predicate<String> tables, QueryCalendar calendar) {}
+
+  /** Returns the context for running cells now, in the warehouse's calendar. */
+  public Context context(Caller caller, NotebookSpec spec, Predicate<String> tables) {
+    return new Context(caller, spec, tables, sources.calendars().now(caller.tenant(), null));
+  }
+
+  @Override
+  public PreparedCell prepare(
+      Caller caller, NotebookSpec spec, Cell cell, Origin origin, Predicate<String> tables) {
+    return compile(context(caller, spec, tables), cell, origin, false).prepared();
+  }
+
+  /**
+   * Compiles a cell, and fails like {@link #prepare}.
+   *
+   * @param forFile whether a chart's rows go into a file instead of being rendered
+   */
+  public CompiledCell compile(Context context, Cell cell, Origin origin, boolean forFile) {
+    NotebookSpec spec = context.spec();
+    CellChart chart = cell.chart();
+    Cell source = chart == null ? cell : findSource(spec, chart);
+    CellStatement statement = CellStatement.of(spec, source, context.tables());
+    QueryRequest request =
+        statement
+            .request(context.caller(), spec, origin)
+            .withTimeZone(context.calendar().now().getZone());
+    String sql = Objects.requireNonNull(source.sql());
+    if (chart == null) {
+      return new CompiledCell(new PreparedCell(cell.name(), sql, statement, request), null);
+    }
+    sources.requireDuckDb(request.cluster());
+    CompiledQuery query =
+        QueryCompiler.compile(
+            Objects.requireNonNull(chart.structuredQuery()).on(chart.query()),
+            ResultSource.source(chart.query()),
+            context.calendar(),
+            forFile ? ResultOptions.FILE : ResultOptions.forDisplay(chart.type()));
+    ObjectNode definition = JsonMappers.STRICT.createObjectNode().put("sql", sql);
+    definition.set("structuredQuery", JsonMappers.STRICT.valueToTree(chart.structuredQuery()));
+    QueryRequest aggregating =
+        request
+            .withSql(ResultSource.bind(query.sql(), statement.sql()))
+            .withRowsMax(ChartQuery.rowsToRender(chart.toChart(cell.name())));
+    return new CompiledCell(
+        new PreparedCell(cell.name(), definition.toString(), statement, aggregating), query);
+  }
+
+  private static Cell findSource(NotebookSpec spec, CellChart chart) {
+    return spec.cells().stream()
+        .filter(cell -> cell.name().equals(chart.query()) && cell.hasStatement())
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.BAD_REQUEST,
+                    "The cell '" + chart.query() + "' has no query.",
+                    "Write a query in that cell, or choose another cell for the chart."));
+  }
+}
