@@ -488,8 +488,37 @@ spec:
                         joins in an ambiguous way.
                       items:
                         properties:
+                          effect:
+                            description: 'What the filter restricts behind an outer
+                              join. `Rows`: the joined rows, like a condition in WHERE.
+                              `Matches`: only the table, so that rows without a match
+                              remain. `None`: nothing. By default, Weir infers it.'
+                            enum:
+                            - Matches
+                            - None
+                            - Rows
+                            type: string
+                          filter:
+                            description: Name of the dashboard filter that the entry
+                              is for. Defaults to all filters and cross-filters on
+                              the table.
+                            maxLength: 63
+                            minLength: 1
+                            pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
+                            type: string
+                          roles:
+                            description: 'The roles of the table to restrict: its
+                              aliases in the chart''s SQL, or the names of the model''s
+                              joins and base table.'
+                            items:
+                              maxLength: 255
+                              minLength: 1
+                              type: string
+                            maxItems: 30
+                            type: array
                           table:
-                            description: The joined table.
+                            description: 'The filtered table or view: `namespace.table`,
+                              or `table` in the dashboard''s SQL namespace.'
                             maxLength: 511
                             minLength: 1
                             type: string

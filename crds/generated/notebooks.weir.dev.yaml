@@ -706,10 +706,13 @@ spec:
                                     type: string
                                   calculation:
                                     description: Shows the measure as a share of the
-                                      total, as a running total, or compared with
-                                      an earlier period.
+                                      total, as a running total, as a moving average,
+                                      or compared with an earlier period. Without
+                                      a dimension by period, a comparison reads the
+                                      range before the query's date range.
                                     enum:
                                     - Change
+                                    - MovingAverage
                                     - PercentChange
                                     - PreviousPeriod
                                     - RunningTotal
@@ -735,7 +738,9 @@ spec:
                                     type: string
                                   periods:
                                     description: For a comparison, the number of periods
-                                      to go back. Defaults to 1.
+                                      or ranges to go back; defaults to 1. For MovingAverage,
+                                      the number of periods to average; defaults to
+                                      3.
                                     maximum: 1000.0
                                     minimum: 1.0
                                     type: integer

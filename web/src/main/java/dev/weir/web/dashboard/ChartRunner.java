@@ -1,7 +1,7 @@
 package dev.weir.web.dashboard;
 
 import dev.weir.content.dashboard.ChartQuery;
-import dev.weir.content.dashboard.IgnoredFilters;
+import dev.weir.content.dashboard.ChartRemarks;
 import dev.weir.content.dashboard.PreparedChart;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -43,7 +43,7 @@ final class ChartRunner {
         result,
         Math.toIntExact(query.rowsMax()),
         totalRows,
-        IgnoredFilters.of(chart, result.status()));
+        ChartRemarks.of(chart, result.status()));
   }
 
   /** Returns the request that {@link #run} sends. */

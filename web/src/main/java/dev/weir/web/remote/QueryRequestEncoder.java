@@ -2,6 +2,7 @@ package dev.weir.web.remote;
 
 import com.google.protobuf.ByteString;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
@@ -89,7 +90,8 @@ final class QueryRequestEncoder {
         Filter.newBuilder()
             .setTable(filter.table())
             .setColumn(filter.column())
-            .setOperator(filter.operator().name());
+            .setOperator(filter.operator().name())
+            .setReach(FilterReach.encode(filter.reach()));
     filter.values().forEach(value -> built.addValues(value(value)));
     return built.build();
   }

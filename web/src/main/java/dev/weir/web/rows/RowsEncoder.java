@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
-import dev.weir.content.dashboard.IgnoredFilters;
+import dev.weir.content.dashboard.ChartRemarks;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
@@ -38,7 +38,7 @@ public final class RowsEncoder {
 
   /** Encodes rows whose total was not counted. */
   public static EncodedRows encode(QueryHandle handle, int rowsMax) {
-    return encode(handle, rowsMax, null, IgnoredFilters.NONE);
+    return encode(handle, rowsMax, null, ChartRemarks.NONE);
   }
 
   /**
@@ -47,11 +47,11 @@ public final class RowsEncoder {
    * @param handle a successful query
    * @param rowsMax the query's row limit
    * @param totalRows total row count of a truncated result; null if complete or not counted
-   * @param ignored the filters and cross-filters that did not apply
+   * @param remarks what the chart shows beside its rows
    * @throws WeirException RESULT_TOO_LARGE, or QUERY_NOT_FOUND if the result has expired
    */
   public static EncodedRows encode(
-      QueryHandle handle, int rowsMax, @Nullable Long totalRows, IgnoredFilters ignored) {
+      QueryHandle handle, int rowsMax, @Nullable Long totalRows, ChartRemarks remarks) {
     QueryStatus status = handle.status();
     QueryStats stats = status.stats();
     LimitedBytes out = new LimitedBytes(RESPONSE_BYTES_MAX);
@@ -72,12 +72,11 @@ public final class RowsEncoder {
       json.writeStringField("queryId", handle.id());
       json.writeFieldName("freshness");
       FRESHNESS.writeValue(json, freshness(stats));
-      if (!ignored.filters().isEmpty()) {
-        json.writeObjectField("ignoredFilters", ignored.filters());
-      }
-      if (!ignored.crossFilters().isEmpty()) {
-        json.writeObjectField("ignoredCrossFilters", ignored.crossFilters());
-      }
+      writeUnlessEmpty(json, "ignoredFilters", remarks.ignored().filters());
+      writeUnlessEmpty(json, "ignoredCrossFilters", remarks.ignored().crossFilters());
+      writeUnlessEmpty(json, "notices", remarks.notices());
+      writeUnlessEmpty(json, "ambiguousTables", remarks.ambiguousTables());
+      writeUnlessEmpty(json, "joinFilters", remarks.joinFilters());
       json.writeEndObject();
     } catch (LimitedBytes.Overflow e) {
       throw new WeirException(
@@ -91,6 +90,13 @@ public final class RowsEncoder {
       throw new UncheckedIOException(e);
     }
     return new EncodedRows(out.toByteArray(), stats.cacheHit());
+  }
+
+  private static void writeUnlessEmpty(JsonGenerator json, String field, List<String> values)
+      throws IOException {
+    if (!values.isEmpty()) {
+      json.writeObjectField(field, values);
+    }
   }
 
   private static Freshness freshness(QueryStats stats) {

@@ -1,6 +1,7 @@
 package dev.weir.engine.gateway;
 
 import dev.weir.contracts.hash.Sha256;
+import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * entries never need invalidation.
  *
  * @param normalForm the digest of the statement's {@link NormalForm}; on a Trino cluster, its
- *     fingerprint, which names the engine
+ *     fingerprint, which names the engine; also its fingerprint if a filter depends on aliases
  * @param parameters the parameters' types and values
  * @param filters the request's table filters
  * @param relations every relation with its pinned version and the hash of the caller's policy
@@ -57,7 +58,7 @@ record ResultKey(
             .collect(Collectors.joining("\n"));
     String user = resolution.mayUseUser(statement) ? "|" + context.caller().principal() : "";
     return new ResultKey(
-        cluster.isTrino()
+        cluster.isTrino() || choosesRoles(request)
             ? statement.fingerprint()
             : NormalFormDigests.of(statement, context.defaultNamespace(), resolution),
         request.parameters().stream().map(ResultKey::text).toList(),
@@ -70,6 +71,17 @@ record ResultKey(
             + request.timeZone()
             + user,
         rowsMax);
+  }
+
+  /** The normal form ignores aliases, by which such a filter recognizes a role. */
+  private static boolean choosesRoles(QueryRequest request) {
+    for (TableFilter filter : request.filters()) {
+      FilterReach reach = filter.reach();
+      if (reach != null && (!reach.roles().isEmpty() || reach.modelRole() != null)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static String text(@Nullable Object value) {
@@ -91,6 +103,7 @@ record ResultKey(
       add(digest, filter.column());
       add(digest, filter.operator().name());
       add(digest, filter.values().stream().map(ResultKey::text).toList());
+      add(digest, FilterReach.encode(filter.reach()));
     }
     add(digest, relations);
     add(digest, scope);

@@ -3,8 +3,10 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.StatementDescription;
+import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.Resolution;
@@ -338,8 +340,13 @@ final class SelectExecution {
   StatementDescription describe(QueryContext context, ParsedStatement statement) {
     Resolution resolution = sessions.resolve(context, statement);
     try (DuckSession session = sessions.openEmpty(context, statement, resolution)) {
-      return Explainer.describe(
-          statement, SessionDescription.describe(session, context.request().parameters()));
+      StatementDescription described =
+          Explainer.describe(
+              statement, SessionDescription.describe(session, context.request().parameters()));
+      return context.origin().kind() == Origin.Kind.DASHBOARD
+          ? described.withTableRoles(
+              FilterPlan.describe(statement, context.defaultNamespace(), resolution))
+          : described;
     }
   }
 }

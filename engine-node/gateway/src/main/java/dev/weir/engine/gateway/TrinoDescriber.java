@@ -43,9 +43,21 @@ final class TrinoDescriber {
    */
   StatementDescription describe(
       QueryContext context, ClusterLimits limits, ParsedStatement statement) {
+    Resolution resolution = sessions.resolve(context, statement);
+    StatementDescription described = describe(context, limits, statement, resolution);
+    return context.origin().kind() == Origin.Kind.DASHBOARD
+        ? described.withTableRoles(
+            clusters.trino().client().tableRoles(context, statement, resolution))
+        : described;
+  }
+
+  private StatementDescription describe(
+      QueryContext context,
+      ClusterLimits limits,
+      ParsedStatement statement,
+      Resolution resolution) {
     TrinoRunner trino = clusters.trino();
     ClusterDefinition definition = Objects.requireNonNull(limits.definition());
-    Resolution resolution = sessions.resolve(context, statement);
     int parameters = trino.client().check(context, statement, resolution);
     boolean check = !SQL_CLIENTS.contains(context.origin().kind());
     int lost = 0;

@@ -6,10 +6,12 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.TrinoCluster;
+import dev.weir.contracts.query.FilterFinding;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.StatementEffect;
+import dev.weir.contracts.query.TableRoles;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.Resolution;
@@ -99,6 +101,18 @@ public final class TrinoClient implements AutoCloseable {
     var unusedSql = new TrinoSql(statement, context, resolution);
     var unusedIdentity = access.open(context, resolution, Set.of());
     return statement.parameterCount();
+  }
+
+  /** Returns how the request's filters apply to the query's joins. */
+  public List<FilterFinding> filterFindings(
+      QueryContext context, ParsedStatement query, Resolution resolution) {
+    return new TrinoRoles(statement(query.sql()), context, resolution).findings();
+  }
+
+  /** Describes how a filter would apply to each table that the query reads. */
+  public List<TableRoles> tableRoles(
+      QueryContext context, ParsedStatement query, Resolution resolution) {
+    return new TrinoRoles(statement(query.sql()), context, resolution).describe();
   }
 
   /** Returns the query with the request's parameter values, ready to be sent. */

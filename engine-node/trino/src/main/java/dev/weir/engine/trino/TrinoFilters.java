@@ -4,8 +4,6 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.parse.Similarity;
-import dev.weir.engine.analyzer.resolve.RelationName;
-import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.sql.SqlText;
@@ -35,11 +33,9 @@ final class TrinoFilters {
   private static final int NANOS_PER_MICRO = 1_000;
 
   private final QueryContext context;
-  private final Resolution resolution;
 
-  TrinoFilters(QueryContext context, Resolution resolution) {
+  TrinoFilters(QueryContext context) {
     this.context = context;
-    this.resolution = resolution;
   }
 
   /**
@@ -47,18 +43,10 @@ final class TrinoFilters {
    *
    * @throws WeirException COLUMN_NOT_FOUND, TYPE_MISMATCH, BAD_REQUEST
    */
-  String predicate(ResolvedTable table) {
-    return context.request().filters().stream()
-        .distinct()
-        .filter(filter -> appliesTo(filter, table.name()))
+  String predicate(ResolvedTable table, List<TableFilter> filters) {
+    return filters.stream()
         .map(filter -> "(" + predicate(filter, column(filter, table)) + ")")
         .collect(Collectors.joining(" AND "));
-  }
-
-  private boolean appliesTo(TableFilter filter, RelationName table) {
-    RelationName name = RelationName.parse(filter.table(), context.defaultNamespace());
-    List<RelationName> variants = resolution.caseVariants(name);
-    return variants.contains(name) ? name.equals(table) : variants.contains(table);
   }
 
   private static NestedField column(TableFilter filter, ResolvedTable table) {

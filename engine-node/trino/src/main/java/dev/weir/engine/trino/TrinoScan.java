@@ -253,7 +253,18 @@ final class TrinoScan {
             period == null ? null : periodLiteral(period),
             nameStart,
             positions.end(name.getStop()) - nameStart);
-    tables.add(new Table(start, positions.end(node.getStop()), reference, form));
+    String label =
+        form == Form.ALIASED
+            ? name(((AliasedRelationContext) node.getParent()).identifier())
+            : path.getLast();
+    tables.add(
+        new Table(
+            start,
+            positions.end(node.getStop()),
+            reference,
+            form,
+            label,
+            OptionalMatches.isOptional(node)));
   }
 
   /** Returns the value of a FOR … AS OF clause in the form that {@code Pin} reads. */

@@ -37,7 +37,8 @@ final class TrinoSql {
   TrinoSql(TrinoStatement statement, QueryContext context, Resolution resolution) {
     this.statement = statement;
     requireNoTransaction(context);
-    TrinoFilters filters = new TrinoFilters(context, resolution);
+    TrinoFilters filters = new TrinoFilters(context);
+    TrinoRoles roles = new TrinoRoles(statement, context, resolution);
     for (Table table : statement.tables()) {
       ResolvedTable resolved =
           requireTable(
@@ -46,7 +47,9 @@ final class TrinoSql {
                   table.reference(), context.defaultNamespace(), resolution.defaultPin()));
       edits.add(
           new Edit(
-              table.start(), table.end(), relation(table, resolved, filters.predicate(resolved))));
+              table.start(),
+              table.end(),
+              relation(table, resolved, filters.predicate(resolved, roles.filtersOf(table)))));
     }
     for (SessionValue value : statement.sessionValues()) {
       String text =

@@ -30,8 +30,14 @@ record TrinoStatement(
     QUERY
   }
 
-  /** A table name, including its {@code FOR … AS OF} clause. */
-  record Table(int start, int end, TableReference reference, Form form) {}
+  /**
+   * A table name, including its {@code FOR … AS OF} clause.
+   *
+   * @param label its alias, or else its name
+   * @param optional whether the query may retain rows that have no match in it
+   */
+  record Table(
+      int start, int end, TableReference reference, Form form, String label, boolean optional) {}
 
   /**
    * A {@code ?} or {@code $1} placeholder.

@@ -4,6 +4,7 @@ import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableFilters;
 import dev.weir.content.query.TableName;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Filter;
@@ -22,16 +23,16 @@ import org.jspecify.annotations.Nullable;
 /** The conditions that a dashboard's filters put on one chart. Not thread-safe. */
 final class AppliedFilters {
   private final @Nullable QuerySource source;
-  private final String namespace;
+  private final FilterChoices choices;
   private final Function<String, QuerySource> models;
   private final List<TableFilter> tableFilters = new ArrayList<>();
   private final List<QueryFilter> fieldFilters = new ArrayList<>();
   private final Map<String, Set<String>> tablesByFilter = new LinkedHashMap<>();
 
   private AppliedFilters(
-      @Nullable QuerySource source, String namespace, Function<String, QuerySource> models) {
+      @Nullable QuerySource source, FilterChoices choices, Function<String, QuerySource> models) {
     this.source = source;
-    this.namespace = namespace;
+    this.choices = choices;
     this.models = models;
   }
 
@@ -53,13 +54,19 @@ final class AppliedFilters {
     Map<String, FilterValue> values =
         request == null || request.filters() == null ? Map.of() : request.filters();
     values.keySet().forEach(name -> dashboard.filter(name, ErrorCode.BAD_REQUEST));
-    AppliedFilters applied = new AppliedFilters(source, dashboard.spec().namespace(), models);
+    AppliedFilters applied =
+        new AppliedFilters(
+            source, new FilterChoices(chart.filterJoins(), dashboard.spec().namespace()), models);
     for (Filter filter : dashboard.filters().values()) {
       if (!chart.ignoreFilters().contains(filter.name())) {
         applied.add(filter, FilterValues.effective(filter, values.get(filter.name())));
       }
     }
     return applied;
+  }
+
+  FilterChoices choices() {
+    return choices;
   }
 
   List<TableFilter> tableFilters() {
@@ -88,21 +95,33 @@ final class AppliedFilters {
     for (FilterTarget target : filter.targets()) {
       QuerySource owner =
           target.model() == null
-              ? QuerySource.ofTable(TableName.of(target.table(), namespace))
+              ? QuerySource.ofTable(TableName.of(target.table(), choices.namespace()))
               : models.apply(target.model());
-      if (target.model() != null && source != null && source.isSame(owner)) {
+      // Other charts have no calculated columns of this model.
+      Optional<QuerySource.TableColumn> column = owner.findColumn(target.column());
+      Optional<FilterReach> reach =
+          column.flatMap(
+              found ->
+                  choices.reach(
+                      FilterChoices.filterSelection(filter.name()),
+                      filter.name(),
+                      owner,
+                      target.column(),
+                      found.table()));
+      boolean overridden =
+          column.isPresent()
+              && reach
+                  .map(found -> found.modelRole() == null && !found.roles().isEmpty())
+                  .orElse(true);
+      if (target.model() != null && source != null && source.isSame(owner) && !overridden) {
         FilterValues.toTableFilters(filter, value, target.model(), target.column())
             .forEach(one -> fieldFilters.add(TableFilters.toQueryFilter(target.column(), one)));
         inQuery = true;
-        continue;
-      }
-      // Other charts have no calculated columns of this model.
-      Optional<QuerySource.TableColumn> column = owner.findColumn(target.column());
-      if (column.isPresent()) {
+      } else if (reach.isPresent()) {
         String table = column.get().table().text();
         String written = target.model() == null ? target.table() : table;
-        tableFilters.addAll(
-            FilterValues.toTableFilters(filter, value, written, column.get().column()));
+        FilterValues.toTableFilters(filter, value, written, column.get().column())
+            .forEach(one -> tableFilters.add(one.withReach(reach.get())));
         tables.add(table);
       }
     }

@@ -1,8 +1,12 @@
 package dev.weir.content.dashboard;
 
+import dev.weir.content.query.ModelRoles;
 import dev.weir.content.query.QueryFilters;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableFilters;
+import dev.weir.content.query.TableName;
+import dev.weir.contracts.query.FilterFinding;
+import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.crds.query.QueryFilter;
@@ -23,6 +27,8 @@ final class ChartConditions {
   private final Map<String, Set<String>> filterTables;
   private final Map<String, Set<String>> crossFilterTables = new HashMap<>();
   private final Set<String> unusable = new HashSet<>();
+  private final FilterChoices choices;
+  private final List<FilterFinding> findings = new ArrayList<>();
 
   /**
    * A mark of another chart as conditions on that chart's source.
@@ -39,30 +45,45 @@ final class ChartConditions {
     this.tableFilters = new ArrayList<>(dashboardFilters.tableFilters());
     this.fieldFilters = new ArrayList<>(dashboardFilters.fieldFilters());
     this.filterTables = dashboardFilters.tablesByFilter();
+    this.choices = dashboardFilters.choices();
   }
 
   /** Adds a cross-filter, through the columns that both charts read. */
   void add(Selection selection) {
-    if (source != null && source.isSame(selection.source())) {
-      fieldFilters.addAll(selection.conditions());
-      return;
-    }
+    String chart = selection.chart();
     for (QueryFilter condition : selection.conditions()) {
       Optional<QuerySource.TableColumn> column = selection.source().findColumn(condition.field());
-      if (column.isEmpty() || !add(selection.chart(), condition, column.get())) {
-        unusable.add(selection.chart());
+      Optional<FilterReach> reach =
+          column.flatMap(
+              found ->
+                  choices.reach(
+                      FilterChoices.markSelection(chart),
+                      null,
+                      selection.source(),
+                      condition.field(),
+                      found.table()));
+      boolean excluded = column.isPresent() && reach.isEmpty();
+      if (source != null && source.isSame(selection.source()) && !excluded) {
+        fieldFilters.add(condition);
+      } else if (reach.isEmpty() || !add(chart, condition, column.get(), reach.get())) {
+        unusable.add(chart);
       }
     }
   }
 
-  private boolean add(String chart, QueryFilter condition, QuerySource.TableColumn column) {
-    List<String> fields = source == null ? List.of() : source.listFields(column);
-    if (!fields.isEmpty()) {
-      fields.forEach(field -> fieldFilters.add(QueryFilters.onField(condition, field)));
+  private boolean add(
+      String chart, QueryFilter condition, QuerySource.TableColumn column, FilterReach reach) {
+    ModelRoles.Choice choice =
+        source == null ? null : new ModelRoles(source, column.table()).choose(reach);
+    if (choice != null && !choice.prefixes().isEmpty() && choice.views().isEmpty()) {
+      choice
+          .fields(column.column())
+          .forEach(field -> fieldFilters.add(QueryFilters.onField(condition, field)));
+      findings.addAll(choice.findings());
       return true;
     }
     List<TableFilter> filters = TableFilters.fromMark(condition, column);
-    tableFilters.addAll(filters);
+    filters.forEach(filter -> tableFilters.add(filter.withReach(reach)));
     crossFilterTables.computeIfAbsent(chart, unused -> new HashSet<>()).add(column.table().text());
     return !filters.isEmpty();
   }
@@ -76,6 +97,18 @@ final class ChartConditions {
   }
 
   PreparedChart prepared(QueryRequest request, PreparedChart.@Nullable Structured structured) {
-    return new PreparedChart(request, structured, filterTables, crossFilterTables, unusable);
+    List<FilterFinding> all = new ArrayList<>(findings);
+    if (structured == null) {
+      all.addAll(ConvertedPeriods.findings(request));
+    } else {
+      tableFilters.forEach(
+          filter ->
+              all.addAll(
+                  new ModelRoles(
+                          structured.source(), TableName.of(filter.table(), choices.namespace()))
+                      .choose(filter.reach())
+                      .findings()));
+    }
+    return new PreparedChart(request, structured, filterTables, crossFilterTables, unusable, all);
   }
 }

@@ -1,12 +1,12 @@
 package dev.weir.content.dashboard;
 
-import dev.weir.contracts.query.OutputAccess;
-import dev.weir.contracts.query.PinnedTable;
+import dev.weir.contracts.query.FilterFinding;
+import dev.weir.contracts.query.FilterFindings;
 import dev.weir.contracts.query.QueryStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -26,29 +26,30 @@ public record IgnoredFilters(List<String> filters, List<String> crossFilters) {
         && chart.unusableCrossFilters().isEmpty()) {
       return NONE;
     }
-    Set<String> read = relationsRead(status);
+    Set<String> read = status.relationsRead();
+    FilterFindings findings = chart.findings(status);
+    BiPredicate<String, String> reaches =
+        (selection, table) ->
+            read.contains(table) && !findings.has(selection, table, FilterFinding.Topic.SKIPPED);
     Stream<String> unread =
         chart.crossFilterTables().entrySet().stream()
-            .filter(entry -> !read.containsAll(entry.getValue()))
+            .filter(
+                entry ->
+                    !entry.getValue().stream()
+                        .allMatch(
+                            table ->
+                                reaches.test(FilterChoices.markSelection(entry.getKey()), table)))
             .map(Map.Entry::getKey);
     return new IgnoredFilters(
         chart.filterTables().entrySet().stream()
-            .filter(entry -> entry.getValue().stream().noneMatch(read::contains))
+            .filter(
+                entry ->
+                    entry.getValue().stream()
+                        .noneMatch(
+                            table ->
+                                reaches.test(FilterChoices.filterSelection(entry.getKey()), table)))
             .map(Map.Entry::getKey)
             .toList(),
         Stream.concat(chart.unusableCrossFilters().stream(), unread).distinct().sorted().toList());
-  }
-
-  /** The statistics list only tables, and the recorded permissions also views. */
-  private static Set<String> relationsRead(QueryStatus status) {
-    Set<String> read = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    status.stats().tables().stream().map(PinnedTable::name).forEach(read::add);
-    OutputAccess access = status.access();
-    if (access != null) {
-      access
-          .sources()
-          .forEach(source -> read.add(String.join(".", source.namespace()) + "." + source.name()));
-    }
-    return read;
   }
 }

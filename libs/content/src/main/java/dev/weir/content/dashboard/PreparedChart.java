@@ -2,10 +2,15 @@ package dev.weir.content.dashboard;
 
 import dev.weir.content.query.CompiledQuery;
 import dev.weir.content.query.QuerySource;
+import dev.weir.contracts.query.FilterFinding;
+import dev.weir.contracts.query.FilterFindings;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.QueryStatus;
 import dev.weir.crds.query.StructuredQuery;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,13 +22,37 @@ import org.jspecify.annotations.Nullable;
  * @param crossFilterTables for each cross-filter, by its chart, the tables that the query must read
  *     for it to apply; empty if it is a condition of the query
  * @param unusableCrossFilters the charts whose cross-filter cannot be expressed for this chart
+ * @param findings how the filters applied, as far as is known before the query runs
  */
 public record PreparedChart(
     QueryRequest request,
     @Nullable Structured structured,
     Map<String, Set<String>> filterTables,
     Map<String, Set<String>> crossFilterTables,
-    Set<String> unusableCrossFilters) {
+    Set<String> unusableCrossFilters,
+    List<FilterFinding> findings) {
+
+  /** Creates a chart without findings. */
+  public PreparedChart(
+      QueryRequest request,
+      @Nullable Structured structured,
+      Map<String, Set<String>> filterTables,
+      Map<String, Set<String>> crossFilterTables,
+      Set<String> unusableCrossFilters) {
+    this(request, structured, filterTables, crossFilterTables, unusableCrossFilters, List.of());
+  }
+
+  public PreparedChart withRequest(QueryRequest replacement) {
+    return new PreparedChart(
+        replacement, structured, filterTables, crossFilterTables, unusableCrossFilters, findings);
+  }
+
+  /** Returns the chart's own findings and those of its finished query. */
+  public FilterFindings findings(QueryStatus status) {
+    return new FilterFindings(
+        Stream.concat(findings.stream(), status.filterFindings().stream()).toList());
+  }
+
   /** A structured query, including the conditions that the dashboard added, with its SQL. */
   public record Structured(StructuredQuery query, QuerySource source, CompiledQuery compiled) {}
 }

@@ -1,10 +1,10 @@
 package dev.weir.content.query;
 
+import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.crds.model.ModelJoin;
 import dev.weir.crds.query.FilterOperator;
 import dev.weir.crds.query.QueryFilter;
-import dev.weir.crds.query.QueryMeasure;
 import dev.weir.crds.query.StructuredQuery;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the table filters of a dashboard and the filters of a structured query. */
@@ -29,9 +30,8 @@ public final class TableFilters {
   public record Filtered(StructuredQuery query, List<TableFilter> filters) {}
 
   /**
-   * Applies table filters to a query. The gateway applies a filter to the table itself, which on
-   * the one side of a LEFT JOIN would blank the joined columns and retain the base rows. Such
-   * filters therefore become conditions of the query.
+   * Applies table filters to a query. A filter on a joined table becomes a condition of the query,
+   * which adds the join if the query does not use it.
    *
    * @param namespace resolves the unqualified table names of the filters
    * @param inline whether to also convert the filters that the gateway could apply
@@ -42,31 +42,45 @@ public final class TableFilters {
       List<TableFilter> filters,
       String namespace,
       boolean inline) {
-    // A comparison reads earlier periods, which a filter on the table would remove.
-    boolean compares =
-        query.measures().stream()
-            .map(QueryMeasure::calculation)
-            .anyMatch(one -> one != null && one.comparesPeriods());
+    boolean convertsAll = inline || QueryCompiler.readsBeyondFilters(query);
     List<QueryFilter> conditions = new ArrayList<>();
     List<TableFilter> remaining = new ArrayList<>();
     for (TableFilter filter : filters) {
-      TableName table = TableName.of(filter.table(), namespace);
-      List<String> fields = source.listFields(new QuerySource.TableColumn(table, filter.column()));
-      List<ModelJoin> joins = source.listJoinsOver(table);
-      if (!fields.isEmpty() && (inline || compares || !joins.isEmpty())) {
-        fields.forEach(field -> conditions.add(toQueryFilter(field, filter)));
-      } else {
+      ModelRoles roles = new ModelRoles(source, TableName.of(filter.table(), namespace));
+      FilterReach reach = Objects.requireNonNullElse(filter.reach(), FilterReach.of(""));
+      ModelRoles.Choice choice = roles.choose(reach);
+      if (roles.names().isEmpty()) {
         remaining.add(filter);
-        // The table is behind a joined view, so the base rows must still have a match.
-        joins.forEach(
-            join ->
-                conditions.add(
-                    QueryFilters.of(
-                        join.name() + "." + join.keys().getFirst().column(),
-                        FilterOperator.IS_NOT_NULL)));
+      } else if (roles.isOnlyBase() && !convertsAll && !choice.prefixes().isEmpty()) {
+        remaining.add(filter.withReach(null));
+      } else {
+        choice.fields(filter.column()).forEach(each -> conditions.add(toQueryFilter(each, filter)));
+      }
+      if (!choice.views().isEmpty()) {
+        List<String> names = choice.views().stream().map(ModelJoin::name).toList();
+        // Unless some roles were left out, the filter also reaches a base view over the table.
+        remaining.add(
+            names.equals(roles.names())
+                ? filter
+                : filter.withReach(
+                    new FilterReach(reach.selection(), names, reach.effect(), null, List.of())));
+        choice.views().forEach(join -> conditions.addAll(requireJoin(join, filter)));
       }
     }
     return new Filtered(query.withFilters(conditions), remaining);
+  }
+
+  /** Returns conditions that add a joined view to the query, so that the gateway can filter it. */
+  private static List<QueryFilter> requireJoin(ModelJoin join, TableFilter filter) {
+    String key = join.name() + "." + join.keys().getFirst().column();
+    QueryFilter matched = QueryFilters.of(key, FilterOperator.IS_NOT_NULL);
+    if (filter.reach() == null
+        || (!filter.matchesNull() && filter.reach().effect() != FilterReach.Effect.MATCHES)) {
+      return List.of(matched);
+    }
+    return Stream.of(matched, QueryFilters.of(key, FilterOperator.IS_NULL))
+        .map(condition -> QueryFilters.inGroup(condition, "any-" + join.name()))
+        .toList();
   }
 
   /** Returns the condition on a field that matches the same values as a table filter. */

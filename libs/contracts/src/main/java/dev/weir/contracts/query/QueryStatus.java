@@ -1,7 +1,10 @@
 package dev.weir.contracts.query;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weir.contracts.error.ErrorBody;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *     statement waits; usually empty
  * @param access the permissions with which its rows and error were produced; null if an earlier
  *     version stored the status. Not part of the REST API
+ * @param filterFindings how the request's filters applied through joins. Not part of the REST API
  */
 public record QueryStatus(
     String id,
@@ -36,7 +40,8 @@ public record QueryStatus(
     ErrorBody.@Nullable Detail error,
     long submittedEpochMillis,
     List<String> warnings,
-    @Nullable OutputAccess access) {
+    @Nullable OutputAccess access,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FilterFinding> filterFindings) {
   /**
    * The {@link #statementKind} of a USE CLUSTER statement. A client that receives this kind sends
    * its later statements to the selected cluster.
@@ -58,6 +63,37 @@ public record QueryStatus(
   /** Accepts null warnings, because statuses stored by an earlier version have none. */
   public QueryStatus {
     warnings = warnings == null ? List.of() : List.copyOf(warnings);
+    filterFindings = filterFindings == null ? List.of() : filterFindings;
+  }
+
+  /** Creates the status of a query without filters. */
+  public QueryStatus(
+      String id,
+      String sql,
+      String principal,
+      Origin origin,
+      QueryState state,
+      @Nullable String statementKind,
+      List<ResultColumn> columns,
+      QueryStats stats,
+      ErrorBody.@Nullable Detail error,
+      long submittedEpochMillis,
+      List<String> warnings,
+      @Nullable OutputAccess access) {
+    this(
+        id,
+        sql,
+        principal,
+        origin,
+        state,
+        statementKind,
+        columns,
+        stats,
+        error,
+        submittedEpochMillis,
+        warnings,
+        access,
+        List.of());
   }
 
   /** Returns a copy with the ID and submission time of the job under which the result is stored. */
@@ -90,6 +126,19 @@ public record QueryStatus(
         });
   }
 
+  /** Returns the qualified names of the tables and views that were read, ignoring case. */
+  public Set<String> relationsRead() {
+    Set<String> read = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    stats.tables().stream().map(PinnedTable::name).forEach(read::add);
+    // The statistics list only tables, and the recorded permissions also views.
+    if (access != null) {
+      access
+          .sources()
+          .forEach(source -> read.add(String.join(".", source.namespace()) + "." + source.name()));
+    }
+    return read;
+  }
+
   public QueryStatus withAccess(@Nullable OutputAccess replacement) {
     return with(copy -> copy.access = replacement);
   }
@@ -109,7 +158,8 @@ public record QueryStatus(
         copy.error,
         copy.submittedEpochMillis,
         copy.warnings,
-        copy.access);
+        copy.access,
+        filterFindings);
   }
 
   /** The components that a copy can change. */

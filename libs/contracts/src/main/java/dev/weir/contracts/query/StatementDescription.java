@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param effect not part of the REST API
  * @param resultKey a digest of everything that the result now depends on; null unless the result is
  *     cacheable and the origin is {@link Origin#EXPORT}. Not part of the REST API
+ * @param tableRoles how a dashboard's filters would apply to each table and view; empty unless the
+ *     origin is a dashboard. Not part of the REST API
  */
 public record StatementDescription(
     String kind,
@@ -27,10 +29,12 @@ public record StatementDescription(
     List<String> tables,
     @Nullable Map<String, List<String>> tableColumns,
     StatementEffect effect,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String resultKey) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String resultKey,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TableRoles> tableRoles) {
   /** Accepts a null effect, because a gateway may still run an earlier release. */
   public StatementDescription {
     effect = effect == null ? StatementEffect.ofEarlierRelease(kind) : effect;
+    tableRoles = tableRoles == null ? List.of() : tableRoles;
   }
 
   /** Creates a description without a result key. */
@@ -41,11 +45,16 @@ public record StatementDescription(
       List<String> tables,
       @Nullable Map<String, List<String>> tableColumns,
       StatementEffect effect) {
-    this(kind, columns, parameterTypes, tables, tableColumns, effect, null);
+    this(kind, columns, parameterTypes, tables, tableColumns, effect, null, List.of());
   }
 
   public StatementDescription withResultKey(@Nullable String key) {
     return new StatementDescription(
-        kind, columns, parameterTypes, tables, tableColumns, effect, key);
+        kind, columns, parameterTypes, tables, tableColumns, effect, key, tableRoles);
+  }
+
+  public StatementDescription withTableRoles(List<TableRoles> roles) {
+    return new StatementDescription(
+        kind, columns, parameterTypes, tables, tableColumns, effect, resultKey, roles);
   }
 }

@@ -23,6 +23,11 @@ import org.jspecify.annotations.Nullable;
  *     omitted if there are none
  * @param ignoredCrossFilters the charts whose cross-filters did not apply to this chart, or applied
  *     only in part; omitted if there are none
+ * @param notices caveats to show with the chart; omitted if there are none
+ * @param ambiguousTables the filtered tables that need an entry in the chart's {@code filterJoins};
+ *     omitted if there are none
+ * @param joinFilters the filters that restricted a join's rows or only some roles of a table, so
+ *     that the same SQL over the filtered table has another result; omitted if there are none
  */
 public record RowsResponse(
     List<ResultColumn> columns,
@@ -34,4 +39,7 @@ public record RowsResponse(
     String queryId,
     Freshness freshness,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> ignoredFilters,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> ignoredCrossFilters) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> ignoredCrossFilters,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> notices,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> ambiguousTables,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> joinFilters) {}

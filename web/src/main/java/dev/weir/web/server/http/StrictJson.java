@@ -26,9 +26,9 @@ public class StrictJson implements ObjectMapperCustomizer {
    * A Jackson mix-in that omits the {@code access} field from responses. The field records the
    * permissions needed to see a stored result and is not part of the API.
    */
-  @JsonIgnoreProperties("access")
+  @JsonIgnoreProperties({"access", "filterFindings"})
   private abstract static class WithoutAccess {}
 
-  @JsonIgnoreProperties({"effect", "resultKey"})
+  @JsonIgnoreProperties({"effect", "resultKey", "tableRoles"})
   private abstract static class WithoutEffect {}
 }

@@ -89,6 +89,8 @@ public class OpenApiShape implements OASFilter {
     Schema status = components.getSchemas().get("QueryStatus");
     if (status != null) {
       status.removeProperty("access");
+      status.removeProperty("filterFindings");
+      status.removeRequired("filterFindings");
     }
     Schema description = components.getSchemas().get("StatementDescription");
     if (description != null) {
@@ -96,8 +98,18 @@ public class OpenApiShape implements OASFilter {
       description.removeRequired("effect");
       description.removeProperty("resultKey");
       description.removeRequired("resultKey");
+      description.removeProperty("tableRoles");
+      description.removeRequired("tableRoles");
     }
-    List.of("StatementEffect", "OutputAccess", "Source", "Version", "Producer")
+    List.of(
+            "StatementEffect",
+            "OutputAccess",
+            "Source",
+            "Version",
+            "Producer",
+            "FilterFinding",
+            "Topic",
+            "TableRoles")
         .forEach(components::removeSchema);
   }
 

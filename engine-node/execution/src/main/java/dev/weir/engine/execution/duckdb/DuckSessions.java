@@ -3,7 +3,7 @@ package dev.weir.engine.execution.duckdb;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.Policy;
-import dev.weir.contracts.query.TableFilter;
+import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationKey;
@@ -109,7 +109,8 @@ public final class DuckSessions implements SessionOpener {
       Map<RelationKey, Set<Integer>> columns =
           StatementColumns.of(
               statement, context.defaultNamespace(), resolution, Map.of(), policies::find);
-      session = factory.open(context, statement, plan, Map.of(), plan.reads(columns), List.of());
+      session =
+          factory.open(context, statement, plan, FilterPlan.none(), plan.reads(columns), List.of());
     }
     session.claim(engine.budget().claimWithin(context.queryId()));
     return session;
@@ -229,11 +230,11 @@ public final class DuckSessions implements SessionOpener {
    */
   public DuckSession openUnbound(
       QueryContext context, ParsedStatement statement, Resolution resolution, boolean useHotTier) {
-    Map<RelationKey, List<TableFilter>> filters = filters(context, resolution);
+    FilterPlan filters = filters(context, statement, resolution);
     Map<RelationKey, PlannedTable> tables = plan(context, statement, resolution, filters);
     Map<RelationKey, Set<Integer>> columns =
         StatementColumns.of(
-            statement, context.defaultNamespace(), resolution, filters, policies::find);
+            statement, context.defaultNamespace(), resolution, filters.all(), policies::find);
     if (resolution.readsExternal()) {
       return external.open(context, statement, resolution, filters, tables, columns);
     }
@@ -255,7 +256,7 @@ public final class DuckSessions implements SessionOpener {
     if (resolution.readsExternal()) {
       return open(context, statement, resolution);
     }
-    Map<RelationKey, List<TableFilter>> filters = filters(context, resolution);
+    FilterPlan filters = filters(context, statement, resolution);
     StatementPlan plan =
         new StatementPlan(resolution, plan(context, statement, resolution, filters), Map.of());
     return factory.open(context, statement, plan, filters, plan.reads(null), List.of());
@@ -288,27 +289,34 @@ public final class DuckSessions implements SessionOpener {
       QueryContext context, ParsedStatement statement, Resolution resolution) {
     return statement.hasUnknownPivots()
         ? open(context, statement, resolution)
-        : factory.openEmpty(context, statement, resolution, filters(context, resolution));
+        : factory.openEmpty(
+            context, statement, resolution, filters(context, statement, resolution));
   }
 
-  private static Map<RelationKey, List<TableFilter>> filters(
-      QueryContext context, Resolution resolution) {
-    return ViewSetSql.filtersOf(
-        context.request().filters(), resolution, context.defaultNamespace());
+  /**
+   * Plans the filters of a request.
+   *
+   * @throws dev.weir.contracts.error.WeirException COLUMN_NOT_FOUND, STATEMENT_NOT_SUPPORTED
+   */
+  public static FilterPlan filters(
+      QueryContext context, ParsedStatement statement, Resolution resolution) {
+    String namespace = context.defaultNamespace();
+    return FilterPlan.of(
+        statement,
+        namespace,
+        resolution,
+        ViewSetSql.filtersOf(context.request().filters(), resolution, namespace));
   }
 
   private Map<RelationKey, PlannedTable> plan(
-      QueryContext context,
-      ParsedStatement statement,
-      Resolution resolution,
-      Map<RelationKey, List<TableFilter>> filters) {
+      QueryContext context, ParsedStatement statement, Resolution resolution, FilterPlan filters) {
     Map<RelationKey, Expression> predicates =
         TablePredicates.of(
             statement,
             context.defaultNamespace(),
             resolution,
             context.request().parameters(),
-            filters,
+            filters.shared(),
             policies::find);
     ZonedPredicates.widen(predicates, resolution, context.request().timeZone());
     Map<RelationKey, PlannedTable> tables = new LinkedHashMap<>();

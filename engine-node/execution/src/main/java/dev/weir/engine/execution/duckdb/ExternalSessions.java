@@ -1,6 +1,6 @@
 package dev.weir.engine.execution.duckdb;
 
-import dev.weir.contracts.query.TableFilter;
+import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.RelationKey;
@@ -33,13 +33,13 @@ final class ExternalSessions {
       QueryContext context,
       ParsedStatement statement,
       Resolution resolution,
-      Map<RelationKey, List<TableFilter>> filters,
+      FilterPlan filters,
       Map<RelationKey, PlannedTable> tables,
       Map<RelationKey, Set<Integer>> columns) {
     if (!readsExternalLists(resolution, columns)) {
       requireBound(context, statement, resolution, filters);
     }
-    long rowLimit = filters.isEmpty() ? LimitPushdown.of(statement, resolution) : 0;
+    long rowLimit = filters.all().isEmpty() ? LimitPushdown.of(statement, resolution) : 0;
     boolean schemaOnly =
         statement.mode() == Dialect.Mode.EXPLAIN
             || statement.mode() == Dialect.Mode.EXPLAIN_PIPELINE;
@@ -95,10 +95,7 @@ final class ExternalSessions {
    * database is queried.
    */
   private void requireBound(
-      QueryContext context,
-      ParsedStatement statement,
-      Resolution resolution,
-      Map<RelationKey, List<TableFilter>> filters) {
+      QueryContext context, ParsedStatement statement, Resolution resolution, FilterPlan filters) {
     if (statement.hasUnknownPivots()) {
       return;
     }

@@ -35,7 +35,9 @@ final class ReferenceEdits {
           "Replace the name with a subquery: (SELECT * FROM name).");
     }
     TokenSpan tokens = TokenSpan.of(text, reference.start(), TOKENS_MAX);
-    int last = 2 * reference.path().size() - 2;
+    // An alias can also precede the name, as in "a: city".
+    int first = tokens.is(1, ":") ? 2 : 0;
+    int last = first + 2 * reference.path().size() - 2;
     if (tokens.size() <= last) {
       throw new IllegalStateException("no table name at offset " + reference.start());
     }
@@ -45,7 +47,7 @@ final class ReferenceEdits {
         pinned && reference.alias().isEmpty()
             ? " AS " + SqlText.name(reference.path().getLast())
             : "";
-    edits.add(new Edit(reference.start(), tokens.get(last).end(), replacement));
+    edits.add(new Edit(tokens.get(first).start(), tokens.get(last).end(), replacement));
     if (pinned) {
       // The clause is the reference's last AT outside parentheses. The alias, if any, precedes it.
       int end = reference.start() + reference.length();

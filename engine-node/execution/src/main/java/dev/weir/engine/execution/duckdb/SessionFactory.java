@@ -2,7 +2,7 @@ package dev.weir.engine.execution.duckdb;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.query.TableFilter;
+import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.RelationKey;
@@ -66,10 +66,7 @@ final class SessionFactory {
 
   /** Opens a session whose tables have columns but no rows. */
   DuckSession openEmpty(
-      QueryContext context,
-      ParsedStatement statement,
-      Resolution resolution,
-      Map<RelationKey, List<TableFilter>> filters) {
+      QueryContext context, ParsedStatement statement, Resolution resolution, FilterPlan filters) {
     Map<RelationKey, PlannedTable> tables = new LinkedHashMap<>();
     resolution
         .relations()
@@ -98,7 +95,7 @@ final class SessionFactory {
       QueryContext context,
       ParsedStatement statement,
       StatementPlan plan,
-      Map<RelationKey, List<TableFilter>> filters,
+      FilterPlan filters,
       List<FileRead> reads,
       List<HotTables.Lease> hot) {
     String namespace = context.defaultNamespace();
@@ -116,8 +113,8 @@ final class SessionFactory {
       // current_schema reads the search path, which only a connection with views has.
       boolean plain =
           resolution.relations().isEmpty() && !Dialect.mentions(statement.sql(), "current_schema");
+      EditedText text = sql.pinned(statement);
       String template = plain ? null : sql.write();
-      EditedText text = sql.pinned(statement, namespace);
       session = connect(statement, leased, text, template, namespace, files, hot);
       return configure(session, context);
     } catch (WeirException e) {

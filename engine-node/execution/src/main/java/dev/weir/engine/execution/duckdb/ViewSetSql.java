@@ -3,6 +3,7 @@ package dev.weir.engine.execution.duckdb;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.RelationKey;
@@ -25,6 +26,7 @@ import dev.weir.sql.SqlText;
 import dev.weir.types.SqlTypeNames;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -34,12 +36,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.iceberg.types.Types.NestedField;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Generates the SQL that creates the views of one statement: a schema per namespace and a view per
  * relation, restricted to the columns, rows and files that the caller may read.
  */
-final class ViewSetSql {
+final class ViewSetSql implements FilterEdits.Views {
   /** Placeholder for the name of the views' database, which is chosen later. */
   static final String DATABASE = "\u0001";
 
@@ -47,7 +50,7 @@ final class ViewSetSql {
   private final Resolution resolution;
   private final ViewColumns viewColumns;
   private final String defaultNamespace;
-  private final Map<RelationKey, List<TableFilter>> filters;
+  private final FilterPlan filters;
   private final PolicyExpressions policies;
   private final ParquetScans scans;
   private final SchemaViewSql schemaViews;
@@ -55,10 +58,15 @@ final class ViewSetSql {
   private final Set<RelationKey> written = new HashSet<>();
   private final StringBuilder sql = new StringBuilder();
 
+  /** The names of the views that {@link #variant} has defined, by their queries. */
+  private final Map<List<String>, String> variants = new HashMap<>();
+
+  private final StringBuilder variantSql = new StringBuilder();
+
   ViewSetSql(
       StatementPlan plan,
       String defaultNamespace,
-      Map<RelationKey, List<TableFilter>> filters,
+      FilterPlan filters,
       PolicyExpressions policies,
       ParquetScans scans,
       SchemaViewSql schemaViews,
@@ -74,7 +82,10 @@ final class ViewSetSql {
     this.lease = lease;
   }
 
-  /** Returns the complete SQL, with {@link #DATABASE} as a placeholder for the database. */
+  /**
+   * Returns the complete SQL, with {@link #DATABASE} as a placeholder for the database. Call {@link
+   * #pinned} first, which may need further views.
+   */
   String write() {
     String schemaRows = resolution.schemaRows();
     if (schemaRows != null) {
@@ -101,7 +112,7 @@ final class ViewSetSql {
     resolution.relations().keySet().stream()
         .sorted(Comparator.comparing(RelationKey::toString))
         .forEach(this::writeView);
-    return sql.toString();
+    return sql.append(variantSql).toString();
   }
 
   /** Writes a view after its dependencies, because DuckDB binds a view when it is created. */
@@ -122,7 +133,7 @@ final class ViewSetSql {
                 .tables()
                 .values()
                 .forEach(reference -> writeView(resolution.key(reference, view)));
-            yield viewBody(view);
+            yield viewBody(view, textOf(view));
           }
           case ResolvedSchemaView view ->
               throw new IllegalStateException(
@@ -132,8 +143,31 @@ final class ViewSetSql {
     sql.append(" AS ").append(filtered(key, body)).append(";\n");
   }
 
+  @Override
+  public String variant(RelationKey key, @Nullable String query, List<TableFilter> own) {
+    ResolvedRelation relation = resolution.relations().get(key);
+    String body =
+        relation instanceof ResolvedView view && query != null
+            ? filtered(key, viewBody(view, query))
+            : "SELECT * FROM " + DATABASE + "." + nameOf(key, relation.name());
+    // A schema of its own lets the variant have the relation's name, which the query may use.
+    String name = SqlText.name(relation.name().name());
+    return variants.computeIfAbsent(
+        List.of(name, filtered(own, body)),
+        definition -> {
+          String schema = DATABASE + "." + SqlText.name("@filtered" + variants.size());
+          variantSql.append(
+              "CREATE SCHEMA %s;\nCREATE VIEW %1$s.%s AS %s;\n"
+                  .formatted(schema, name, definition.getLast()));
+          return schema + "." + name;
+        });
+  }
+
   private String filtered(RelationKey key, String body) {
-    List<TableFilter> own = filters.getOrDefault(key, List.of());
+    return filtered(filters.shared().getOrDefault(key, List.of()), body);
+  }
+
+  private static String filtered(List<TableFilter> own, String body) {
     return own.isEmpty()
         ? body
         : "SELECT * FROM ("
@@ -211,7 +245,7 @@ final class ViewSetSql {
         .collect(Collectors.joining(", ", "(SELECT ", " WHERE false)"));
   }
 
-  private String viewBody(ResolvedView view) {
+  private String viewBody(ResolvedView view, String query) {
     ViewDefinition definition = view.definition();
     Map<String, String> masks = policies.masks(view.name(), view.policy());
     String columns =
@@ -227,7 +261,7 @@ final class ViewSetSql {
     return "SELECT *"
         + (replaced.isEmpty() ? "" : " REPLACE (" + replaced + ")")
         + " FROM ("
-        + textOf(view)
+        + query
         + "\n) AS "
         + SqlText.name(view.name().name())
         + columns
@@ -242,42 +276,61 @@ final class ViewSetSql {
     ParsedStatement statement = view.definition().statement();
     List<EditedText.Edit> edits = new ArrayList<>();
     for (TableReference reference : statement.tables().values()) {
-      RelationKey key = resolution.key(reference, view);
-      String name = DATABASE + "." + nameOf(key, resolution.relations().get(key).name());
-      String columns = viewColumns.selectList(view, reference);
-      if (columns != null) {
-        name = "(SELECT " + columns + " FROM " + name + ")";
-        if (reference.alias().isEmpty()) {
-          name += " AS " + SqlText.name(reference.path().getLast());
-        }
-      }
-      edits.addAll(ReferenceEdits.of(statement.text().text(), reference, name));
+      edits.addAll(read(statement, view, reference, null));
     }
     return EditedText.of(statement.text().text(), edits).text();
   }
 
   /**
-   * Returns the query text after rewriting the table references that DuckDB could not resolve as
-   * written, such as those with an AT clause.
+   * Returns the query text after applying the filters to its joins, and rewriting the table
+   * references that DuckDB could not resolve as written, such as those with an AT clause.
    */
-  EditedText pinned(ParsedStatement statement, String namespace) {
+  EditedText pinned(ParsedStatement statement) {
     List<EditedText.Edit> edits =
         new ArrayList<>(PivotValues.placeholderEdits(statement.text().text()));
-    for (TableReference reference : statement.tables().values()) {
-      RelationKey key = resolution.key(reference, namespace, resolution.defaultPin());
-      ResolvedRelation relation = resolution.relations().get(key);
-      boolean own = relation instanceof ResolvedSchemaView;
-      boolean clash =
-          reference.path().size() == 2 && ReservedNames.isDatabase(reference.path().getFirst());
-      boolean moved = !schemaOf(key).equals(key.name().namespace()) || key.name().isTemporary();
-      if (reference.path().size() > 2 || reference.atUnit() != null || clash || own || moved) {
-        RelationName name = relation.name();
-        edits.addAll(
-            ReferenceEdits.of(
-                statement.text().text(), reference, DATABASE + "." + nameOf(key, name)));
+    if (filters.root() == null) {
+      for (TableReference reference : statement.tables().values()) {
+        edits.addAll(read(statement, null, reference, null));
       }
+    } else {
+      edits.addAll(new FilterEdits(filters, this).of(filters.root()));
     }
     return EditedText.of(statement.text().text(), edits);
+  }
+
+  @Override
+  public List<EditedText.Edit> read(
+      ParsedStatement statement,
+      @Nullable ResolvedView owner,
+      TableReference reference,
+      @Nullable String variant) {
+    RelationKey key =
+        owner == null
+            ? resolution.key(reference, defaultNamespace, resolution.defaultPin())
+            : resolution.key(reference, owner);
+    if (owner == null && variant == null && resolvesAsWritten(reference, key)) {
+      return List.of();
+    }
+    String name =
+        variant == null
+            ? DATABASE + "." + nameOf(key, resolution.relations().get(key).name())
+            : variant;
+    String columns = owner == null ? null : viewColumns.selectList(owner, reference);
+    if (columns != null) {
+      name = "(SELECT " + columns + " FROM " + name + ")";
+      if (reference.alias().isEmpty()) {
+        name += " AS " + SqlText.name(reference.path().getLast());
+      }
+    }
+    return ReferenceEdits.of(statement.text().text(), reference, name);
+  }
+
+  private boolean resolvesAsWritten(TableReference reference, RelationKey key) {
+    boolean own = resolution.relations().get(key) instanceof ResolvedSchemaView;
+    boolean clash =
+        reference.path().size() == 2 && ReservedNames.isDatabase(reference.path().getFirst());
+    boolean moved = !schemaOf(key).equals(key.name().namespace()) || key.name().isTemporary();
+    return !(reference.path().size() > 2 || reference.atUnit() != null || clash || own || moved);
   }
 
   /**

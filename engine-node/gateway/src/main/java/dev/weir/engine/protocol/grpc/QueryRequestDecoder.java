@@ -3,6 +3,7 @@ package dev.weir.engine.protocol.grpc;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
@@ -91,7 +92,8 @@ final class QueryRequestDecoder {
         filter.getTable(),
         filter.getColumn(),
         TableFilter.Operator.valueOf(filter.getOperator()),
-        values(filter.getValuesList()));
+        values(filter.getValuesList()),
+        FilterReach.decode(filter.getReach()));
   }
 
   private static List<@Nullable Object> values(List<Value> values) {

@@ -12,6 +12,7 @@ import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
@@ -98,6 +99,7 @@ public final class TaskMessages {
         .setColumn(filter.column())
         .setOperator(filter.operator().name())
         .addAllValues(TaskValues.messages(filter.values()))
+        .setReach(FilterReach.encode(filter.reach()))
         .build();
   }
 
@@ -152,7 +154,8 @@ public final class TaskMessages {
         filter.getTable(),
         filter.getColumn(),
         TableFilter.Operator.valueOf(filter.getOperator()),
-        TaskValues.values(filter.getValuesList()));
+        TaskValues.values(filter.getValuesList()),
+        FilterReach.decode(filter.getReach()));
   }
 
   public static Failure message(WeirException failure) {

@@ -1,0 +1,59 @@
+package dev.weir.content.dashboard;
+
+import dev.weir.content.query.ModelRoles;
+import dev.weir.content.query.QuerySource;
+import dev.weir.content.query.TableName;
+import dev.weir.contracts.query.FilterFinding;
+import dev.weir.contracts.query.FilterReach;
+import dev.weir.contracts.query.TableRoles;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the tables of a chart, with the choices that its author has about filters on them. */
+public final class ChartJoins {
+  private ChartJoins() {}
+
+  /**
+   * A table or view that a chart reads or, through its model, can read.
+   *
+   * @param table {@code namespace.table}
+   * @param roles the names of its roles
+   * @param hasEffect whether the effects Rows and Matches can be chosen; a model's own joins always
+   *     restrict the rows
+   * @param notices what the chart says under a filter on the table, until its author chooses
+   */
+  public record JoinedTable(
+      String table, List<String> roles, boolean hasEffect, List<String> notices) {}
+
+  /**
+   * Lists the tables of a chart.
+   *
+   * @param described the gateway's description of the chart's statement
+   * @param source the source of a structured query; null for a chart with SQL
+   */
+  public static List<JoinedTable> list(List<TableRoles> described, @Nullable QuerySource source) {
+    Map<String, JoinedTable> tables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    for (TableRoles table : described) {
+      tables.put(
+          table.table(),
+          new JoinedTable(table.table(), table.roles(), true, notices(table.findings())));
+    }
+    for (TableName table : source == null ? List.<TableName>of() : ModelRoles.listTables(source)) {
+      ModelRoles roles = new ModelRoles(source, table);
+      tables.put(
+          table.text(),
+          new JoinedTable(
+              table.text(),
+              roles.names(),
+              roles.isBehindView(),
+              notices(roles.choose(FilterReach.of("")).findings())));
+    }
+    return List.copyOf(tables.values());
+  }
+
+  private static List<String> notices(List<FilterFinding> findings) {
+    return findings.stream().flatMap(finding -> finding.notice().stream()).toList();
+  }
+}

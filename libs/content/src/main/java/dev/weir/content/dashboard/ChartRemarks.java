@@ -1,0 +1,50 @@
+package dev.weir.content.dashboard;
+
+import dev.weir.contracts.query.FilterFinding;
+import dev.weir.contracts.query.FilterFindings;
+import dev.weir.contracts.query.QueryStatus;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What users must know about the rows of a chart.
+ *
+ * @param notices caveats of the query and of its filters
+ * @param ambiguousTables the tables whose filters have a notice until the author chooses
+ * @param joinFilters names of the filters that did more than restrict their table
+ */
+public record ChartRemarks(
+    IgnoredFilters ignored,
+    List<String> notices,
+    List<String> ambiguousTables,
+    List<String> joinFilters) {
+  public static final ChartRemarks NONE =
+      new ChartRemarks(IgnoredFilters.NONE, List.of(), List.of(), List.of());
+
+  /** Collects the remarks on a chart whose query has succeeded. */
+  public static ChartRemarks of(PreparedChart chart, QueryStatus status) {
+    FilterFindings findings = chart.findings(status);
+    List<String> compiled =
+        chart.structured() == null ? List.of() : chart.structured().compiled().notices();
+    return new ChartRemarks(
+        IgnoredFilters.of(chart, status),
+        Stream.concat(findings.notices().stream(), compiled.stream()).toList(),
+        findings.all().stream()
+            .filter(finding -> finding.notice().isPresent())
+            .map(FilterFinding::table)
+            .distinct()
+            .toList(),
+        chart.filterTables().entrySet().stream()
+            .filter(
+                entry ->
+                    entry.getValue().stream()
+                        .anyMatch(
+                            table ->
+                                findings.has(
+                                    FilterChoices.filterSelection(entry.getKey()),
+                                    table,
+                                    FilterFinding.Topic.REWRITTEN)))
+            .map(entry -> entry.getKey())
+            .toList());
+  }
+}

@@ -1,0 +1,60 @@
+package dev.weir.content.dashboard;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.query.FilterFinding;
+import dev.weir.contracts.query.FilterFindings;
+import dev.weir.report.rows.FilterNotices;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+
+/** Gives a chart in a PDF or image the remarks about filters that its card has on the page. */
+final class RenderedFilters {
+  private RenderedFilters() {}
+
+  static void add(ObjectNode json, PreparedChart chart, LoadedDashboard dashboard) {
+    FilterFindings findings = new FilterFindings(chart.findings());
+    FilterNotices.add(json, findings.notices());
+    chart
+        .filterTables()
+        .forEach(
+            (filter, tables) ->
+                expect(
+                    json,
+                    findings,
+                    FilterChoices.filterSelection(filter),
+                    tables,
+                    "Ignores the filter %s."
+                        .formatted(FilterValues.title(dashboard.filters().get(filter)))));
+    chart
+        .crossFilterTables()
+        .forEach(
+            (source, tables) -> {
+              for (String table : tables) {
+                String selection = FilterChoices.markSelection(source);
+                expect(json, findings, selection, List.of(table), ignoresMark(dashboard, source));
+              }
+            });
+    FilterNotices.add(
+        json,
+        chart.unusableCrossFilters().stream().map(name -> ignoresMark(dashboard, name)).toList());
+  }
+
+  private static void expect(
+      ObjectNode json,
+      FilterFindings findings,
+      String selection,
+      Collection<String> tables,
+      String otherwise) {
+    List<String> open =
+        tables.stream()
+            .filter(table -> !findings.has(selection, table, FilterFinding.Topic.SKIPPED))
+            .toList();
+    FilterNotices.expect(json, selection, open, otherwise);
+  }
+
+  private static String ignoresMark(LoadedDashboard dashboard, String chart) {
+    return "Ignores the selection in %s."
+        .formatted(Objects.requireNonNullElse(dashboard.chart(chart).title(), chart));
+  }
+}

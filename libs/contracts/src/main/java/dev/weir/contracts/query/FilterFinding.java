@@ -1,0 +1,71 @@
+package dev.weir.contracts.query;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A fact about how a filter with a {@link FilterReach} applied to a query.
+ *
+ * @param selection see {@link FilterReach#selection}
+ * @param table the filtered table or view, as {@code namespace.table}
+ * @param roles the restricted roles, if the topic is about roles; otherwise empty
+ */
+public record FilterFinding(String selection, String table, Topic topic, List<String> roles) {
+
+  /** The topics of findings, with the most important notice first. */
+  public enum Topic {
+    /** The query reads the table in several roles, and the author has not chosen among them. */
+    SEVERAL_ROLES,
+    /** The filter is on one role of a model, and the query's role is not recognized. */
+    UNKNOWN_ROLE,
+    /** The filter cannot restrict the rows of an outer join or subquery, although it should. */
+    UNSUPPORTED,
+    /** The query selects rows without a match in the table. */
+    ANTI_JOIN,
+    /** Rows without a match were retained, and the author may want them removed. */
+    UNMATCHED_RETAINED,
+    /** Rows without a match were removed, and the author may want them retained. */
+    UNMATCHED_REMOVED,
+    /** SQL from the chart builder derives periods from the filtered column. */
+    FIXED_PERIODS,
+    /** The query reads the table only in roles that the filter does not restrict. */
+    SKIPPED,
+    /** The result is not that of the unchanged query over the filtered table. */
+    REWRITTEN
+  }
+
+  /** Creates a finding that is not about roles. */
+  public FilterFinding(String selection, String table, Topic topic) {
+    this(selection, table, topic, List.of());
+  }
+
+  /** Returns the text that users must see with the result; empty if nothing is in doubt. */
+  public Optional<String> notice() {
+    String name = table.substring(table.lastIndexOf('.') + 1);
+    String restricted = String.join(" and ", roles);
+    return Optional.ofNullable(
+        switch (topic) {
+          case SEVERAL_ROLES ->
+              "The query reads %s in several roles. The filter restricts %s."
+                  .formatted(name, restricted);
+          case UNKNOWN_ROLE ->
+              "The filter is on one role of %s in a model. It restricts %s, which may be another."
+                  .formatted(name, restricted);
+          case UNSUPPORTED ->
+              "The filter restricts %s, but may retain the rows that are joined with it."
+                  .formatted(name);
+          case ANTI_JOIN ->
+              "The query selects rows without a match in %s, so the filter can add rows."
+                  .formatted(name);
+          case UNMATCHED_RETAINED ->
+              "The filter restricts %s. Rows without a match in it are still included."
+                  .formatted(name);
+          case UNMATCHED_REMOVED ->
+              "The filter also removes the rows that lose their match in %s.".formatted(name);
+          case FIXED_PERIODS ->
+              "The SQL does not adapt its periods to the filter on %s, so comparisons and the first and last periods can be incomplete."
+                  .formatted(name);
+          case SKIPPED, REWRITTEN -> null;
+        });
+  }
+}

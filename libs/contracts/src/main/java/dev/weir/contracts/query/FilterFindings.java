@@ -1,0 +1,31 @@
+package dev.weir.contracts.query;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The findings of one query. */
+public record FilterFindings(List<FilterFinding> all) {
+  /** Returns the most important notice about each filter on each table. */
+  public List<String> notices() {
+    Set<List<String>> reported = new HashSet<>();
+    return all.stream()
+        .filter(finding -> finding.notice().isPresent())
+        .sorted(Comparator.comparing(FilterFinding::topic))
+        .filter(finding -> reported.add(List.of(finding.selection(), finding.table())))
+        .flatMap(finding -> finding.notice().stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Returns whether a filter on a table has a finding about a topic. */
+  public boolean has(String selection, String table, FilterFinding.Topic topic) {
+    return all.stream()
+        .anyMatch(
+            finding ->
+                finding.topic() == topic
+                    && finding.selection().equals(selection)
+                    && finding.table().equalsIgnoreCase(table));
+  }
+}

@@ -1,0 +1,54 @@
+package dev.weir.web.dashboard;
+
+import dev.weir.content.dashboard.ChartJoins;
+import dev.weir.content.dashboard.ChartJoins.JoinedTable;
+import dev.weir.content.dashboard.SourceResolver;
+import dev.weir.content.query.QuerySource;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.crds.validation.QuerySchema;
+import dev.weir.web.api.dashboard.ChartJoinsRequest;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the choices that an author has for a chart's {@code filterJoins}. Thread-safe. */
+public final class ChartJoinService {
+  private final QueryGateway gateway;
+  private final SourceResolver sources;
+
+  public ChartJoinService(QueryGateway gateway, SourceResolver sources) {
+    this.gateway = gateway;
+    this.sources = sources;
+  }
+
+  /**
+   * Lists the tables of a query, with the caller's privileges.
+   *
+   * @throws WeirException BAD_REQUEST, RESOURCE_NOT_FOUND, or the failure to describe the query
+   */
+  public List<JoinedTable> list(Caller caller, @Nullable ChartJoinsRequest request) {
+    if (request == null || (request.sql() == null) == (request.query() == null)) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST, "The request needs either 'sql' or 'query'.", "Send one of them.");
+    }
+    String namespace = Objects.requireNonNullElse(request.namespace(), "default");
+    QuerySource source = null;
+    String sql = request.sql();
+    if (sql == null) {
+      QuerySchema.require(request.query());
+      source = sources.loadReadable(caller, request.query(), namespace, request.cluster());
+      // The source knows its joins, but not the tables behind a base view.
+      sql = "SELECT 1 FROM " + source.table().sql();
+    }
+    QueryRequest query =
+        QueryRequest.of(caller, sql, Origin.of(Origin.Kind.DASHBOARD))
+            .withDefaultNamespace(namespace)
+            .withCluster(request.cluster());
+    return ChartJoins.list(gateway.describe(query).tableRoles(), source);
+  }
+}
