@@ -15,6 +15,7 @@ import dev.weir.contracts.query.StatementDescription;
 import dev.weir.crds.model.CalculatedColumn;
 import dev.weir.crds.model.JoinKey;
 import dev.weir.crds.model.JoinStatus;
+import dev.weir.crds.model.ModelField;
 import dev.weir.crds.model.ModelJoin;
 import dev.weir.crds.model.ModelMeasure;
 import dev.weir.crds.validation.Problem;
@@ -53,6 +54,7 @@ final class ModelChecks {
   private final QuerySource source;
   private final List<Problem> problems = new ArrayList<>();
   private final Set<String> relations = new TreeSet<>();
+  private final Set<String> fields = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
   private final List<JoinStatus> joins = new ArrayList<>();
 
   ModelChecks(QueryGateway gateway, CatalogService catalog, Caller caller, QuerySource source) {
@@ -70,15 +72,38 @@ final class ModelChecks {
    */
   List<Problem> run(boolean readData) {
     describe("spec.table", () -> ModelStatements.columnsOf(source.table()))
-        .ifPresent(base -> checkNames(base.columns()));
+        .ifPresent(
+            base -> {
+              checkNames(base.columns());
+              base.columns().forEach(column -> fields.add(column.name()));
+            });
     for (int i = 0; i < source.joins().size() && problems.isEmpty(); i++) {
       checkJoin("spec.joins[" + i + "]", source.joins().get(i), readData);
     }
     // The statements below would only repeat the problems of a table or join.
     if (problems.isEmpty()) {
       checkExpressions();
+      checkFields();
     }
     return problems;
+  }
+
+  private void checkFields() {
+    source.columns().forEach(column -> fields.add(column.name()));
+    List<String> declared = source.fields().stream().map(ModelField::name).toList();
+    requireUnique("spec.fields", declared, List.of(), "an earlier entry");
+    for (int i = 0; i < declared.size(); i++) {
+      String name = declared.get(i);
+      if (!fields.contains(name)) {
+        problems.add(
+            Problem.of(
+                "spec.fields[" + i + "].name",
+                "the model has no field \"" + name + "\"",
+                Suggestion.hint(name, List.copyOf(fields))
+                    .orElse(
+                        "name a column of the base table, JOIN.COLUMN or a calculated column")));
+      }
+    }
   }
 
   private void checkExpressions() {
@@ -167,6 +192,7 @@ final class ModelChecks {
       return;
     }
     joins.add(new JoinStatus(join.name(), table.get().tables()));
+    table.get().columns().forEach(column -> fields.add(join.name() + "." + column.name()));
     for (int i = 0; i < join.keys().size(); i++) {
       checkKey(path + ".keys[" + i + "]", join, join.keys().get(i), table.get().columns());
     }

@@ -2,6 +2,7 @@ package dev.weir.web.model;
 
 import dev.weir.content.query.CompiledQuery;
 import dev.weir.content.query.ModelStatements;
+import dev.weir.content.query.QueryCompiler;
 import dev.weir.content.query.QuerySource;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -34,6 +35,14 @@ public final class ModelFailures {
           failure);
     }
     if (failure.code() == ErrorCode.VALUE_ERROR) {
+      // A statement can report its own reason only as the text of a failed cast.
+      if (String.valueOf(failure.getMessage()).contains(QueryCompiler.GRID_TOO_LARGE)) {
+        return new WeirException(
+            ErrorCode.RESULT_TOO_LARGE,
+            QueryCompiler.GRID_TOO_LARGE + ".",
+            QueryCompiler.GRID_HINT,
+            failure);
+      }
       for (ModelJoin join : compiled.joins()) {
         QueryRequest count =
             ModelChecks.request(

@@ -1,13 +1,18 @@
 package dev.weir.web.model;
 
-import dev.weir.crds.query.Aggregate;
+import dev.weir.content.query.QueryCalendar;
+import dev.weir.content.query.QueryFilters;
+import dev.weir.content.query.ResultOptions;
+import dev.weir.crds.query.Calculation;
+import dev.weir.crds.query.Grain;
 import dev.weir.crds.query.QueryDimension;
 import dev.weir.crds.query.QueryFilter;
 import dev.weir.crds.query.QueryMeasure;
 import dev.weir.crds.query.StructuredQuery;
 import dev.weir.crds.query.TopValues;
-import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.time.ZonedDateTime;
+import java.time.format.TextStyle;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -18,8 +23,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,21 +37,54 @@ import java.util.stream.Stream;
  * list of its source rows. It shares no code with the compiler.
  */
 final class ReferenceEvaluator {
+  private static final String TIME = "ordered";
+
+  /** The time of a row before it was moved to a later period. */
+  private static final String OWN_TIME = "own";
+
   private enum Special {
     OTHER,
     TOTAL
   }
 
   private final StructuredQuery query;
+  private final ResultOptions options;
   private final List<Map<String, Object>> source;
   private final List<QueryDimension> dimensions;
   private final Set<List<Object>> retained = new HashSet<>();
   private final Map<Integer, List<Object>> top = new HashMap<>();
+  private final Map<Integer, Map<List<Object>, List<Map<String, Object>>>> passes = new HashMap<>();
+  private final Map<List<Object>, Object> memo = new HashMap<>();
 
-  ReferenceEvaluator(StructuredQuery query, List<Map<String, Object>> source) {
+  /** The position of the dimension by period, or -1. */
+  private final int axis;
+
+  /** Null without a dimension by period or a compared date range. */
+  private final ReferenceCalendar calendar;
+
+  private final List<ZonedDateTime> times;
+  private final ZonedDateTime through;
+
+  ReferenceEvaluator(
+      StructuredQuery query,
+      List<Map<String, Object>> source,
+      QueryCalendar settings,
+      ResultOptions options) {
     this.query = query;
+    this.options = options;
     this.source = source;
     this.dimensions = query.dimensions();
+    this.axis = dimensions.stream().map(QueryDimension::columnName).toList().indexOf(TIME);
+    this.calendar = calendar(settings);
+    this.times =
+        calendar == null
+            ? List.of()
+            : source.stream()
+                .map(ReferenceEvaluator::time)
+                .filter(this::isExamined)
+                .sorted()
+                .toList();
+    this.through = calendar == null ? null : calendar.through(times);
     List<Map<String, Object>> rows = filtered(0);
     rows.stream()
         .collect(Collectors.groupingBy(this::buckets))
@@ -52,7 +93,10 @@ final class ReferenceEvaluator {
               if (query.filters().stream()
                   .filter(filter -> filter.measure() != null)
                   .allMatch(
-                      filter -> matches(filter, aggregate(query.measures().getFirst(), members)))) {
+                      filter ->
+                          ReferenceValues.matches(
+                              filter,
+                              ReferenceValues.aggregate(query.measures().getFirst(), members)))) {
                 retained.add(key);
               }
             });
@@ -63,20 +107,220 @@ final class ReferenceEvaluator {
     }
   }
 
-  /** Returns the measures of each result row, by the text of its dimensions and markers. */
-  Map<String, List<Double>> evaluate() {
-    Map<List<Object>, List<Map<String, Object>>> cells = cells(0);
-    Map<String, List<Double>> result = new TreeMap<>();
-    cells
-        .keySet()
-        .forEach(
-            cell ->
-                result.put(
-                    text(cell),
-                    query.measures().stream()
-                        .map(measure -> calculate(measure, cell, cells))
-                        .toList()));
+  private ReferenceCalendar calendar(QueryCalendar settings) {
+    List<QueryFilter> bounds = query.filters().stream().filter(this::isDateBound).toList();
+    LocalDate from =
+        bounds.stream()
+            .map(QueryFilter::min)
+            .filter(Objects::nonNull)
+            .map(LocalDate::parse)
+            .max(Comparator.naturalOrder())
+            .orElse(null);
+    LocalDate until =
+        bounds.stream()
+            .map(QueryFilter::max)
+            .filter(Objects::nonNull)
+            .map(day -> LocalDate.parse(day).plusDays(1))
+            .min(Comparator.naturalOrder())
+            .orElse(null);
+    if (axis >= 0) {
+      return new ReferenceCalendar(settings, dimensions.get(axis).grain(), from, until);
+    }
+    until = until == null ? settings.now().toLocalDate().plusDays(1) : until;
+    return has(Calculation::comparesPeriods) && from != null && from.isBefore(until)
+        ? new ReferenceCalendar(settings, null, from, until)
+        : null;
+  }
+
+  private boolean isDateBound(QueryFilter filter) {
+    return TIME.equals(filter.field()) && alternatives(filter).allMatch(filter::equals);
+  }
+
+  private Stream<QueryFilter> alternatives(QueryFilter filter) {
+    return query.filters().stream().filter(other -> ReferenceValues.isAlternative(filter, other));
+  }
+
+  /** Unless the query looks back, only the times near its date range show where the data ends. */
+  private boolean isExamined(ZonedDateTime time) {
+    int margin = calendar.sampleDays();
+    return time != null
+        && (has(Calculation::looksBack)
+            || ((calendar.from() == null
+                    || !time.toLocalDate().plusDays(margin).isBefore(calendar.from()))
+                && (calendar.until() == null
+                    || time.toLocalDate().minusDays(margin).isBefore(calendar.until()))));
+  }
+
+  private boolean has(Predicate<Calculation> test) {
+    return query.measures().stream()
+        .map(QueryMeasure::calculation)
+        .filter(Objects::nonNull)
+        .anyMatch(test);
+  }
+
+  boolean marksIncomplete() {
+    return calendar != null && options.markIncomplete();
+  }
+
+  /** Returns the measures and the mark of each result row, by the text of its dimensions. */
+  Map<String, List<Object>> evaluate() {
+    Set<List<Object>> shown = shown();
+    int along = Math.max(0, axis);
+    Map<List<Object>, List<List<Object>>> lines =
+        shown.stream().collect(Collectors.groupingBy(cell -> only(cell, i -> i != along)));
+    Map<String, List<Object>> result = new TreeMap<>();
+    for (List<Object> cell : shown) {
+      List<Object> values = new ArrayList<>();
+      query
+          .measures()
+          .forEach(
+              measure ->
+                  values.add(calculate(measure, cell, lines.get(only(cell, i -> i != along)))));
+      if (marksIncomplete() && axis < 0) {
+        values.add(through == null ? null : through.toLocalDate().toString());
+      } else if (marksIncomplete()) {
+        values.add(
+            cell.get(axis) instanceof ZonedDateTime period
+                ? calendar.incomplete(period, through)
+                : null);
+      }
+      result.put(text(cell), values);
+    }
     return result;
+  }
+
+  /**
+   * Returns the groups with rows, now or in a compared period, and every period of every series.
+   */
+  private Set<List<Object>> shown() {
+    Set<List<Object>> shown = new HashSet<>(cells(0).keySet());
+    if (!query.filters().equals(query.fieldFilters())) {
+      return shown;
+    }
+    for (QueryMeasure measure : query.measures()) {
+      if (calendar != null
+          && measure.calculation() != null
+          && measure.calculation().comparesPeriods()) {
+        shown.addAll(cells(measure.periods()).keySet());
+      }
+    }
+    boolean running = has(Calculation.RUNNING_TOTAL::equals);
+    if (query.totals() != null
+        || !(running || (axis >= 0 && (options.fillPeriods() || has(Calculation::looksBack))))) {
+      return shown;
+    }
+    Predicate<Integer> along = i -> axis < 0 ? i == 0 : dimensions.get(i).field().equals(TIME);
+    Set<List<Object>> periods =
+        cells(0).keySet().stream()
+            .map(cell -> only(cell, along))
+            .collect(Collectors.toCollection(HashSet::new));
+    if (axis >= 0 && low() != null && limit() != null) {
+      instants(low(), query.fieldFilters())
+          .forEach(time -> periods.add(only(buckets(Map.of(TIME, time)), along)));
+    }
+    Set<List<Object>> series =
+        shown.stream()
+            .map(cell -> only(cell, along.negate()))
+            .collect(Collectors.toCollection(HashSet::new));
+    if (IntStream.range(0, dimensions.size()).allMatch(along::test)) {
+      series.add(List.of());
+    }
+    for (List<Object> period : periods) {
+      for (List<Object> one : series) {
+        shown.add(
+            IntStream.range(0, period.size())
+                .mapToObj(i -> (along.test(i) ? period : one).get(i))
+                .toList());
+      }
+    }
+    return shown;
+  }
+
+  private Stream<ZonedDateTime> instants(ZonedDateTime first, List<QueryFilter> filters) {
+    List<QueryFilter> onTime =
+        filters.stream()
+            .filter(
+                filter ->
+                    TIME.equals(filter.field())
+                        && alternatives(filter).allMatch(other -> TIME.equals(other.field())))
+            .toList();
+    return calendar.instants(first, limit()).stream()
+        .filter(time -> ReferenceValues.passes(onTime, field -> time));
+  }
+
+  private Stream<ZonedDateTime> periodsWithRows() {
+    return cells(0).keySet().stream()
+        .map(cell -> cell.get(axis))
+        .filter(ZonedDateTime.class::isInstance)
+        .map(ZonedDateTime.class::cast);
+  }
+
+  private ZonedDateTime low() {
+    Stream<ZonedDateTime> filtered =
+        calendar.from() == null || times.isEmpty()
+            ? Stream.empty()
+            : Stream.of(
+                calendar.start(Collections.max(List.of(times.getFirst(), at(calendar.from())))));
+    return Stream.concat(periodsWithRows(), filtered).min(Comparator.naturalOrder()).orElse(null);
+  }
+
+  /** Returns the last instant of the result; null if it has no periods. */
+  private ZonedDateTime limit() {
+    if (axis < 0) {
+      return through == null ? at(calendar.until()).minusNanos(1) : through;
+    }
+    Stream<ZonedDateTime> filtered =
+        (calendar.from() == null && calendar.until() == null) || times.isEmpty()
+            ? Stream.empty()
+            : Stream.concat(
+                    Stream.of(times.getLast()),
+                    Stream.of(calendar.tomorrow(), calendar.until())
+                        .filter(Objects::nonNull)
+                        .map(day -> at(day).minusNanos(1)))
+                .sorted()
+                .limit(1);
+    return Stream.concat(periodsWithRows(), filtered)
+        .max(Comparator.naturalOrder())
+        .map(last -> calendar.end(last).minusNanos(1))
+        .map(end -> through != null && through.isBefore(end) ? through : end)
+        .orElse(null);
+  }
+
+  private ZonedDateTime at(LocalDate day) {
+    return day.atStartOfDay(times.getFirst().getZone());
+  }
+
+  /** Returns the first time under the filters on other fields, or null. */
+  private ZonedDateTime begin() {
+    return once(
+        List.of("begin"),
+        () -> {
+          List<QueryFilter> others =
+              query.fieldFilters().stream()
+                  .filter(
+                      filter -> alternatives(filter).noneMatch(other -> TIME.equals(other.field())))
+                  .toList();
+          return source.stream()
+              .filter(row -> time(row) != null && ReferenceValues.passes(others, row::get))
+              .map(ReferenceEvaluator::time)
+              .min(Comparator.naturalOrder())
+              .orElse(null);
+        });
+  }
+
+  @SuppressWarnings("unchecked")
+  private <T> T once(List<Object> key, Supplier<T> value) {
+    if (!memo.containsKey(key)) {
+      memo.put(key, value.get());
+    }
+    return (T) memo.get(key);
+  }
+
+  /** Returns a cell with totals in place of the dimensions that fail the test. */
+  private static List<Object> only(List<Object> cell, Predicate<Integer> test) {
+    return IntStream.range(0, cell.size())
+        .mapToObj(i -> test.test(i) ? cell.get(i) : Special.TOTAL)
+        .toList();
   }
 
   private static String text(List<Object> cell) {
@@ -85,7 +329,10 @@ final class ReferenceEvaluator {
             value ->
                 value instanceof Special
                     ? (value == Special.OTHER ? "o" : "t") + "null"
-                    : "v" + value)
+                    : "v"
+                        + (value instanceof ZonedDateTime time
+                            ? ReferenceCalendar.text(time)
+                            : value))
         .collect(Collectors.joining("|"));
   }
 
@@ -105,7 +352,7 @@ final class ReferenceEvaluator {
             : Comparator.reverseOrder();
     Comparator<Object> byMeasure =
         Comparator.comparing(
-            value -> aggregate(query.measures().getFirst(), groups.get(value)),
+            value -> ReferenceValues.aggregate(query.measures().getFirst(), groups.get(value)),
             Comparator.nullsLast(direction));
     return groups.keySet().stream()
         .sorted(byMeasure.thenComparing(ReferenceEvaluator::compare))
@@ -114,11 +361,18 @@ final class ReferenceEvaluator {
   }
 
   private Map<List<Object>, List<Map<String, Object>>> cells(int periodsBack) {
+    if (!passes.containsKey(periodsBack)) {
+      passes.put(periodsBack, group(filtered(periodsBack)));
+    }
+    return passes.get(periodsBack);
+  }
+
+  private Map<List<Object>, List<Map<String, Object>>> group(List<Map<String, Object>> rows) {
     Map<List<Object>, List<Map<String, Object>>> cells = new HashMap<>();
     if (dimensions.isEmpty() || query.totals() != null) {
       cells.put(Collections.nCopies(dimensions.size(), Special.TOTAL), new ArrayList<>());
     }
-    for (Map<String, Object> row : filtered(periodsBack)) {
+    for (Map<String, Object> row : rows) {
       List<Object> groups = groups(row);
       boolean cut =
           top.keySet().stream()
@@ -165,92 +419,152 @@ final class ReferenceEvaluator {
                     .matches(Boolean.FALSE.equals(query.totals().subtotals()) ? "0*|1*" : "0*1*"));
   }
 
-  private Double calculate(
-      QueryMeasure measure, List<Object> cell, Map<List<Object>, List<Map<String, Object>>> cells) {
-    Double value = aggregate(measure, cells.get(cell));
+  /**
+   * @param line the cells that differ from this one only along the axis of a running total
+   */
+  private Double calculate(QueryMeasure measure, List<Object> cell, List<List<Object>> line) {
+    List<Map<String, Object>> rows = cells(0).get(cell);
+    Double value =
+        rows == null ? orZero(measure, List.of()) : ReferenceValues.aggregate(measure, rows);
+    int along = Math.max(0, axis);
     return switch (measure.calculation()) {
       case null -> value;
-      case SHARE ->
-          divide(
-              value,
-              aggregate(
-                  measure,
-                  filtered(0).stream().filter(row -> isWithin(measure, row, cell)).toList()));
-      case RUNNING_TOTAL, MOVING_AVERAGE ->
-          aggregate(
+      case SHARE -> ReferenceValues.divide(value, whole(measure, cell));
+      case RUNNING_TOTAL ->
+          orZero(
               measure,
-              cells.keySet().stream()
-                  .filter(other -> precedes(other, cell))
-                  .flatMap(other -> cells.get(other).stream())
+              line.stream()
+                  .filter(other -> compare(other.get(along), cell.get(along)) <= 0)
+                  .flatMap(other -> cells(0).getOrDefault(other, List.of()).stream())
                   .toList());
+      case MOVING_AVERAGE -> movingAverage(measure, cell);
       case PREVIOUS_PERIOD -> previous(measure, cell);
-      case CHANGE -> subtract(value, previous(measure, cell));
+      case CHANGE -> ReferenceValues.subtract(orZero(measure, rows), previous(measure, cell));
       case PERCENT_CHANGE -> {
         Double previous = previous(measure, cell);
-        yield previous == null ? null : divide(subtract(value, previous), Math.abs(previous));
+        yield previous == null
+            ? null
+            : ReferenceValues.divide(
+                ReferenceValues.subtract(orZero(measure, rows), previous), Math.abs(previous));
       }
     };
   }
 
-  private boolean isWithin(QueryMeasure measure, Map<String, Object> row, List<Object> cell) {
-    return IntStream.range(0, cell.size())
-        .filter(
-            i ->
-                measure.within().contains(dimensions.get(i).columnName())
-                    && cell.get(i) != Special.TOTAL)
-        .allMatch(i -> Objects.equals(groups(row).get(i), cell.get(i)));
+  private static Double orZero(QueryMeasure measure, List<Map<String, Object>> rows) {
+    Double value = ReferenceValues.aggregate(measure, rows == null ? List.of() : rows);
+    return value == null && ReferenceValues.isAdditive(measure) ? (Double) 0.0 : value;
   }
 
-  private boolean precedes(List<Object> other, List<Object> cell) {
-    int along = Math.max(0, timeAxis());
-    return IntStream.range(0, cell.size())
-        .allMatch(
-            i ->
-                i == along
-                    ? compare(other.get(i), cell.get(i)) <= 0
-                    : Objects.equals(other.get(i), cell.get(i)));
+  private Double whole(QueryMeasure measure, List<Object> cell) {
+    Predicate<Integer> within =
+        i ->
+            measure.within().contains(dimensions.get(i).columnName())
+                && cell.get(i) != Special.TOTAL;
+    List<Object> key = only(cell, within);
+    return once(
+        List.of(measure, key),
+        () ->
+            ReferenceValues.aggregate(
+                measure,
+                filtered(0).stream()
+                    .filter(row -> only(groups(row), within).equals(key))
+                    .toList()));
   }
-
-  private final Map<Integer, Map<List<Object>, List<Map<String, Object>>>> earlier =
-      new HashMap<>();
 
   private Double previous(QueryMeasure measure, List<Object> cell) {
-    List<Map<String, Object>> rows =
-        earlier.computeIfAbsent(measure.periods(), this::cells).get(cell);
-    return rows == null || !(cell.get(timeAxis()) instanceof LocalDate)
-        ? null
-        : aggregate(measure, rows);
+    if (calendar == null || (axis >= 0 && !(cell.get(axis) instanceof ZonedDateTime))) {
+      return null;
+    }
+    List<Map<String, Object>> rows = cells(measure.periods()).getOrDefault(cell, List.of());
+    ZonedDateTime end =
+        axis < 0 ? at(calendar.until()) : calendar.end((ZonedDateTime) cell.get(axis));
+    boolean begun = begin() != null && calendar.plus(begin(), measure.periods()).isBefore(end);
+    return rows.isEmpty() && !begun ? null : orZero(measure, rows);
   }
 
-  private int timeAxis() {
-    return IntStream.range(0, dimensions.size())
-        .filter(i -> dimensions.get(i).groupsByPeriod())
-        .findFirst()
-        .orElse(-1);
+  private Double movingAverage(QueryMeasure measure, List<Object> cell) {
+    List<QueryFilter> filters =
+        query.fieldFilters().stream()
+            .map(
+                filter ->
+                    isDateBound(filter)
+                        ? QueryFilters.range(TIME, filter.operator(), null, filter.max())
+                        : filter)
+            .toList();
+    List<ZonedDateTime> periods =
+        once(
+            List.of(measure, "periods"),
+            () -> {
+              Stream<ZonedDateTime> reach =
+                  Stream.ofNullable(calendar.from())
+                      .map(day -> calendar.plus(calendar.start(at(day)), 1 - measure.periods()));
+              return Stream.concat(Stream.ofNullable(begin()), reach)
+                  .filter(unused -> limit() != null)
+                  .max(Comparator.naturalOrder())
+                  .map(
+                      first ->
+                          instants(calendar.start(first), filters)
+                              .map(calendar::start)
+                              .distinct()
+                              .toList())
+                  .orElse(List.of());
+            });
+    Predicate<Integer> series =
+        i -> !dimensions.get(i).field().equals(TIME) || !followsAxis(dimensions.get(i));
+    Map<List<Object>, List<Map<String, Object>>> history =
+        once(
+            List.of(measure, "history"),
+            () ->
+                source.stream()
+                    .filter(row -> ReferenceValues.passes(filters, row::get))
+                    .collect(
+                        Collectors.groupingBy(
+                            row ->
+                                Arrays.asList(groups(row).get(axis), only(groups(row), series)))));
+    int last = cell.get(axis) == null ? -1 : periods.indexOf((ZonedDateTime) cell.get(axis));
+    if (last + 1 < measure.periods()) {
+      return null;
+    }
+    OptionalDouble mean =
+        periods.subList(last + 1 - measure.periods(), last + 1).stream()
+            .map(period -> orZero(measure, history.get(List.of(period, only(cell, series)))))
+            .filter(Objects::nonNull)
+            .mapToDouble(Double::doubleValue)
+            .average();
+    return mean.isPresent() ? (Double) mean.getAsDouble() : null;
+  }
+
+  /** The weekdays of a week or month are series, but a day has only one. */
+  private boolean followsAxis(QueryDimension dimension) {
+    return dimension.grain() != Grain.WEEKDAY
+        || calendar.grain() == Grain.DAY
+        || calendar.grain() == Grain.HOUR;
   }
 
   private List<Map<String, Object>> filtered(int periodsBack) {
+    ZonedDateTime limit = periodsBack == 0 ? null : limit();
+    List<QueryFilter> filters = query.fieldFilters();
     return source.stream()
         .map(row -> periodsBack == 0 ? row : moved(row, periodsBack))
         .filter(
             row ->
-                query.fieldFilters().stream()
-                    .allMatch(filter -> matches(filter, row.get(filter.field()))))
+                periodsBack == 0
+                    || (limit != null && time(row) != null && !time(row).isAfter(limit)))
+        .filter(row -> ReferenceValues.passes(filters, row::get))
         .toList();
   }
 
   private Map<String, Object> moved(Map<String, Object> row, int periods) {
     Map<String, Object> moved = new HashMap<>(row);
-    if (row.get("ordered") instanceof LocalDate day) {
-      moved.put(
-          "ordered",
-          switch (dimensions.get(timeAxis()).grain()) {
-            case QUARTER -> day.plusMonths(3L * periods);
-            case MONTH -> day.plusMonths(periods);
-            default -> day.plusWeeks(periods);
-          });
+    if (time(row) != null) {
+      moved.put(OWN_TIME, time(row));
+      moved.put(TIME, calendar.plus(time(row), periods));
     }
     return moved;
+  }
+
+  private static ZonedDateTime time(Map<String, Object> row) {
+    return (ZonedDateTime) row.get(TIME);
   }
 
   private List<Object> groups(Map<String, Object> row) {
@@ -265,18 +579,17 @@ final class ReferenceEvaluator {
   }
 
   private List<Object> buckets(Map<String, Object> row) {
-    return dimensions.stream()
-        .map(dimension -> bucket(dimension, row.get(dimension.field())))
-        .toList();
+    return dimensions.stream().map(dimension -> bucket(dimension, row)).toList();
   }
 
-  private static Object bucket(QueryDimension dimension, Object value) {
-    if (value instanceof LocalDate day) {
-      return switch (dimension.grain()) {
-        case QUARTER -> day.withDayOfMonth(1).with(day.getMonth().firstMonthOfQuarter());
-        case MONTH -> day.withDayOfMonth(1);
-        default -> day.with(DayOfWeek.MONDAY);
-      };
+  private Object bucket(QueryDimension dimension, Map<String, Object> row) {
+    Object value = row.get(dimension.field());
+    if (value instanceof ZonedDateTime time) {
+      ZonedDateTime own =
+          followsAxis(dimension) ? time : (ZonedDateTime) row.getOrDefault(OWN_TIME, time);
+      return dimension.grain() == Grain.WEEKDAY
+          ? own.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.ENGLISH)
+          : once(List.of(time, dimension), () -> calendar.start(time, dimension.grain()));
     }
     return value instanceof Double number
         ? (Object) (Math.floor(number / dimension.binWidth()) * dimension.binWidth())
@@ -289,82 +602,8 @@ final class ReferenceEvaluator {
         Comparator.comparing(value -> value instanceof Special ? 2 : value == null ? 1 : 0);
     return kinds
         .thenComparingDouble(value -> value instanceof Double number ? number : 0)
+        .thenComparingLong(value -> value instanceof ZonedDateTime time ? time.toEpochSecond() : 0)
         .thenComparing(String::valueOf)
         .compare(first, second);
-  }
-
-  private static boolean matches(QueryFilter filter, Object value) {
-    boolean listed =
-        value == null
-            ? Boolean.TRUE.equals(filter.withNull())
-            : filter.values().contains(value.toString());
-    return switch (filter.operator()) {
-      case IN -> listed;
-      case NOT_IN -> !listed;
-      case IS_NULL -> value == null;
-      case IS_NOT_NULL -> value != null;
-      case GREATER_THAN ->
-          value instanceof Double number && number > Double.parseDouble(filter.values().getFirst());
-      case RANGE ->
-          value instanceof Double number
-              && number >= Double.parseDouble(filter.min())
-              && number <= Double.parseDouble(filter.max());
-      case DATE_RANGE ->
-          value instanceof LocalDate day
-              && !day.isBefore(LocalDate.parse(filter.min()))
-              && !day.isAfter(LocalDate.parse(filter.max()));
-      case CONTAINS ->
-          value instanceof String text
-              && text.toLowerCase(Locale.ROOT)
-                  .contains(filter.values().getFirst().toLowerCase(Locale.ROOT));
-      default -> throw new IllegalArgumentException(filter.toString());
-    };
-  }
-
-  private static Double aggregate(QueryMeasure measure, List<Map<String, Object>> rows) {
-    if (measure.measure() != null) {
-      // The model's measure: the sum of net over the number of paid orders.
-      double paid = rows.stream().filter(row -> "paid".equals(row.get("status"))).count();
-      return divide(
-          aggregate(new QueryMeasure(Aggregate.SUM, "net", null, null, null, null, null), rows),
-          paid);
-    }
-    List<Object> values =
-        rows.stream()
-            .map(row -> measure.field() == null ? row : row.get(measure.field()))
-            .filter(Objects::nonNull)
-            .toList();
-    if (measure.aggregate() == Aggregate.COUNT || measure.aggregate() == Aggregate.COUNT_DISTINCT) {
-      return (double)
-          (measure.aggregate() == Aggregate.COUNT ? values.size() : new HashSet<>(values).size());
-    }
-    double[] sorted = values.stream().mapToDouble(value -> (Double) value).sorted().toArray();
-    if (sorted.length == 0) {
-      return null;
-    }
-    return switch (measure.aggregate()) {
-      case SUM -> Arrays.stream(sorted).sum();
-      case AVERAGE -> Arrays.stream(sorted).sum() / sorted.length;
-      case MIN -> quantile(sorted, 0);
-      case P25 -> quantile(sorted, 0.25);
-      case MEDIAN -> quantile(sorted, 0.5);
-      case P75 -> quantile(sorted, 0.75);
-      case P90 -> quantile(sorted, 0.9);
-      default -> quantile(sorted, 1);
-    };
-  }
-
-  private static double quantile(double[] sorted, double fraction) {
-    double position = fraction * (sorted.length - 1);
-    int below = (int) position;
-    return sorted[below] + (position - below) * (sorted[(int) Math.ceil(position)] - sorted[below]);
-  }
-
-  private static Double divide(Double dividend, Double divisor) {
-    return dividend == null || divisor == null || divisor == 0 ? null : dividend / divisor;
-  }
-
-  private static Double subtract(Double first, Double second) {
-    return first == null || second == null ? null : first - second;
   }
 }

@@ -35,7 +35,7 @@ final class ConditionSql {
    */
   static String of(QueryFilter filter, String value, QueryCalendar calendar) {
     requireArguments(filter);
-    String operand = BucketSql.of(value, filter.grain(), filter.binWidth());
+    String operand = BucketSql.of(value, filter.grain(), filter.binWidth(), calendar);
     return switch (filter.operator()) {
       case IN -> membership(filter, operand);
       case NOT_IN -> "(" + membership(filter, operand) + ") IS NOT TRUE";
@@ -45,8 +45,8 @@ final class ConditionSql {
       case DATE_RANGE ->
           bounds(
               filter,
-              min -> operand + timeBound(filter, min, false, calendar),
-              max -> operand + timeBound(filter, max, true, calendar));
+              min -> timeBound(filter, operand, min, false, calendar),
+              max -> timeBound(filter, operand, max, true, calendar));
       case GREATER_THAN -> operand + " > " + bound(filter.values().getFirst());
       case LESS_THAN -> operand + " < " + bound(filter.values().getFirst());
       case CONTAINS -> text("contains", operand, filter);
@@ -126,18 +126,26 @@ final class ConditionSql {
   }
 
   private static String timeBound(
-      QueryFilter filter, String bound, boolean upper, QueryCalendar calendar) {
+      QueryFilter filter, String operand, String bound, boolean upper, QueryCalendar calendar) {
     String text = bound.strip().replace(' ', 'T');
     try {
       if (text.indexOf('T') < 0) {
         LocalDate day = RelativeDay.parse(text, calendar).orElseGet(() -> LocalDate.parse(text));
         // An upper bound includes the whole day, also for a timestamp column.
-        return upper ? " < DATE '" + day.plusDays(1) + "'" : " >= DATE '" + day + "'";
+        LocalDate edge = upper ? day.plusDays(1) : day;
+        // Where the clock is set back to midnight, DuckDB would start the day at the second one.
+        boolean repeated =
+            calendar.now().getZone().getRules().getValidOffsets(edge.atStartOfDay()).size() > 1;
+        return (repeated ? "CAST(" + operand + " AS DATE)" : operand)
+            + (upper ? " < DATE '" : " >= DATE '")
+            + edge
+            + "'";
       }
       var time =
           DateTimeFormatter.ISO_DATE_TIME.parseBest(
               text, OffsetDateTime::from, LocalDateTime::from);
-      return (upper ? " <= " : " >= ")
+      return operand
+          + (upper ? " <= " : " >= ")
           + (time instanceof OffsetDateTime ? "TIMESTAMPTZ " : "TIMESTAMP ")
           + string(DateTimeFormatter.ISO_DATE_TIME.format(time));
     } catch (DateTimeException e) {

@@ -17,7 +17,8 @@ public final class FieldValues {
   /**
    * Returns a query with two columns: the value and its number of rows.
    *
-   * @param context the source, and the filters that apply unless they are on the field itself
+   * @param context the source, and the filters that apply unless they, or an alternative in their
+   *     OR group, are on the field itself
    * @param search case-insensitive substring that the values must contain; empty for all values
    */
   public static StructuredQuery query(
@@ -33,8 +34,12 @@ public final class FieldValues {
                 new QueryMeasure(
                     Aggregate.COUNT, null, null, "option_rows", null, List.of(), null)),
             Stream.concat(
-                    context.fieldFilters().stream()
-                        .filter(filter -> !field.equalsIgnoreCase(filter.field())),
+                    QueryFilters.clauses(context.fieldFilters()).stream()
+                        .filter(
+                            clause ->
+                                clause.stream()
+                                    .noneMatch(filter -> field.equalsIgnoreCase(filter.field())))
+                        .flatMap(List::stream),
                     matching)
                 .toList())
         .withOrder(List.of(new QuerySort("option_rows", null, true)), limit);

@@ -1,5 +1,6 @@
 package dev.weir.content.query;
 
+import dev.weir.crds.query.Aggregate;
 import dev.weir.crds.query.QueryTotals;
 import dev.weir.crds.query.StructuredQuery;
 import dev.weir.crds.query.TopValues;
@@ -89,6 +90,21 @@ final class GroupSql {
    */
   String aggregate(
       List<Integer> dimensions, List<String> measures, int periodsBack, boolean shownOnly) {
+    return pass(
+        dimensions, measures, periodsBack, from(periodsBack, shownOnly) + terms.where(periodsBack));
+  }
+
+  /** Writes a pass over all rows that match other conditions than those of the query. */
+  String aggregateWhere(List<Integer> dimensions, String measure, List<String> conditions) {
+    return pass(
+        dimensions,
+        List.of(measure),
+        0,
+        from(0, false) + QueryTerms.clause("WHERE", "\n  AND ", conditions));
+  }
+
+  private String pass(
+      List<Integer> dimensions, List<String> measures, int periodsBack, String rows) {
     List<String> columns = new ArrayList<>();
     for (int i : dimensions) {
       String key = key(i, periodsBack);
@@ -117,8 +133,7 @@ final class GroupSql {
             ? sets.getFirst()
             : sets.stream().collect(Collectors.joining("), (", "GROUPING SETS ((", "))"));
     return QueryTerms.select(columns)
-        + from(periodsBack, shownOnly)
-        + terms.where(periodsBack)
+        + rows
         + (dimensions.isEmpty() ? "" : "\nGROUP BY " + groupBy);
   }
 
@@ -141,24 +156,27 @@ final class GroupSql {
   }
 
   /**
-   * Writes a pass that counts, for each group, the values that no group before it has. A group
-   * without such values has no row.
+   * Writes a pass that counts or sums, for each group, the distinct values or joined rows that no
+   * group before it has. A group without any has no row.
    *
    * @param positions as for {@link #accumulate}
    */
-  String countFirstOccurrences(String positions, List<Integer> partition, AggregateCall call) {
+  String aggregateFirstOccurrences(String positions, List<Integer> partition, AggregateCall call) {
     List<String> own = keys("_own", partition);
     String first =
-        "min(_own._position) FILTER (WHERE %s IS NOT NULL%s) AS _position"
-            .formatted(call.value(), call.filter() == null ? "" : " AND " + call.filter());
+        "%s AS _value, min(_own._position) FILTER (WHERE %s) AS _position"
+            .formatted(call.value(), call.contributes());
+    String total = call.aggregate() == Aggregate.SUM ? "sum(_value) AS _m" : "count(*) AS _m";
     List<String> keys = keys("_first", all);
-    return QueryTerms.select(Stream.concat(keys.stream(), Stream.of("count(*) AS _m")).toList())
+    return QueryTerms.select(Stream.concat(keys.stream(), Stream.of(total)).toList())
         + "FROM (\n"
         + QueryTerms.select(Stream.concat(own.stream(), Stream.of(first)).toList())
         + fromWithPositions(positions)
         + terms.where(0)
         + QueryTerms.clause(
-            "GROUP BY", ", ", Stream.concat(own.stream(), Stream.of(call.value())).toList())
+            "GROUP BY",
+            ", ",
+            Stream.of(own, call.rowKey(), List.of(call.value())).flatMap(List::stream).toList())
         + "\n) AS _values\nJOIN "
         + positions
         + " AS _first ON "
@@ -178,7 +196,7 @@ final class GroupSql {
             .collect(Collectors.joining(" AND ", "\nJOIN " + positions + " AS _own ON ", ""));
   }
 
-  private static List<String> keys(String table, List<Integer> dimensions) {
+  static List<String> keys(String table, List<Integer> dimensions) {
     return dimensions.stream()
         .flatMap(i -> Stream.of(table + "._d" + i, table + "._g" + i))
         .toList();

@@ -1,16 +1,14 @@
 package dev.weir.content.query;
 
-import dev.weir.crds.model.MeasureRatio;
 import dev.weir.crds.model.ModelMeasure;
 import dev.weir.crds.query.Aggregate;
 import dev.weir.crds.query.QueryFilter;
 import dev.weir.crds.query.QueryMeasure;
-import dev.weir.sql.SqlText;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes measures as expressions over aggregates. Use one instance per statement. */
@@ -34,7 +32,7 @@ final class MeasureSql {
   String of(QueryMeasure measure) {
     Aggregate aggregate = measure.aggregate();
     return aggregate != null
-        ? aggregates.apply(new AggregateCall(aggregate, argument(aggregate, measure.field()), null))
+        ? call(aggregate, measure.field(), null)
         : modelMeasure(Objects.requireNonNull(measure.measure()), source.measures().size());
   }
 
@@ -56,23 +54,16 @@ final class MeasureSql {
 
   private String define(ModelMeasure measure, int index) {
     if (measure.aggregate() != null) {
-      String value = argument(measure.aggregate(), measure.field());
-      String filter =
-          measure.filters().stream().map(this::rowCondition).collect(Collectors.joining(" AND "));
-      return aggregates.apply(
-          new AggregateCall(measure.aggregate(), value, filter.isEmpty() ? null : filter));
+      List<String> conditions = QueryFilters.conditions(measure.filters(), this::rowCondition);
+      return call(
+          measure.aggregate(),
+          measure.field(),
+          conditions.isEmpty() ? null : String.join(" AND ", conditions));
     }
-    MeasureRatio ratio = measure.ratio();
-    String expression =
-        ratio == null
-            ? Objects.requireNonNull(measure.expression())
-            : "%s / nullif(%s, 0)"
-                .formatted(SqlText.name(ratio.numerator()), SqlText.name(ratio.denominator()));
     SqlExpression.Resolver earlier =
         (name, member) ->
-            new SqlExpression(
-                modelMeasure(member == null ? name : name + "." + member, index), true, false);
-    return SqlExpression.parse(expression, earlier).sql();
+            SqlExpression.ofBase(modelMeasure(member == null ? name : name + "." + member, index));
+    return SqlExpression.parse(fields.traits().expressionWithZeros(index), earlier).sql();
   }
 
   private String rowCondition(QueryFilter filter) {
@@ -84,21 +75,23 @@ final class MeasureSql {
     return fields.condition(filter, fields.field(filter.field()).sql());
   }
 
-  private String argument(Aggregate aggregate, @Nullable String field) {
+  private String call(Aggregate aggregate, @Nullable String field, @Nullable String filter) {
     if (field == null) {
       if (aggregate != Aggregate.COUNT) {
         throw QueryErrors.invalid(
             "An aggregate has no field.", "Add 'field'. Only Count works without it.");
       }
-      return "*";
+      return aggregates.apply(new AggregateCall(aggregate, "*", filter, List.of()));
     }
     SqlExpression value = fields.field(field);
-    if (value.fansOut() && !aggregate.ignoresDuplicates()) {
+    boolean repeated = value.fansOut() && !aggregate.ignoresDuplicates();
+    List<String> rowKey = repeated ? fields.findRowKey(value) : List.of();
+    if (repeated && rowKey.isEmpty()) {
       throw QueryErrors.invalid(
-          "The join would multiply this measure: '%s' comes from a joined table, so each of its values would count once for every matching row of %s."
+          "The join would multiply this measure: '%s' takes its values from joined tables, but no single joined row decides them, so each would count once for every matching row of %s."
               .formatted(field, source.table().name()),
-          "Use CountDistinct, Min or Max, or measure the field in a model whose base table contains it.");
+          "Define one measure for each joined table, with 'filters' for any condition, and combine them in an expression.");
     }
-    return value.sql();
+    return aggregates.apply(new AggregateCall(aggregate, value.sql(), filter, rowKey));
   }
 }

@@ -6,6 +6,7 @@ import dev.weir.sql.SqlText;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -71,8 +72,21 @@ public final class ModelStatements {
             Stream.of("SELECT count(*) FROM " + source.table().sql()),
             source.joins().stream().map(join -> join(source, join)),
             source.columns().stream().map(column -> field(source, column.name())),
-            source.measures().stream().map(measure -> measure(source, measure.name())))
+            source.measures().stream().map(measure -> measure(source, measure.name())),
+            declaredFields(source).stream())
         .flatMap(Function.identity())
         .toList();
+  }
+
+  private static Optional<String> declaredFields(QuerySource source) {
+    SourceSql fields = new SourceSql(source, QueryCalendar.iso(LocalDate.EPOCH));
+    List<String> columns =
+        source.fields().stream()
+            .filter(field -> source.indexOfColumn(field.name()) < 0)
+            .map(field -> fields.field(field.name()).sql())
+            .toList();
+    return columns.isEmpty()
+        ? Optional.empty()
+        : Optional.of(fields.with(Map.of()) + QueryTerms.select(columns) + fields.from());
   }
 }

@@ -1,10 +1,7 @@
 package dev.weir.content.query;
 
-import dev.weir.crds.chart.FormatKind;
-import dev.weir.crds.chart.ValueFormat;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.model.CalculatedColumn;
-import dev.weir.crds.query.Aggregate;
-import dev.weir.crds.query.Calculation;
 import dev.weir.crds.query.QueryFilter;
 import dev.weir.crds.query.QueryMeasure;
 import dev.weir.crds.query.QuerySort;
@@ -12,7 +9,6 @@ import dev.weir.crds.query.StructuredQuery;
 import dev.weir.sql.SqlText;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -22,7 +18,12 @@ import java.util.stream.Stream;
  * resolves names and applies the caller's privileges. Pure functions.
  */
 public final class QueryCompiler {
-  private static final ValueFormat PERCENT = new ValueFormat(FormatKind.PERCENT, null, null, false);
+  /** The cause with which a statement fails if it would generate too many periods and series. */
+  public static final String GRID_TOO_LARGE =
+      "The calculation needs more than 100,000 combinations of periods and series";
+
+  public static final String GRID_HINT =
+      "Use a coarser time grain, a shorter date range or fewer series.";
 
   private QueryCompiler() {}
 
@@ -40,7 +41,7 @@ public final class QueryCompiler {
   /** Like {@link #compile}, for a result in another form. */
   public static CompiledQuery compile(
       StructuredQuery query, QuerySource source, QueryCalendar calendar, ResultOptions options) {
-    return compile(query, source, new SourceSql(source, calendar), options.labels());
+    return compile(query, source, new SourceSql(source, calendar), options);
   }
 
   /**
@@ -50,31 +51,31 @@ public final class QueryCompiler {
    */
   public static boolean readsBeyondFilters(StructuredQuery query) {
     return !query.listsRows()
-        && (QueryRules.findTimeAxis(query).isPresent()
-            || query.measures().stream()
-                .anyMatch(one -> one.calculation() != null && one.calculation().looksBack()));
+        && (QueryRules.findTimeAxis(query).isPresent() || QueryRules.looksBack(query));
   }
 
   /** Like {@link #compile}, but writes "Other" and "Total" into the cells of those rows. */
   public static CompiledQuery compileForFile(
       StructuredQuery query, QuerySource source, QueryCalendar calendar) {
-    return compile(query, source, new SourceSql(source, calendar), true);
+    return compile(query, source, calendar, ResultOptions.FILE);
   }
 
   private static CompiledQuery compile(
-      StructuredQuery query, QuerySource source, SourceSql fields, boolean labels) {
+      StructuredQuery query, QuerySource source, SourceSql fields, ResultOptions options) {
     QueryRules.check(query);
     QueryTerms terms = new QueryTerms(query, fields);
+    boolean drawsPeriods =
+        terms.axis() != null && (options.markIncomplete() || options.fillPeriods());
     String sql =
-        needsSeveralPasses(query)
-            ? new ResultSql(query, terms, fields, labels).write()
+        drawsPeriods || needsSeveralPasses(query)
+            ? new ResultSql(query, terms, fields, options).write()
             : singlePass(query, source, terms, fields);
     return new CompiledQuery(
         sql + (query.limit() == null ? "" : "\nLIMIT " + query.limit()),
-        formats(query, source),
-        Map.of(),
-        List.of(),
-        additive(query, source),
+        QueryPresentation.formats(query, source, fields.traits()),
+        QueryPresentation.titles(query, source),
+        QueryNotices.list(query, terms, fields),
+        QueryPresentation.additive(query, source),
         fields.usedJoins());
   }
 
@@ -87,12 +88,12 @@ public final class QueryCompiler {
   public static QuerySource usedSource(
       StructuredQuery query, QuerySource source, QueryCalendar calendar) {
     SourceSql fields = new SourceSql(source, calendar);
-    CompiledQuery unused = compile(query, source, fields, false);
+    CompiledQuery unused = compile(query, source, fields, ResultOptions.PLAIN);
     return fields.usedSource();
   }
 
   /**
-   * Returns whether an aggregate over the field would be multiplied by a join.
+   * Returns whether a field takes its values from joined tables.
    *
    * @throws WeirException BAD_REQUEST if the field is an invalid calculated column
    */
@@ -100,24 +101,21 @@ public final class QueryCompiler {
     return new SourceSql(source, QueryCalendar.iso(LocalDate.EPOCH)).field(field).fansOut();
   }
 
-  /** Lists caveats about a valid model's measures and calculated columns, one sentence each. */
+  /** Lists caveats about a model's calculated columns. An invalid column has none. */
   public static List<String> listWarnings(QuerySource source) {
-    return List.of();
-  }
-
-  private static List<String> additive(StructuredQuery query, QuerySource source) {
-    return query.measures().stream()
-        .filter(
-            measure -> {
-              Aggregate aggregate =
-                  measure.measure() == null
-                      ? measure.aggregate()
-                      : source.measures().get(source.indexOfMeasure(measure.measure())).aggregate();
-              return measure.calculation() == null
-                  && (aggregate == Aggregate.SUM || aggregate == Aggregate.COUNT);
-            })
-        .map(QueryMeasure::columnName)
-        .toList();
+    SourceSql fields = new SourceSql(source, QueryCalendar.iso(LocalDate.EPOCH));
+    List<String> warnings = new ArrayList<>();
+    for (CalculatedColumn column : source.columns()) {
+      try {
+        if (fields.field(column.name()).addsJoined()) {
+          warnings.add(QueryNotices.addsJoined(column.name()));
+        }
+      } catch (WeirException invalid) {
+        // The failure leaves the joins half resolved.
+        fields = new SourceSql(source, QueryCalendar.iso(LocalDate.EPOCH));
+      }
+    }
+    return warnings;
   }
 
   private static boolean needsSeveralPasses(StructuredQuery query) {
@@ -186,24 +184,6 @@ public final class QueryCompiler {
       return terms.measure(measure);
     }
     int dimension = QueryRules.dimension(query, name);
-    return BucketSql.sortKey(
-        terms.dimensions(0).get(dimension), query.dimensions().get(dimension).grain());
-  }
-
-  private static Map<String, ValueFormat> formats(StructuredQuery query, QuerySource source) {
-    Map<String, ValueFormat> formats = new LinkedHashMap<>();
-    for (QueryMeasure measure : query.measures()) {
-      ValueFormat format =
-          measure.measure() == null
-              ? null
-              : source.measures().get(source.indexOfMeasure(measure.measure())).format();
-      if (measure.calculation() == Calculation.SHARE
-          || measure.calculation() == Calculation.PERCENT_CHANGE) {
-        formats.put(measure.columnName(), PERCENT);
-      } else if (format != null) {
-        formats.put(measure.columnName(), format);
-      }
-    }
-    return formats;
+    return terms.sortValue(dimension, terms.dimensions(0).get(dimension));
   }
 }

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Creates filters on fields. */
@@ -87,5 +89,16 @@ public final class QueryFilters {
       clauses.computeIfAbsent(key, unused -> new ArrayList<>()).add(filter);
     }
     return List.copyOf(clauses.values());
+  }
+
+  /** Returns the SQL of each clause, safe to combine with AND. */
+  static List<String> conditions(List<QueryFilter> filters, Function<QueryFilter, String> sql) {
+    return clauses(filters).stream()
+        .map(
+            clause ->
+                clause.size() == 1
+                    ? sql.apply(clause.getFirst())
+                    : clause.stream().map(sql).collect(Collectors.joining(" OR ", "(", ")")))
+        .toList();
   }
 }

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -41,6 +42,38 @@ final class QueryRules {
           "A filter on a measure requires a dimension.",
           "Add a dimension, or remove the filter.");
     }
+    for (List<QueryFilter> clause : QueryFilters.clauses(query.filters())) {
+      require(
+          clause.stream().map(filter -> filter.field() == null).distinct().count() == 1,
+          "The filter group '"
+              + clause.getFirst().group()
+              + "' has filters on both fields and measures.",
+          "Use one group for the filters on fields, and another for those on measures.");
+    }
+  }
+
+  /** Returns whether a measure of the query has a calculation. */
+  static boolean has(StructuredQuery query, Calculation calculation) {
+    return query.measures().stream().anyMatch(measure -> measure.calculation() == calculation);
+  }
+
+  /** Returns whether a measure reads rows that precede the query's date filter. */
+  static boolean looksBack(StructuredQuery query) {
+    return query.measures().stream()
+        .anyMatch(measure -> measure.calculation() != null && measure.calculation().looksBack());
+  }
+
+  /** Lists the distinct numbers of periods by which the query's comparisons go back. */
+  static List<Integer> listComparedPeriods(StructuredQuery query) {
+    return query.measures().stream()
+        .filter(measure -> measure.calculation() != null && measure.calculation().comparesPeriods())
+        .map(QueryRules::periodsBack)
+        .distinct()
+        .toList();
+  }
+
+  static int periodsBack(QueryMeasure comparison) {
+    return Objects.requireNonNullElse(comparison.periods(), 1);
   }
 
   /** Returns the position of the dimension with the shortest calendar period, if there is one. */
@@ -132,8 +165,7 @@ final class QueryRules {
   private static void checkMeasure(StructuredQuery query, QueryMeasure measure) {
     String subject = "The measure '" + measure.columnName() + "' ";
     Calculation calculation = measure.calculation();
-    require(calculation != Calculation.MOVING_AVERAGE, subject + "is not supported.", null);
-    boolean compares = calculation != null && calculation.comparesPeriods();
+    boolean looksBack = calculation != null && calculation.looksBack();
     require(
         measure.measure() == null
             ? measure.aggregate() != null
@@ -145,17 +177,20 @@ final class QueryRules {
         subject + "has 'within' but is not a share.",
         "Remove 'within'.");
     require(
-        measure.periods() == null || compares,
-        subject + "has 'periods' but is not a comparison.",
+        measure.periods() == null || looksBack,
+        subject + "has 'periods' but is neither a comparison nor a moving average.",
         "Remove 'periods'.");
-    if (compares) {
+    Optional<QueryDimension> axis = findTimeAxis(query).map(query.dimensions()::get);
+    require(
+        !looksBack || axis.map(QueryDimension::top).isEmpty(),
+        subject + "reads earlier periods, so its dimension by period cannot have 'top'.",
+        "Remove 'top', or filter the dates instead.");
+    if (calculation == Calculation.MOVING_AVERAGE) {
       require(
-          findTimeAxis(query)
-              .filter(axis -> query.dimensions().get(axis).top() == null)
-              .isPresent(),
+          axis.isPresent() && query.totals() == null,
           subject
-              + "compares periods, which requires a dimension by year, quarter, month, week, day or hour, without 'top'.",
-          "Add such a dimension, or remove the comparison.");
+              + "is a moving average, which requires a dimension by year, quarter, month, week, day or hour, and no totals.",
+          "Add such a dimension, or remove 'totals'.");
     }
     if (calculation == Calculation.RUNNING_TOTAL) {
       require(

@@ -1,8 +1,6 @@
 package dev.weir.content.query;
 
-import java.time.DayOfWeek;
 import java.time.LocalDate;
-import java.time.temporal.IsoFields;
 import java.time.temporal.TemporalAdjusters;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -25,12 +23,14 @@ public final class RelativeDay {
     if (!parts.matches()) {
       return Optional.empty();
     }
+    int monthOfYear =
+        Math.floorMod(today.getMonthValue() - calendar.fiscalYearStart().getValue(), 12);
     LocalDate from =
         switch (parts.group(1)) {
-          case "week" -> today.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY));
+          case "week" -> today.with(TemporalAdjusters.previousOrSame(calendar.weekStart()));
           case "month" -> today.withDayOfMonth(1);
-          case "quarter" -> today.with(IsoFields.DAY_OF_QUARTER, 1);
-          case "year" -> today.withDayOfYear(1);
+          case "quarter" -> today.withDayOfMonth(1).minusMonths(monthOfYear % 3);
+          case "year" -> today.withDayOfMonth(1).minusMonths(monthOfYear);
           default -> today;
         };
     if (parts.group(2) == null) {

@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -26,39 +25,93 @@ final class ResultSql {
   private final StructuredQuery query;
   private final QueryTerms terms;
   private final SourceSql fields;
+  private final ResultOptions options;
   private final GroupSql groups;
-  private final boolean labels;
-  private final Map<String, String> tables;
+  private final GridSql grid;
+  private final @Nullable TimeAxis axis;
+  private final Map<String, String> tables = new LinkedHashMap<>();
   private final StringBuilder from = new StringBuilder("FROM " + GROUPS);
 
-  /** The columns {@code _mN} of the groups: the query's measures, then other aggregates. */
+  /** The pass of the groups that have rows. Unless the grid adds cells, it is the result's. */
+  private final String rows;
+
+  /** The columns {@code _mN} of {@link #rows}: the query's measures, then other aggregates. */
   private final List<String> aggregates = new ArrayList<>();
 
   /** The column that holds the measure of each joined pass, by the pass's SQL. */
   private final Map<String, String> passes = new HashMap<>();
 
-  /**
-   * @param labels whether the cells of "Other" and of totals contain a label instead of NULL
-   */
-  ResultSql(StructuredQuery query, QueryTerms terms, SourceSql fields, boolean labels) {
+  ResultSql(StructuredQuery query, QueryTerms terms, SourceSql fields, ResultOptions options) {
     this.query = query;
     this.terms = terms;
     this.fields = fields;
-    this.labels = labels;
+    this.options = options;
     this.groups = new GroupSql(query, terms, fields);
-    this.tables = groups.prerequisites();
+    this.grid = new GridSql(query, terms, fields, options);
+    this.axis = terms.axis();
+    this.rows = grid.addsCells() ? GridSql.ROWS : GROUPS;
   }
 
   String write() {
+    ExtentSql extent = axis == null ? null : new ExtentSql(query, terms, fields, axis);
+    boolean hasExtent =
+        extent != null
+            && (options.markIncomplete() || QueryRules.looksBack(query) || grid.needsExtent());
+    if (hasExtent) {
+      tables.putAll(extent.tables());
+    }
+    tables.putAll(groups.prerequisites());
     IntStream.range(0, query.measures().size()).mapToObj(terms::measure).forEach(aggregates::add);
     // The groups precede the passes that read them, but a running total can add columns to them.
-    tables.put(GROUPS, "");
+    tables.put(rows, "");
+    addCells(hasExtent);
     List<String> measures = IntStream.range(0, aggregates.size()).mapToObj(this::measure).toList();
     List<String> items =
         IntStream.range(0, aggregates.size())
             .mapToObj(i -> aggregates.get(i) + " AS _m" + i)
             .toList();
-    tables.put(GROUPS, groups.aggregate(groups.all(), items, 0, true));
+    tables.put(rows, groups.aggregate(groups.all(), items, 0, true));
+    List<String> columns = columns(measures);
+    if (extent != null && options.markIncomplete()) {
+      columns.add(extent.incomplete(value(axis.dimension())) + " AS " + CompiledQuery.INCOMPLETE);
+    }
+    List<String> order = order(measures);
+    return fields.with(tables)
+        + QueryTerms.select(columns)
+        + from
+        + QueryTerms.clause("ORDER BY", ", ", order);
+  }
+
+  /** Adds the passes of the compared periods, and the cells that they and the grid contribute. */
+  private void addCells(boolean hasExtent) {
+    if (grid.hasPeriods() && (grid.addsCells() || QueryRules.looksBack(query))) {
+      tables.put("_span", grid.span(rows, hasExtent));
+    }
+    List<String> earlier = new ArrayList<>();
+    for (int periods : axis == null ? List.<Integer>of() : QueryRules.listComparedPeriods(query)) {
+      List<String> items =
+          IntStream.range(0, query.measures().size())
+              .filter(
+                  i -> {
+                    QueryMeasure measure = query.measures().get(i);
+                    return measure.calculation() != null
+                        && measure.calculation().comparesPeriods()
+                        && QueryRules.periodsBack(measure) == periods;
+                  })
+              .mapToObj(i -> terms.measure(i) + " AS _m" + i)
+              .collect(Collectors.toCollection(ArrayList::new));
+      items.add("count(*) AS _count");
+      earlier.add(earlierPass(periods));
+      tables.put(earlier.getLast(), groups.aggregate(groups.all(), items, periods, true));
+      joinTable(earlier.getLast(), groups.all());
+    }
+    if (grid.addsCells()) {
+      tables.put(GROUPS, grid.cells(earlier, tables));
+      joinTable(rows, groups.all());
+    }
+  }
+
+  private List<String> columns(List<String> measures) {
     List<String> columns = new ArrayList<>();
     for (int i : groups.all()) {
       columns.add(cell(i) + " AS " + SqlText.name(query.dimensions().get(i).columnName()));
@@ -72,11 +125,7 @@ final class ResultSql {
               + " AS "
               + CompiledQuery.GROUPING);
     }
-    List<String> order = order(measures);
-    return fields.with(tables)
-        + QueryTerms.select(columns)
-        + from
-        + QueryTerms.clause("ORDER BY", ", ", order);
+    return columns;
   }
 
   private boolean isMarked(int dimension) {
@@ -84,7 +133,7 @@ final class ResultSql {
   }
 
   private String cell(int dimension) {
-    return labels && isMarked(dimension)
+    return options.labels() && isMarked(dimension)
         ? "CASE %s WHEN 'o' THEN 'Other' WHEN 't' THEN 'Total' ELSE CAST(%s AS VARCHAR) END"
             .formatted(marker(dimension), value(dimension))
         : value(dimension);
@@ -92,7 +141,12 @@ final class ResultSql {
 
   private String measure(int index) {
     QueryMeasure measure = query.measures().get(index);
-    String value = GROUPS + "._m" + index;
+    String stored = rows + "._m" + index;
+    // A group whose values are all NULL keeps its NULL, as in a result without a grid.
+    String value =
+        grid.addsCells() && fields.isAdditive(measure)
+            ? "CASE WHEN %s._g0 IS NULL THEN 0 ELSE %s END".formatted(rows, stored)
+            : stored;
     return switch (measure.calculation()) {
       case null -> value;
       case SHARE -> {
@@ -106,26 +160,51 @@ final class ResultSql {
             + join(groups.aggregate(within, item(terms.measure(index)), 0, false), within)
             + ", 0)";
       }
-      case RUNNING_TOTAL, MOVING_AVERAGE -> runningTotal(index);
+      case RUNNING_TOTAL -> runningTotal(index);
+      case MOVING_AVERAGE -> {
+        MovingAverageSql average = new MovingAverageSql(query, terms, fields, groups, axis);
+        yield join(average.write(index, GROUPS, countsEmptyAsZero(index)), average.dimensions());
+      }
       case PREVIOUS_PERIOD -> previous(index);
-      case CHANGE -> value + " - " + previous(index);
+      case CHANGE -> orZero(index, stored) + " - " + previous(index);
       case PERCENT_CHANGE ->
-          "(%1$s - %2$s) / nullif(abs(%2$s), 0)".formatted(value, previous(index));
+          "(%1$s - %2$s) / nullif(abs(%2$s), 0)".formatted(orZero(index, stored), previous(index));
     };
   }
 
+  private String orZero(int measure, String value) {
+    return fields.isAdditive(query.measures().get(measure)) ? "coalesce(" + value + ", 0)" : value;
+  }
+
+  /** With a dimension such as a year column, an earlier period may only seem to be empty. */
+  private boolean countsEmptyAsZero(int measure) {
+    return fields.isAdditive(query.measures().get(measure))
+        && CalendarFields.listDimensions(query, axis, fields).isEmpty();
+  }
+
+  /**
+   * Returns the value in the earlier period. It is NULL before the data begins, for rows without a
+   * date, and for totals over all periods.
+   */
   private String previous(int index) {
-    int periods = Objects.requireNonNullElse(query.measures().get(index).periods(), 1);
-    String earlier =
-        join(
-            groups.aggregate(groups.all(), item(terms.measure(index)), periods, true),
-            groups.all());
-    // Rows without a date, and totals over all periods, have no previous period.
-    return "CASE WHEN "
-        + value(QueryRules.findTimeAxis(query).orElseThrow())
-        + " IS NOT NULL THEN "
-        + earlier
-        + " END";
+    if (axis == null) {
+      return "CASE WHEN false THEN " + rows + "._m" + index + " END";
+    }
+    int periods = QueryRules.periodsBack(query.measures().get(index));
+    String pass = earlierPass(periods);
+    String period = axis.isRange() ? TimeRange.sql(axis.range().end()) : value(axis.dimension());
+    String start = axis.shift(ExtentSql.START, periods);
+    String begun = axis.isRange() ? start + " < " + period : axis.bucket(start) + " <= " + period;
+    return "CASE WHEN %s IS NULL THEN NULL WHEN %s._count > 0%s THEN %s END"
+        .formatted(
+            period,
+            pass,
+            countsEmptyAsZero(index) ? " OR " + begun : "",
+            orZero(index, pass + "._m" + index));
+  }
+
+  private static String earlierPass(int periods) {
+    return "_earlier" + periods;
   }
 
   private String runningTotal(int index) {
@@ -141,7 +220,9 @@ final class ResultSql {
             + markerOrder(along)
             + ", "
             + QueryTerms.sortKey(naturalKey(along), false);
-    return fields.measure(query.measures().get(index), call -> running(call, partition, window));
+    return orZero(
+        index,
+        fields.measure(query.measures().get(index), call -> running(call, partition, window)));
   }
 
   /**
@@ -151,7 +232,18 @@ final class ResultSql {
   private String running(AggregateCall call, List<Integer> partition, String window) {
     String over = ") OVER (" + window + ")";
     return switch (call.aggregate()) {
-      case COUNT, SUM -> "sum(" + perGroup(call) + over;
+      case COUNT, COUNT_DISTINCT, SUM -> {
+        boolean recurs = call.aggregate() == Aggregate.COUNT_DISTINCT || !call.rowKey().isEmpty();
+        String added =
+            recurs
+                ? join(
+                    groups.aggregateFirstOccurrences(positions(window), partition, call),
+                    groups.all())
+                : perGroup(call);
+        yield "sum("
+            + (call.aggregate() == Aggregate.SUM ? added : "coalesce(" + added + ", 0)")
+            + over;
+      }
       case MIN -> "min(" + perGroup(call) + over;
       case MAX -> "max(" + perGroup(call) + over;
       case AVERAGE ->
@@ -159,10 +251,6 @@ final class ResultSql {
               .formatted(
                   running(call.with(Aggregate.SUM), partition, window),
                   running(call.with(Aggregate.COUNT), partition, window));
-      case COUNT_DISTINCT -> {
-        String firsts = groups.countFirstOccurrences(positions(window), partition, call);
-        yield "sum(coalesce(" + join(firsts, groups.all()) + ", 0)" + over;
-      }
       case MEDIAN, P25, P75, P90 ->
           join(
               groups.accumulate(positions(window), partition, item(call.sql()).getFirst()),
@@ -175,7 +263,7 @@ final class ResultSql {
     if (!aggregates.contains(call.sql())) {
       aggregates.add(call.sql());
     }
-    return GROUPS + "._m" + aggregates.indexOf(call.sql());
+    return rows + "._m" + aggregates.indexOf(call.sql());
   }
 
   private String positions(String window) {
@@ -195,12 +283,16 @@ final class ResultSql {
         unused -> {
           String name = "_pass" + tables.size();
           tables.put(name, pass);
-          from.append("\nLEFT JOIN ")
-              .append(name)
-              .append(" ON ")
-              .append(GroupSql.sameGroup(GROUPS, name, dimensions));
+          joinTable(name, dimensions);
           return name + "._m";
         });
+  }
+
+  private void joinTable(String name, List<Integer> dimensions) {
+    from.append("\nLEFT JOIN ")
+        .append(name)
+        .append(" ON ")
+        .append(GroupSql.sameGroup(GROUPS, name, dimensions));
   }
 
   private List<String> order(List<String> measures) {
@@ -255,7 +347,7 @@ final class ResultSql {
   }
 
   private String naturalKey(int dimension) {
-    return BucketSql.sortKey(value(dimension), query.dimensions().get(dimension).grain());
+    return terms.sortValue(dimension, value(dimension));
   }
 
   private static String markerOrder(int dimension) {

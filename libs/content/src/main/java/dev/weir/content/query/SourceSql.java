@@ -31,8 +31,13 @@ final class SourceSql {
   private final TreeMap<Integer, Map<String, String>> joined = new TreeMap<>();
 
   private final Map<Integer, String> joinConditions = new HashMap<>();
+
+  /** The tables that the keys of each used join read. */
+  private final Map<Integer, Set<Integer>> keyTables = new HashMap<>();
+
   private final Map<List<Integer>, SqlExpression> calculated = new HashMap<>();
   private final Set<Integer> usedMeasures = new TreeSet<>();
+  private final MeasureTraits traits;
   private final MeasureSql measures;
 
   /** The number of joins that may be used. A join's keys may use only the joins before it. */
@@ -41,6 +46,7 @@ final class SourceSql {
   SourceSql(QuerySource source, QueryCalendar calendar) {
     this.source = source;
     this.calendar = calendar;
+    this.traits = new MeasureTraits(source);
     this.measures = new MeasureSql(source, this, AggregateCall::sql);
     this.joinsVisible = source.joins().size();
   }
@@ -53,7 +59,39 @@ final class SourceSql {
     int join = source.indexOfJoinedField(name);
     return join >= 0
         ? joinedColumn(join, name.substring(name.indexOf('.') + 1))
-        : new SqlExpression(baseAlias() + "." + SqlText.name(name), true, false);
+        : SqlExpression.ofBase(baseAlias() + "." + SqlText.name(name));
+  }
+
+  QueryCalendar calendar() {
+    return calendar;
+  }
+
+  MeasureTraits traits() {
+    return traits;
+  }
+
+  /** Returns whether a measure is 0 for a group without rows. */
+  boolean isAdditive(QueryMeasure measure) {
+    return traits.isAdditive(measure);
+  }
+
+  /**
+   * Returns the key columns of the joined table whose row decides a value, also through further
+   * joins; empty if there is no such table.
+   */
+  List<String> findRowKey(SqlExpression value) {
+    int first = value.tables().stream().min(Integer::compare).orElse(SqlExpression.BASE);
+    Set<Integer> decided = new TreeSet<>(Set.of(first));
+    for (int join : joined.tailMap(first, false).keySet()) {
+      if (decided.containsAll(keyTables.get(join))) {
+        decided.add(join);
+      }
+    }
+    return first == SqlExpression.BASE || !decided.containsAll(value.tables())
+        ? List.of()
+        : source.joins().get(first).keys().stream()
+            .map(key -> useColumn(first, key.column()))
+            .toList();
   }
 
   String baseAlias() {
@@ -100,7 +138,7 @@ final class SourceSql {
     if (!joined.containsKey(index)) {
       addJoin(index, join);
     }
-    return new SqlExpression(useColumn(index, column), false, true);
+    return SqlExpression.ofJoin(useColumn(index, column), index);
   }
 
   private void addJoin(int index, ModelJoin join) {
@@ -108,9 +146,13 @@ final class SourceSql {
     int visible = joinsVisible;
     joinsVisible = index;
     List<String> keys = new ArrayList<>();
+    Set<Integer> tables = new TreeSet<>();
     for (JoinKey key : join.keys()) {
-      keys.add(field(key.field()).sql() + " = " + useColumn(index, key.column()));
+      SqlExpression many = field(key.field());
+      keys.add(many.sql() + " = " + useColumn(index, key.column()));
+      tables.addAll(many.tables());
     }
+    keyTables.put(index, tables);
     joinsVisible = visible;
     joinConditions.put(index, String.join(" AND ", keys));
   }
@@ -142,6 +184,13 @@ final class SourceSql {
                     .append(" ON ")
                     .append(joinConditions.get(index)));
     return from.toString();
+  }
+
+  /** Like {@link #from}, with only the joins that one of the used fields needs. */
+  String fromFor(String field) {
+    SourceSql alone = new SourceSql(source, calendar);
+    alone.field(field);
+    return alone.from();
   }
 
   /** Returns the WITH clause of the used joins and of further tables; empty if there are none. */
@@ -179,8 +228,17 @@ final class SourceSql {
             .map(source.columns()::get)
             .toList(),
         usedMeasures.stream().map(source.measures()::get).toList(),
-        source.fields(),
+        source.fields().stream().filter(field -> isUsable(field.name())).toList(),
         source.joinTables());
+  }
+
+  /** Returns whether a field belongs to the base table or to a used join, or was calculated. */
+  private boolean isUsable(String field) {
+    int column = source.indexOfColumn(field);
+    int join = source.indexOfJoinedField(field);
+    return column >= 0
+        ? calculated.keySet().stream().anyMatch(key -> key.getFirst() == column)
+        : join < 0 || joined.containsKey(join);
   }
 
   private String joinName(int index) {

@@ -7,7 +7,12 @@ import dev.weir.sql.Token;
 import dev.weir.sql.TokenSpan;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +22,15 @@ import org.jspecify.annotations.Nullable;
  * @param sql the expression, safe to use as an operand
  * @param readsBase whether its value comes from the base table; conditions do not count
  * @param readsJoined whether its value comes from a joined table
+ * @param tables the positions of the joins that it reads, and {@link #BASE}; conditions count
+ * @param addsJoined whether it adds a value of a joined table to a value of the base table
  */
-record SqlExpression(String sql, boolean readsBase, boolean readsJoined) {
+record SqlExpression(
+    String sql, boolean readsBase, boolean readsJoined, Set<Integer> tables, boolean addsJoined) {
+  /** The position of the base table. */
+  static final int BASE = -1;
+
+  private static final Set<String> WRAPPERS = words("coalesce ifnull round cast");
   private static final Set<String> FORBIDDEN_WORDS =
       words(
           "select values table pivot unpivot pivot_wider pivot_longer describe show summarize over");
@@ -38,6 +50,16 @@ record SqlExpression(String sql, boolean readsBase, boolean readsJoined) {
      * which then refers to the base table.
      */
     @Nullable SqlExpression resolve(String name, @Nullable String member);
+  }
+
+  /** Returns a column of the base table, or a measure. */
+  static SqlExpression ofBase(String sql) {
+    return new SqlExpression(sql, true, false, Set.of(BASE), false);
+  }
+
+  /** Returns a column of a joined table. */
+  static SqlExpression ofJoin(String sql, int join) {
+    return new SqlExpression(sql, false, true, Set.of(join), false);
   }
 
   /** Returns whether an aggregate would see a value once for every base row that joins it. */
@@ -110,9 +132,11 @@ record SqlExpression(String sql, boolean readsBase, boolean readsJoined) {
     /** The index after the first argument of the enclosing calls of {@code if}. */
     private int conditionEnd;
 
+    /** The references outside conditions, by the offset of their first token. */
+    private final NavigableMap<Integer, SqlExpression> values = new TreeMap<>();
+
+    private final Set<Integer> tables = new TreeSet<>();
     private boolean afterOperand;
-    private boolean readsBase;
-    private boolean readsJoined;
 
     Rewriter(TokenSpan tokens, Resolver resolver) {
       this.tokens = tokens;
@@ -134,7 +158,42 @@ record SqlExpression(String sql, boolean readsBase, boolean readsJoined) {
       }
       // GROUP BY would read a bare number as a column position.
       boolean constant = tokens.stream().noneMatch(Token::isName);
-      return new SqlExpression((constant ? "coalesce(" : "(") + sql + ")", readsBase, readsJoined);
+      return new SqlExpression(
+          (constant ? "coalesce(" : "(") + sql + ")",
+          reads(tokens, SqlExpression::readsBase),
+          reads(tokens, SqlExpression::readsJoined),
+          tables,
+          addsJoined());
+    }
+
+    private boolean reads(TokenSpan part, Predicate<SqlExpression> test) {
+      return !part.isEmpty()
+          && values.subMap(part.getFirst().start(), part.getLast().end()).values().stream()
+              .anyMatch(test);
+    }
+
+    /**
+     * Looks only at the outermost sum: in {@code quantity * (price - product.cost)} it is harmless.
+     */
+    private boolean addsJoined() {
+      Deque<TokenSpan> terms = new ArrayDeque<>(List.of(tokens));
+      while (!terms.isEmpty() && reads(tokens, SqlExpression::readsBase)) {
+        TokenSpan term = terms.pop();
+        List<TokenSpan> parts = term.split(i -> term.get(i).isSymbolIn("+-"));
+        int open = term.at(0).isWordIn(WRAPPERS) ? 1 : 0;
+        if (!reads(term, SqlExpression::readsBase)) {
+          if (reads(term, SqlExpression::readsJoined)) {
+            return true;
+          }
+        } else if (parts.size() > 1) {
+          terms.addAll(parts);
+        } else if (term.is(open, "(") && term.closing(open) == term.size() - 1) {
+          terms.add(term.inside(open).splitAtCommas().getFirst());
+        } else if (term.size() == 1 && reads(term, SqlExpression::addsJoined)) {
+          return true;
+        }
+      }
+      return false;
     }
 
     private boolean isReference(int index) {
@@ -159,11 +218,12 @@ record SqlExpression(String sql, boolean readsBase, boolean readsJoined) {
       boolean qualified = tokens.at(index + 1).isSymbol('.') && tokens.at(index + 2).isName();
       SqlExpression resolved =
           resolver.resolve(name, qualified ? tokens.at(index + 2).value() : null);
+      SqlExpression value = resolved == null ? ofBase(text(tokens.get(index))) : resolved;
       if (!cases.contains(true) && index >= conditionEnd) {
-        readsBase |= resolved == null || resolved.readsBase();
-        readsJoined |= resolved != null && resolved.readsJoined();
+        values.put(tokens.get(index).start(), value);
       }
-      sql.append(resolved == null ? text(tokens.get(index)) : resolved.sql());
+      tables.addAll(value.tables());
+      sql.append(value.sql());
       afterOperand = true;
       return resolved != null && qualified ? 3 : 1;
     }

@@ -2,7 +2,6 @@ package dev.weir.content.query;
 
 import dev.weir.crds.query.QueryFilter;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -68,6 +67,11 @@ record TimeRange(@Nullable LocalDateTime start, @Nullable LocalDateTime end) {
         + "'";
   }
 
+  /** Returns the last instant before a time, both as SQL. */
+  static String before(String time) {
+    return "(" + time + " - INTERVAL '1 microsecond')";
+  }
+
   /**
    * @param after whether to return the end of the day or second instead of its start
    */
@@ -118,10 +122,6 @@ record TimeRange(@Nullable LocalDateTime start, @Nullable LocalDateTime end) {
 
   /** Returns the length in {@link #unit}s. */
   long length() {
-    return Math.max(0, unit().between(start, end));
-  }
-
-  long days() {
-    return Duration.between(start, end).toDays();
+    return unit().between(start, end);
   }
 }

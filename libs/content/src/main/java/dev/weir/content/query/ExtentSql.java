@@ -1,0 +1,193 @@
+package dev.weir.content.query;
+
+import dev.weir.crds.query.StructuredQuery;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Writes the table that describes where the data of a time axis begins and ends. It ignores the
+ * query's filters: a month is not incomplete because one product's last sale was on the 3rd. Use
+ * one instance per statement.
+ *
+ * <p>The data ends inside a period if, at the rhythm of the latest dates, another row would have
+ * fallen into it. So weekends, monthly data and sparse data leave a period complete. The period
+ * that contains today is also incomplete, unless the data has one date per period.
+ */
+final class ExtentSql {
+  /** The earliest and the latest value of the field. */
+  static final String FIRST = "(SELECT _first FROM _extent)";
+
+  static final String LAST = "(SELECT _last FROM _extent)";
+
+  /** The earliest value under the filters on other fields. Only if the query looks back. */
+  static final String START = "(SELECT _start FROM _extent)";
+
+  /** The last instant that the data covers of its last period; NULL if that period is complete. */
+  static final String THROUGH = "(SELECT _through FROM _extent)";
+
+  /** The number of latest days, or hours, that show the rhythm of the data. */
+  private static final int SAMPLE_MAX = 31;
+
+  private static final int SAMPLE_MIN = 8;
+
+  /** Dates that are at least this far apart each stand for a month. */
+  private static final int MONTHLY_DAYS_MIN = 26;
+
+  /**
+   * Rows are first grouped by quarter hour, the unit of all UTC offsets, because converting every
+   * row to local time is slow.
+   */
+  private static final long SLOT_MICROS = 900_000_000;
+
+  private final StructuredQuery query;
+  private final QueryTerms terms;
+  private final SourceSql fields;
+  private final TimeAxis axis;
+  private final long periodDays;
+
+  ExtentSql(StructuredQuery query, QueryTerms terms, SourceSql fields, TimeAxis axis) {
+    this.query = query;
+    this.terms = terms;
+    this.fields = fields;
+    this.axis = axis;
+    this.periodDays = axis.length().toDays();
+  }
+
+  /** Returns {@code _extent} and the tables that it reads. */
+  Map<String, String> tables() {
+    boolean looksBack = QueryRules.looksBack(query);
+    Map<String, String> tables = new LinkedHashMap<>();
+    tables.put("_slots", looksBack ? allSlots() : slotsNearRange());
+    tables.put(
+        "_latest",
+        """
+        SELECT _unit, date_diff('%1$s', lag(_unit) OVER (ORDER BY _unit), _unit) AS _gap
+        FROM (
+        SELECT DISTINCT date_trunc('%1$s', CAST(_last AS TIMESTAMP)) AS _unit FROM _slots
+        WHERE _last > (SELECT max(_last) FROM _slots) - INTERVAL '%2$s days'
+        ORDER BY _unit DESC LIMIT %3$s
+        )"""
+            .formatted(unit(), sampleDays(), SAMPLE_MAX));
+    tables.put(
+        "_extent",
+        """
+        SELECT *, %s AS _through
+        FROM (SELECT min(_first) AS _first, max(_last) AS _last%s FROM _slots),
+          (SELECT max(_unit) AS _unit, count(*) AS _units, min(_gap) AS _gap_min, max(_gap) AS _gap_max FROM _latest)"""
+            .formatted(through(), looksBack ? ", min(_start) AS _start" : ""));
+    return tables;
+  }
+
+  private String allSlots() {
+    List<String> others =
+        terms.conditions(
+            QueryFilters.clauses(query.fieldFilters()).stream()
+                .filter(clause -> clause.stream().noneMatch(filter -> axis.isOn(filter.field())))
+                .flatMap(List::stream)
+                .toList(),
+            0);
+    String filter = others.isEmpty() ? "" : " FILTER (WHERE " + String.join(" AND ", others) + ")";
+    return slots(", min(" + time() + ")" + filter + " AS _start", fields.from(), List.of());
+  }
+
+  /** Reads only the dates around the range, so that a date filter still prunes files. */
+  private String slotsNearRange() {
+    TimeRange range = axis.range();
+    List<String> bounds = new ArrayList<>();
+    if (range.start() != null) {
+      bounds.add(time() + " >= " + TimeRange.sql(range.start().minusDays(sampleDays())));
+    }
+    if (range.end() != null) {
+      bounds.add(time() + " < " + TimeRange.sql(range.end().plusDays(sampleDays())));
+    }
+    return slots("", fields.fromFor(axis.field()), bounds);
+  }
+
+  private String slots(String further, String from, List<String> bounds) {
+    return "SELECT min(%1$s) AS _first, max(%1$s) AS _last%2$s\n%3$s%4$s\nGROUP BY epoch_us(%1$s) // %5$s"
+        .formatted(
+            time(),
+            further,
+            from,
+            QueryTerms.clause(
+                "WHERE",
+                " AND ",
+                Stream.concat(Stream.of("isfinite(" + time() + ")"), bounds.stream()).toList()),
+            SLOT_MICROS);
+  }
+
+  private String through() {
+    String end = axis.shift(axis.bucket("_unit"), 1);
+    String tomorrow = TimeRange.sql(axis.calendar().today().plusDays(1).atStartOfDay());
+    String severalPerPeriod = periodDays <= 1 ? "" : " AND _gap_min < " + periodDays * 6 / 7;
+    List<String> cases = new ArrayList<>();
+    if (axis.isRange()) {
+      cases.add("_last < %s OR _last >= %s THEN NULL".formatted(axis.bucket("_unit"), end));
+    }
+    cases.add(
+        "CAST(_last AS DATE) = DATE '%s'%s THEN _last"
+            .formatted(axis.calendar().today(), severalPerPeriod));
+    if (periodDays > 31) {
+      String month = "date_trunc('month', _unit) + INTERVAL '1 month'";
+      cases.add(
+          "_units >= %s AND _gap_min >= %s THEN CASE WHEN %s + (_gap_max - 31) * INTERVAL '1 day' < %s THEN %s END"
+              .formatted(SAMPLE_MIN, MONTHLY_DAYS_MIN, month, end, TimeRange.before(month)));
+    }
+    String step = "INTERVAL '1 " + unit() + "'";
+    cases.add(
+        "_units >= %s AND _unit + _gap_max * %s < %s THEN %s"
+            .formatted(SAMPLE_MIN, step, end, TimeRange.before("_unit + " + step)));
+    cases.add(
+        "_unit < %1$s AND %1$s < %2$s%3$s THEN %4$s"
+            .formatted(tomorrow, end, severalPerPeriod, TimeRange.before(tomorrow)));
+    return "CASE\n  WHEN " + String.join("\n  WHEN ", cases) + "\nEND";
+  }
+
+  /**
+   * Returns the value of {@link CompiledQuery#INCOMPLETE}.
+   *
+   * @param period the start of the row's period; ignored for a date range
+   */
+  String incomplete(String period) {
+    String covered = "CAST(" + THROUGH + " AS TIMESTAMP)";
+    if (axis.isRange()) {
+      return isoDay(covered);
+    }
+    // A day whose midnight is skipped starts at 01:00.
+    String start = "CAST(" + period + (periodDays == 0 ? " AS TIMESTAMP)" : " AS DATE)");
+    String end = axis.shift(start, 1);
+    List<String> reasons = new ArrayList<>(List.of(period + " = " + axis.bucket(THROUGH)));
+    List<String> limits = new ArrayList<>(List.of(covered, TimeRange.before(end)));
+    TimeRange range = axis.range();
+    if (range.start() != null) {
+      reasons.add(start + " < " + TimeRange.sql(range.start()));
+    }
+    if (range.end() != null) {
+      reasons.add(end + " > " + TimeRange.sql(range.end()));
+      limits.add(TimeRange.before(TimeRange.sql(range.end())));
+    }
+    return "CASE WHEN %s THEN %s END"
+        .formatted(
+            String.join(" OR ", reasons), isoDay("least(" + String.join(", ", limits) + ")"));
+  }
+
+  private static String isoDay(String time) {
+    return "CAST(CAST(" + time + " AS DATE) AS VARCHAR)";
+  }
+
+  private String time() {
+    return fields.field(axis.field()).sql();
+  }
+
+  private String unit() {
+    return periodDays <= 1 ? "hour" : "day";
+  }
+
+  /** Longer than a period, and long enough for the sample of daily or monthly data. */
+  private int sampleDays() {
+    return periodDays <= 7 ? 28 : periodDays <= 31 ? 62 : 400;
+  }
+}

@@ -1,0 +1,78 @@
+package dev.weir.content.query;
+
+import dev.weir.crds.model.ModelMeasure;
+import dev.weir.crds.query.Aggregate;
+import dev.weir.crds.query.Calculation;
+import dev.weir.crds.query.QueryFilter;
+import dev.weir.crds.query.QueryMeasure;
+import dev.weir.crds.query.StructuredQuery;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Words the caveats of a query that is valid but may be misread. Pure functions. */
+final class QueryNotices {
+  private QueryNotices() {}
+
+  /** Lists the notices of a query whose statement has been written. */
+  static List<String> list(StructuredQuery query, QueryTerms terms, SourceSql fields) {
+    List<String> notices = new ArrayList<>();
+    Stream.concat(
+            query.measures().stream()
+                .filter(measure -> measure.aggregate() == Aggregate.SUM)
+                .map(QueryMeasure::field),
+            fields.usedSource().measures().stream()
+                .filter(measure -> measure.aggregate() == Aggregate.SUM)
+                .map(ModelMeasure::field))
+        .filter(field -> fields.field(field).addsJoined())
+        .forEach(field -> notices.add(addsJoined(field)));
+    TimeAxis axis = terms.axis();
+    if (axis == null && QueryRules.looksBack(query)) {
+      notices.add(
+          "The comparison needs a date range. Set a date filter with a first day, or group by a period.");
+    } else if (axis != null && QueryRules.looksBack(query)) {
+      addLookBack(notices, query, axis, fields);
+    }
+    if (QueryRules.has(query, Calculation.RUNNING_TOTAL) && !terms.having().isEmpty()) {
+      notices.add("The running total omits the groups that the filter on a measure removes.");
+    }
+    return notices.stream().distinct().toList();
+  }
+
+  private static void addLookBack(
+      List<String> notices, StructuredQuery query, TimeAxis axis, SourceSql fields) {
+    if (axis.isRange()) {
+      QueryRules.listComparedPeriods(query)
+          .forEach(periods -> notices.add(comparedRange(axis.range(), periods)));
+    }
+    for (QueryFilter filter : query.fieldFilters()) {
+      if (CalendarFields.restrictsTime(filter, axis, fields)) {
+        notices.add(
+            "The filter on '%s' also applies to earlier periods, so their values may be missing or too low. To select periods, filter on '%s'."
+                .formatted(filter.field(), axis.field()));
+      }
+    }
+    for (int i : CalendarFields.listDimensions(query, axis, fields)) {
+      notices.add(
+          "Earlier periods are read within each value of '%s', so their values may be missing. To group by time, use '%s'."
+              .formatted(query.dimensions().get(i).field(), axis.field()));
+    }
+  }
+
+  private static String comparedRange(TimeRange range, int periods) {
+    LocalDateTime start = range.start().minus(range.length() * periods, range.unit());
+    LocalDateTime end = start.plus(range.length(), range.unit());
+    return range.unit() == ChronoUnit.SECONDS
+        ? "The earlier range is %s to %s.".formatted(start, end)
+        : "The earlier range is %s to %s."
+            .formatted(start.toLocalDate(), end.toLocalDate().minusDays(1));
+  }
+
+  /** Warns of a calculated column whose sum repeats the values of a joined table. */
+  static String addsJoined(String column) {
+    return "The sum of '%s' counts a joined table's value once for every row that joins it. To count it once, sum the joined column in a measure of its own."
+        .formatted(column);
+  }
+}
