@@ -1,5 +1,5 @@
-import { type ReactNode, useMemo, useState } from 'react';
-import { columnFormat, isAmount, type NumberFormat, tableCell, toNumber, typeKind } from './format.ts';
+import { type CSSProperties, type ReactNode, useMemo, useState } from 'react';
+import { isAmount, type NumberFormat, tableCell, tableFormat, toNumber, typeKind } from './format.ts';
 import { ArrowDown, ArrowUp } from './icons.ts';
 
 export interface TableColumn {
@@ -12,6 +12,8 @@ export interface TableColumn {
   format?: NumberFormat | null;
   /** Whether to show a bar next to each number, proportional to the largest value. */
   bar?: boolean;
+  /** Writes a cell that is not null, instead of `format`. */
+  write?: ((row: unknown[]) => string) | undefined;
 }
 
 interface DataTableProps {
@@ -21,6 +23,7 @@ interface DataTableProps {
   /** Called with the index of a row in `rows`. */
   onRow?: (index: number) => void;
   isSelected?: (row: unknown[]) => boolean;
+  styleOf?: (row: unknown[], at: number) => CSSProperties | undefined;
 }
 
 const BAR_PX = 56;
@@ -51,12 +54,19 @@ function compare(a: unknown, b: unknown, numeric: boolean): number {
 const alignment = ({ type, format }: TableColumn) => (isAmount(type, format) ? 'r' : undefined);
 
 /** A sortable table. It is not virtualized, so it suits up to a few thousand rows. */
-export function DataTable({ label, columns: inputColumns, rows, onRow, isSelected }: DataTableProps) {
+export function DataTable({
+  label,
+  columns: inputColumns,
+  rows,
+  onRow,
+  isSelected,
+  styleOf,
+}: DataTableProps) {
   const columns = useMemo(
     () =>
       inputColumns.map((c) => ({
         ...c,
-        format: columnFormat(
+        format: tableFormat(
           c.format,
           c.name ?? c.title,
           c.type,
@@ -118,9 +128,11 @@ export function DataTable({ label, columns: inputColumns, rows, onRow, isSelecte
                 onKeyDown={onRow && ((event) => event.key === 'Enter' && onRow(index))}
               >
                 {columns.map((column) => (
-                  <td key={column.at} className={alignment(column)}>
+                  <td key={column.at} className={alignment(column)} style={styleOf?.(row, column.at)}>
                     {column.bar ? (
                       <BarCell column={column} cell={row[column.at]} largest={largest.get(column.at) ?? 1} />
+                    ) : column.write && row[column.at] != null ? (
+                      column.write(row)
                     ) : (
                       <Cell cell={row[column.at]} type={column.type} format={column.format} />
                     )}

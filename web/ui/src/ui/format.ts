@@ -295,6 +295,46 @@ export function columnFormat(
   return unspecified && isIdentifier(name, type, cells) ? { kind: 'Identifier' } : (configured ?? null);
 }
 
+const FLOATING = /^(DOUBLE|FLOAT|REAL)/i;
+const DECIMALS_MAX = 4;
+
+/**
+ * Gives all numbers of a column the same decimal places, unless the format sets them: as many as they have, up
+ * to four. Longer fractions of large numbers are rounded to two.
+ */
+export function withDecimals<Format extends NumberFormat>(
+  format: Format | null | undefined,
+  cells: unknown[],
+) {
+  if ((format?.kind ?? 'Number') !== 'Number' || format?.decimals != null || format?.compact) return format;
+  let [decimals, smallest, largest] = [0, Infinity, 0];
+  for (const cell of cells) {
+    const size = Math.abs(toNumber(cell) ?? 0);
+    if (size === 0 || size === Infinity) continue;
+    [smallest, largest] = [Math.min(smallest, size), Math.max(largest, size)];
+    while (decimals <= DECIMALS_MAX && Math.abs(Number(size.toFixed(decimals)) - size) > size * 1e-13)
+      decimals++;
+  }
+  if (decimals > DECIMALS_MAX) decimals = largest >= 10 && smallest >= 0.1 ? 2 : DECIMALS_MAX;
+  return decimals === 0 ? format : ({ ...format, decimals } as Format);
+}
+
+const COORDINATE = /(^|_)(lat|lon|lng)(itude|gitude)?$/i;
+
+/** Like `columnFormat`, with consistent decimal places. Unformatted decimals keep all their digits. */
+export function tableFormat(
+  configured: NumberFormat | null | undefined,
+  name: string,
+  type: string,
+  cells: unknown[],
+) {
+  const format = columnFormat(configured, name, type, cells);
+  if (!format && !FLOATING.test(type)) return null;
+  return !format && COORDINATE.test(name)
+    ? { decimals: DECIMALS_MAX }
+    : (withDecimals(format, cells) ?? null);
+}
+
 /** Formats a result cell. Returns null for null, so that the caller can style it. */
 export function formatCell(cell: unknown, type: string, format?: NumberFormat | null): string | null {
   if (cell === null || cell === undefined) return null;
@@ -317,7 +357,7 @@ export function formatCell(cell: unknown, type: string, format?: NumberFormat | 
 
 /** Formats a table cell. Floating-point values are rounded; the console shows all their digits. */
 export const tableCell = (cell: unknown, type: string, format?: NumberFormat | null) =>
-  formatCell(cell, type, format ?? (/^(DOUBLE|FLOAT|REAL)/i.test(type) ? { kind: 'Number' } : null));
+  formatCell(cell, type, format ?? (FLOATING.test(type) ? { kind: 'Number' } : null));
 
 /** Whether a column holds quantities, which are right-aligned. Identifiers are aligned like text. */
 export const isAmount = (type: string, format?: NumberFormat | null) =>

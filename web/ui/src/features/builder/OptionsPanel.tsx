@@ -1,10 +1,12 @@
 import type { ChartSpec, FilterSpec, ResultColumn } from '../../api/types.ts';
-import { columnAt, isNumber } from '../charts/data.ts';
+import { columnAt, isNumber, type RenderSpec } from '../charts/data.ts';
 import { applicableDisplay, type Display, displaySupport } from '../charts/display.ts';
 import { AxisOptions } from './options/AxisOptions.tsx';
+import { CellColorOptions } from './options/CellColorOptions.tsx';
 import { CrossFilterField } from './options/CrossFilterField.tsx';
 import { FormatFields } from './options/FormatFields.tsx';
 import { CheckField, NumberField, OptionSection, TextField } from './options/fields.tsx';
+import { GaugeFields } from './options/GaugeFields.tsx';
 import { MapField } from './options/MapField.tsx';
 import { MeasureOptions } from './options/MeasureOptions.tsx';
 import { ValueColors } from './options/ValueColors.tsx';
@@ -15,7 +17,7 @@ const HAS_THRESHOLD = ['Bar', 'Histogram'];
 type Changes<T> = { [K in keyof T]?: T[K] | undefined };
 
 interface OptionsPanelProps {
-  chart: ChartSpec;
+  chart: RenderSpec;
   columns: ResultColumn[];
   /** The rows of the preview, whose values can be given colors. */
   rows?: unknown[][] | undefined;
@@ -40,6 +42,7 @@ export function OptionsPanel({ chart, columns, rows = [], filters, onChange }: O
       <legend>Appearance</legend>
       <TextField label="Subtitle" value={chart.subtitle} onChange={(subtitle) => change({ subtitle })} />
       {support.map && <MapField value={display.map} onChange={(map) => set({ map })} />}
+      {support.gauge && <GaugeFields chart={chart} onChange={(gauge) => set({ gauge })} />}
       <FormatFields format={chart.format} onChange={(format) => change({ format })} />
       {support.labels && (
         <CheckField label="Data labels" value={display.labels} onChange={(labels) => set({ labels })} />
@@ -78,6 +81,11 @@ export function OptionsPanel({ chart, columns, rows = [], filters, onChange }: O
       {support.colored.length > 0 && (
         <OptionSection title="Colors">
           <ValueColors chart={chart} data={data} onChange={(colors) => set({ colors })} />
+        </OptionSection>
+      )}
+      {support.cellColors && (
+        <OptionSection title="Conditional colors">
+          <CellColorOptions chart={chart} data={data} onChange={(cellColors) => set({ cellColors })} />
         </OptionSection>
       )}
       {support.axes && (

@@ -22,7 +22,10 @@ export function BigNumber({ unfiltered, onMark, ...chart }: BigNumberProps) {
     value === null ? { number: measureText(spec, first, at), unit: '' } : splitUnit(spec, value);
   const captionText = caption(plan, unfiltered);
   const figure = (
-    <b className={value === null ? 'null' : 'tn'}>
+    <b
+      className={value === null ? 'null' : 'tn'}
+      style={{ '--characters': number.length + unit.length } as React.CSSProperties}
+    >
       {number}
       {unit && <small>{unit}</small>}
     </b>
@@ -33,16 +36,18 @@ export function BigNumber({ unfiltered, onMark, ...chart }: BigNumberProps) {
   };
   return (
     <div className="big-number">
-      {onMark ? (
-        <button type="button" onClick={select}>
-          {figure}
-        </button>
-      ) : (
-        figure
-      )}
-      <Sparkline values={downsample(trendOf(spec, data))} />
-      <div className="sm mut ell" title={captionText}>
-        {captionText}
+      <div>
+        {onMark ? (
+          <button type="button" onClick={select}>
+            {figure}
+          </button>
+        ) : (
+          figure
+        )}
+        <Sparkline values={downsample(trendOf(spec, data))} />
+        <div className="caption mut" title={captionText}>
+          {captionText}
+        </div>
       </div>
     </div>
   );

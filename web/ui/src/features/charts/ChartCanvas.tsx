@@ -101,7 +101,7 @@ export function ChartCanvas({ spec, data, isSelected, unfiltered, onMark, onRend
   const label = useMemo(() => summary(plan?.spec ?? spec, plan?.data ?? data), [spec, plan, data]);
 
   return (
-    <ChartFrame ref={frame} notices={plan?.notices ?? []}>
+    <ChartFrame ref={frame} plan={plan}>
       <div
         className="chart"
         role="img"

@@ -1,13 +1,15 @@
 import type { ReactNode, Ref } from 'react';
+import type { ChartPlan } from './plan.ts';
 
 interface ChartFrameProps {
-  notices: string[];
+  plan: Pick<ChartPlan, 'notices' | 'notes'> | null;
   children: ReactNode;
   ref?: Ref<HTMLDivElement>;
 }
 
-/** A chart with its notices below it. Fills its container. */
-export function ChartFrame({ notices, children, ref }: ChartFrameProps) {
+/** A chart with its notices and notes below it. Fills its container. */
+export function ChartFrame({ plan, children, ref }: ChartFrameProps) {
+  const { notices = [], notes = [] } = plan ?? {};
   return (
     <div ref={ref} className="chart-frame">
       <div className="chart-area">{children}</div>
@@ -16,6 +18,7 @@ export function ChartFrame({ notices, children, ref }: ChartFrameProps) {
           {notices.join(' ')}
         </p>
       )}
+      {notes.length > 0 && <p className="chart-notes">{notes.join(' ')}</p>}
     </div>
   );
 }

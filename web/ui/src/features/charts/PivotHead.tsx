@@ -1,6 +1,7 @@
 import { ChevronDown, ChevronRight } from '../../ui/icons.ts';
 import { measureName, type ResultData } from './data.ts';
 import type { Pivot, PivotGroup, PivotHeader } from './pivot.ts';
+import { pinned } from './usePinnedTotals.ts';
 
 /** The visible rows or columns of a pivot table. */
 export interface Folding {
@@ -17,10 +18,12 @@ interface PivotHeaderCellProps {
   folding: Folding;
   /** The number of table columns for each line. */
   width?: number;
+  /** Whether this is the header of the total columns, which stay in view. */
+  isTotal?: boolean;
 }
 
 /** The header of a value, group or total. A group's header is a button that collapses it. */
-export function PivotHeaderCell({ scope, header, folding, width = 1 }: PivotHeaderCellProps) {
+export function PivotHeaderCell({ scope, header, folding, width = 1, isTotal }: PivotHeaderCellProps) {
   const { label, lines, levels, level, group } = header;
   const expanded = group !== undefined && !folding.collapsed.has(group.key);
   const Chevron = expanded ? ChevronDown : ChevronRight;
@@ -30,6 +33,7 @@ export function PivotHeaderCell({ scope, header, folding, width = 1 }: PivotHead
       rowSpan={scope === 'row' ? lines : levels}
       colSpan={scope === 'row' ? levels : lines * width}
       className={`level-${level}${expanded || width > 1 ? ' group' : ''}`}
+      {...(isTotal && pinned(width - 1))}
     >
       {group ? (
         <button type="button" aria-expanded={expanded} onClick={() => folding.toggle(group.key)}>
@@ -65,7 +69,11 @@ export function PivotHead({ table, data, columns }: PivotHeadProps) {
           {level === 0 && corners}
           {columns.lines.map((line, i) => {
             const header = columns.headers[i]?.find((other) => other.level === level);
-            const props = { folding: columns, width: table.measures.length };
+            const props = {
+              folding: columns,
+              width: table.measures.length,
+              isTotal: line === table.columns.root,
+            };
             return header && <PivotHeaderCell key={line.key} scope="col" header={header} {...props} />;
           })}
         </tr>
@@ -74,8 +82,12 @@ export function PivotHead({ table, data, columns }: PivotHeadProps) {
         <tr>
           {fields.length === 0 && corners}
           {columns.lines.flatMap((line) =>
-            table.measures.map(({ at, title }) => (
-              <th key={`${line.key} ${at}`} scope="col">
+            table.measures.map(({ at, title }, k) => (
+              <th
+                key={`${line.key} ${at}`}
+                scope="col"
+                {...(line === table.columns.root && fields.length > 0 && pinned(k))}
+              >
                 {title}
               </th>
             )),

@@ -31,7 +31,7 @@ describe('PivotTable', () => {
   it("should nest the rows and show the query's totals, apart from null and Other", () => {
     render(<ChartView spec={spec} data={sales} />);
     expect(shown()).toEqual([
-      'state|city|2023|2024|Total',
+      'State|City|2023|2024|Total',
       'TX|Austin||10|11',
       'null|20||21',
       'TX total|22|12|15',
@@ -54,7 +54,7 @@ describe('PivotTable', () => {
       />,
     );
     expect(shown().slice(0, 3)).toEqual([
-      'year|TX|TX total|Other|Total',
+      'Year|TX|TX total|Other|Total',
       'Austin|null|null',
       '2023||20|22|40|31',
     ]);
@@ -99,7 +99,7 @@ describe('PivotTable', () => {
     const request = { title: 'T', note: '', flow: false, paged: true, answers };
     const [first, ...appendix] = documentOf({ ...request, spec: { charts: [long], layout: [] } });
     expect([first?.svg.includes('of 70 pivot rows'), first?.notices]).toEqual([true, []]);
-    expect(appendix.map(({ svg }) => svg.includes('>state<') && svg.includes('>2024<'))).toEqual([
+    expect(appendix.map(({ svg }) => svg.includes('>State<') && svg.includes('>2024<'))).toEqual([
       true,
       true,
       true,
@@ -113,6 +113,6 @@ describe('PivotTable', () => {
       [null, 1, 't'],
     ]);
     render(<ChartView spec={chart('Table', {})} data={days} />);
-    expect(shown()).toEqual(['day|n', '2024-01-01|1', 'Total|1']);
+    expect(shown()).toEqual(['Day|N', '1 Jan 2024|1', 'Total|1']);
   });
 });

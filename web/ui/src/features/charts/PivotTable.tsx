@@ -1,5 +1,7 @@
-import { useMemo, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
+import { tokensOf, useTheme } from '../../ui/theme.ts';
 import { ChartFrame } from './ChartFrame.tsx';
+import { cellPainter } from './cellColors.ts';
 import type { RenderSpec, ResultData } from './data.ts';
 import {
   centerOf,
@@ -14,6 +16,7 @@ import { type Folding, PivotHead, PivotHeaderCell } from './PivotHead.tsx';
 import { headersOf, isTotalLine, linesOf, type PivotAxis, type PivotGroup, pivot } from './pivot.ts';
 import { moveCellFocus } from './pivotFocus.ts';
 import { planChart } from './plan.ts';
+import { pinned, usePinnedTotals } from './usePinnedTotals.ts';
 import './pivot.css';
 
 interface PivotTableProps {
@@ -49,6 +52,10 @@ export function PivotTable({ spec, data, isSelected, onMark }: PivotTableProps) 
   const columns = useFolding(table.columns);
   const selection = isSelected && plannedSelection(plan, data.rows, isSelected);
   const title = spec.title ?? spec.name;
+  const tokens = tokensOf(useTheme());
+  const styleOf = useMemo(() => cellPainter(plan.spec, plan.data, tokens), [plan, tokens]);
+  const region = useRef<HTMLElement>(null);
+  usePinnedTotals(region);
 
   const select = (target: EventTarget, position: Position) => {
     const { row, measure } = (target as HTMLElement).closest('td')?.dataset ?? {};
@@ -67,9 +74,9 @@ export function PivotTable({ spec, data, isSelected, onMark }: PivotTableProps) 
   };
 
   return (
-    <ChartFrame notices={plan.notices}>
+    <ChartFrame plan={plan}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable. */}
-      <section className="scroll pivot" tabIndex={0} aria-label={`${title}: pivot table`}>
+      <section ref={region} className="scroll pivot" tabIndex={0} aria-label={`${title}: pivot table`}>
         <table aria-label={title} {...interaction}>
           <PivotHead table={table} data={plan.data} columns={columns} />
           <tbody>
@@ -86,6 +93,8 @@ export function PivotTable({ spec, data, isSelected, onMark }: PivotTableProps) 
                     <td
                       key={`${column.key} ${at}`}
                       className={classes || undefined}
+                      style={styleOf(plan.data.rows[row ?? -1], at)}
+                      {...(column === table.columns.root && table.columns.fields.length > 0 && pinned(k))}
                       data-row={row}
                       data-measure={at}
                       tabIndex={onMark && (i + j + k === 0 ? 0 : -1)}

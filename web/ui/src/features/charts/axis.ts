@@ -1,6 +1,6 @@
 import type { ChartSpec } from '../../api/types.ts';
 import { isIdentifier, toNumber, toTime, typeKind } from '../../ui/format.ts';
-import { columnCells, labelOf, type ResultData, typeAt } from './data.ts';
+import { columnCells, labelOf, type ResultData, timeAt, typeAt } from './data.ts';
 import { isOther, isTotal } from './grouping.ts';
 import { valueText } from './values.ts';
 
@@ -84,6 +84,8 @@ export interface LineAxis {
   axisValues: AxisValue[];
   /** Returns null for a row whose value is null on a time or value axis. */
   position: (data: ResultData, row: unknown[]) => number | null;
+  /** Returns the position of a cell on a time or value axis. */
+  measure: (cell: unknown) => number | null;
 }
 
 /** Builds the axis for the column with index `at`. */
@@ -92,12 +94,19 @@ export function lineAxis(spec: ChartSpec, sources: ResultData[], at: number): Li
   const axisValues = axisValuesOf(sources, at);
   if (scale === 'category') {
     const index = new Map(axisValues.map((axisValue, i) => [axisValue.key, i]));
-    return { scale, axisValues, position: (data, row) => index.get(keyOf(data, row, at)) ?? null };
+    return {
+      scale,
+      axisValues,
+      measure: () => null,
+      position: (data, row) => index.get(keyOf(data, row, at)) ?? null,
+    };
   }
-  const measured = scale === 'time' ? toTime : toNumber;
+  const [first = { columns: [], rows: [] }] = sources;
+  const measured = scale === 'time' ? (cell: unknown) => timeAt(first, cell, at) : toNumber;
   return {
     scale,
     axisValues: axisValues.filter((axisValue) => measured(axisValue.cell) !== null),
+    measure: measured,
     position: (_, row) => measured(row[at]),
   };
 }

@@ -177,7 +177,7 @@ describe('lines', () => {
 
   it('should show the unfiltered line for comparison', () => {
     const option = buildOption(input(spec, days, { unfiltered: days }));
-    expect(option?.series[0]).toMatchObject({ name: 'unfiltered', silent: true });
+    expect(option?.series[0]).toMatchObject({ name: 'Unfiltered', silent: true });
   });
 
   it('should stack series by x rather than by index', () => {
@@ -501,7 +501,7 @@ describe('escaping and summaries', () => {
       format: { kind: 'Percent' },
     };
     expect(summary(spec, airports)).toBe(
-      'By origin. late, 3 points. Lowest 22.0% at DFW, highest 25.0% at ORD.',
+      'By origin. Late, 3 points. Lowest 22.0% at DFW, highest 25.0% at ORD.',
     );
   });
 });

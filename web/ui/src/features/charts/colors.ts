@@ -30,9 +30,13 @@ export const namedColor = (t: Palette, color: string) => t.cat[COLOR_NAMES.index
 function slotColor(t: Palette, slot: number): string {
   const color = t.cat[ORDER[slot % ORDER.length] ?? 0] ?? '';
   const share = (Math.floor(slot / ORDER.length) % 3) * TINT;
-  if (share === 0) return color;
+  return share === 0 ? color : mixColors(color, t.surface, share);
+}
+
+/** Mixes a color (`#rrggbb`) with the fraction `share` of another. */
+export function mixColors(color: string, other: string, share: number): string {
   const channel = (hex: string, at: number) => Number.parseInt(hex.slice(at, at + 2), 16);
-  const mixed = [1, 3, 5].map((at) => channel(color, at) * (1 - share) + channel(t.surface, at) * share);
+  const mixed = [1, 3, 5].map((at) => channel(color, at) * (1 - share) + channel(other, at) * share);
   return `#${mixed.map((value) => Math.round(value).toString(16).padStart(2, '0')).join('')}`;
 }
 

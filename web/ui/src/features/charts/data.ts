@@ -1,15 +1,7 @@
 import type { ChartSpec, NumberFormatSpec, ResultColumn } from '../../api/types.ts';
-import {
-  dataTime,
-  formatCell,
-  formatNumber,
-  type Grain,
-  toNumber,
-  toTime,
-  typeKind,
-} from '../../ui/format.ts';
-import type { Titles } from '../../ui/labels.ts';
-import type { Calendar } from '../../ui/periods.ts';
+import { dataTime, formatCell, formatNumber, type Grain, toNumber, typeKind } from '../../ui/format.ts';
+import { humanize, type Titles } from '../../ui/labels.ts';
+import { type Calendar, localTime, type Period, periodLabel } from '../../ui/periods.ts';
 
 /** The columns and rows of a query result. */
 export interface ResultData {
@@ -23,13 +15,16 @@ export interface ResultData {
   other?: string;
   /** The cell, usually "Total", that stands for all values of its column. */
   total?: string;
-  /** The configured title of each column. */
+  /** The label of each column. */
   titles?: (string | undefined)[];
   /** The period by which the query groups each column. */
   periods?: (Period | undefined)[];
+  calendar?: Calendar | undefined;
+  /** The incomplete periods of a column: the last day that each covers, by its cell. */
+  incomplete?: { column: string; lastDays: Map<unknown, number> };
+  /** The local start times of the periods on the x axis that have no row. */
+  emptyPeriods?: number[];
 }
-
-export type Period = 'year' | 'quarter' | 'month';
 
 /** A chart with what the server has derived from its model and query, and the calendar of its page. */
 export type RenderSpec = ChartSpec & {
@@ -39,6 +34,8 @@ export type RenderSpec = ChartSpec & {
   /** Caveats of the query, which are shown with the chart's own notices. */
   notices?: string[] | undefined;
   calendar?: Calendar | undefined;
+  /** The result columns whose values add up over rows. */
+  additive?: string[] | undefined;
 };
 
 /** Returns the index of a column, falling back to a case-insensitive match; -1 if not found. */
@@ -93,7 +90,19 @@ export const isTime = (data: ResultData, at: number) => typeKind(typeAt(data, at
 export const isNumber = (data: ResultData, at: number) => typeKind(typeAt(data, at)) === 'number';
 export const numberAt = (row: unknown[], at: number) => (at < 0 ? null : toNumber(row[at]));
 
+/** Returns the local time of a cell of column `at`, represented as if in UTC. */
+export const timeAt = (data: ResultData, cell: unknown, at: number) =>
+  localTime(cell, typeAt(data, at), data.calendar);
+
 const DAY = 86_400_000;
+const GRAINS: Record<Period, Grain> = {
+  Year: 'year',
+  Quarter: 'month',
+  Month: 'month',
+  Week: 'day',
+  Day: 'day',
+  Hour: 'minute',
+};
 const grains = new WeakMap<ResultData, Map<number, Grain>>();
 
 /**
@@ -101,10 +110,12 @@ const grains = new WeakMap<ResultData, Map<number, Grain>>();
  */
 export function grainOf(data: ResultData, at: number): Grain {
   const period = data.periods?.[at];
-  if (period) return period === 'year' ? period : 'month';
+  if (period) return GRAINS[period];
   const known = grains.get(data)?.get(at);
   if (known) return known;
-  const times = [...new Set(columnCells(data, at).map(toTime))].filter((time) => time !== null);
+  const times = [...new Set(columnCells(data, at))]
+    .map((cell) => timeAt(data, cell, at))
+    .filter((time) => time !== null);
   const starts = times.map((time) => new Date(time).toISOString());
   const all = (pattern: RegExp) => times.length > 1 && starts.every((start) => pattern.test(start));
   let grain: Grain = 'day';
@@ -119,16 +130,18 @@ export function grainOf(data: ResultData, at: number): Grain {
 /** Quotes a string that is blank or could be mistaken for null. */
 const visible = (text: string) => (/^\s*$|^null$/.test(text) ? `'${text}'` : text);
 
+/** Labels a local time of column `at` by its period, or else with the precision of the column. */
+export function timeLabel(data: ResultData, time: number, at: number): string {
+  const period = data.periods?.[at];
+  return period ? periodLabel(time, period, data.calendar) : dataTime(time, grainOf(data, at));
+}
+
 /** Formats a cell as an axis or tooltip label. */
 export function labelOf(data: ResultData, row: unknown[], at: number): string {
   const cell = row[at];
   if (cell === null || cell === undefined) return 'null';
-  if (isTime(data, at)) {
-    const time = toTime(cell);
-    if (time !== null && data.periods?.[at] === 'quarter')
-      return `Q${Math.floor(new Date(time).getUTCMonth() / 3) + 1} ${dataTime(time, 'year')}`;
-    if (time !== null) return dataTime(time, grainOf(data, at));
-  }
+  const time = isTime(data, at) ? timeAt(data, cell, at) : null;
+  if (time !== null) return timeLabel(data, time, at);
   if (!isNumber(data, at)) return visible(formatCell(cell, typeAt(data, at)) ?? 'null');
   // An integer used as a label is not a quantity, so it gets no thousands separators.
   const whole = /^-?\d+$/.test(String(cell));
@@ -141,9 +154,9 @@ export const amountOf = (data: ResultData, row: unknown[], at: number) =>
     ? (formatCell(row[at], typeAt(data, at), { kind: 'Number' }) ?? 'null')
     : labelOf(data, row, at);
 
-/** Returns the title of a column, or else its name with spaces instead of underscores. */
+/** Returns the title of a column, or else a label derived from its name. */
 export const measureName = (data: ResultData, at: number) =>
-  data.titles?.[at] ?? (data.columns[at]?.name ?? '').replaceAll('_', ' ');
+  data.titles?.[at] ?? humanize(data.columns[at]?.name ?? '');
 
 export const formatted = (spec: ChartSpec, value: number | null, short = false) =>
   value === null ? 'null' : formatNumber(value, spec.format, short);

@@ -34,7 +34,7 @@ describe('axes and marks', () => {
   it('should draw a line on a second axis beside stacked bars, each in its own format', () => {
     const spec = chart('Bar', two, { stacked: true, display: mixed, format: { kind: 'Money', unit: 'EUR' } });
     expect(draw(spec, months).series.map((s) => [s.name, s.type, s.yAxisIndex, s.stack])).toEqual([
-      ['revenue', 'bar', 0, undefined],
+      ['Revenue', 'bar', 0, undefined],
       ['Gross margin', 'line', 1, undefined],
     ]);
     expect(reportTexts(spec, months)).toEqual(

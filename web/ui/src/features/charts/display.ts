@@ -1,8 +1,12 @@
 import type { ChartSpec, ChartType } from '../../api/types.ts';
+import { dimensionColumn, measureColumn } from './columnLabels.ts';
 
 export type Display = NonNullable<ChartSpec['display']>;
 export type MeasureStyle = NonNullable<Display['measures']>[number];
-type Chart = Pick<ChartSpec, 'type' | 'encoding' | 'stacked' | 'horizontal' | 'display'>;
+type Chart = Pick<
+  ChartSpec,
+  'type' | 'encoding' | 'stacked' | 'horizontal' | 'display' | 'columns' | 'structuredQuery'
+>;
 
 const SERIES: ChartType[] = ['Bar', 'Line', 'Area', 'TimeSeries'];
 const WITH_AXES: ChartType[] = [...SERIES, 'Histogram', 'HeatMap', 'Scatter', 'BoxPlot'];
@@ -25,6 +29,16 @@ function coloredColumns({ type, encoding = {} }: Chart): string[] {
   return colored && series ? [series] : [];
 }
 
+/** Whether `display.cellColors` may name a column. The columns of a table's SQL are not known here. */
+export function hasCells(chart: Chart, column: string): boolean {
+  const { type, columns = [], structuredQuery: { dimensions = [], measures = [] } = {} } = chart;
+  if (type !== 'Table') return type === 'PivotTable' && styledMeasures(chart).includes(column);
+  const outputs = [...dimensions.map(dimensionColumn), ...measures.map(measureColumn)];
+  return [columns.map(({ name }) => name), outputs].every(
+    (names) => names.length === 0 || names.includes(column),
+  );
+}
+
 /** Describes the display options that apply to a chart. `DisplayRules` on the server rejects the others. */
 export function displaySupport(chart: Chart) {
   const { type, encoding = {}, stacked, horizontal, display } = chart;
@@ -42,6 +56,8 @@ export function displaySupport(chart: Chart) {
     measureMark: SERIES.includes(type) && !(percent && display?.percent) && !(type === 'Bar' && horizontal),
     colored: coloredColumns(chart),
     map: type === 'RegionMap',
+    gauge: type === 'Gauge',
+    cellColors: type === 'Table' || type === 'PivotTable',
   };
 }
 
@@ -88,5 +104,14 @@ export function applicableDisplay(chart: Chart): Display | undefined {
     measures,
     colors: support.colored.length > 0 && display.colors,
     map: support.map && display.map,
+    gauge:
+      support.gauge &&
+      withoutEmpty<NonNullable<Display['gauge']>>({
+        target: !chart.encoding?.compare && display.gauge?.target,
+        shape: !chart.encoding?.x && display.gauge?.shape,
+      }),
+    cellColors: display.cellColors?.filter(
+      ({ column, rules, scale }) => hasCells(chart, column) && (scale || rules?.length),
+    ),
   });
 }

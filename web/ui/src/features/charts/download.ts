@@ -5,7 +5,8 @@ import { saveFile } from '../../ui/saveFile.ts';
 import { tokensOf } from '../../ui/theme.ts';
 import { buildOption } from './build.ts';
 import { shownColors } from './colors.ts';
-import type { ResultData } from './data.ts';
+import type { RenderSpec, ResultData } from './data.ts';
+import { describeFilters } from './describeFilters.ts';
 import { loadAssets, loadEngine } from './loadEngine.ts';
 import { escapeHtml, FONT } from './option.ts';
 import { planChart } from './plan.ts';
@@ -27,13 +28,14 @@ export const fileName = (title: string) =>
     .slice(0, 80) || 'chart';
 
 /** Renders a chart and its title as SVG. Always uses the light theme, because images go into documents. */
-export async function svgOf(chart: ChartSpec, data: ResultData): Promise<string> {
+export async function svgOf(chart: RenderSpec, data: ResultData): Promise<string> {
   const { init } = await loadEngine(chart.type);
   await loadAssets(chart, data);
   const t = tokensOf('light');
   const colors = shownColors.get(data);
   const plan = planChart(chart, data, { width: WIDTH, height: HEIGHT - HEADER_HEIGHT });
-  const lines = noticeLines(plan.notices, WIDTH);
+  const filters = describeFilters(chart, chart.titles).map((filter) => `${filter}.`);
+  const lines = noticeLines({ ...plan, notes: [...filters, ...plan.notes] }, WIDTH);
   const size = { width: WIDTH, height: HEIGHT - HEADER_HEIGHT - noticesHeight(lines) };
   const instance = init(null, null, { renderer: 'svg', ssr: true, ...size });
   const option = buildOption({ spec: plan.spec, data: plan.data, tokens: t, dark: false, colors, ...size });
@@ -76,7 +78,7 @@ export const saveRows = (type: 'CSV' | 'Excel', chart: ChartSpec, file: Blob) =>
   saveFile(`${fileName(chart.title ?? chart.name)}.${type === 'CSV' ? 'csv' : 'xlsx'}`, file, file.type);
 
 /** Saves a chart as an image. */
-export async function saveChart(type: 'PNG' | 'SVG', chart: ChartSpec, data: ResultData) {
+export async function saveChart(type: 'PNG' | 'SVG', chart: RenderSpec, data: ResultData) {
   const name = fileName(chart.title ?? chart.name);
   if (type === 'SVG') saveFile(`${name}.svg`, await svgOf(chart, data), 'image/svg+xml');
   else saveFile(`${name}.png`, await pngOf(await svgOf(chart, data)), 'image/png');

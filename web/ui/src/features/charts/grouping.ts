@@ -1,4 +1,5 @@
 import type { ResultData } from './data.ts';
+import { withoutIncompleteColumn } from './incomplete.ts';
 
 /**
  * The last column of a result with totals or Other. Its character `i` describes result column `i`: `v` is a
@@ -16,14 +17,18 @@ function unusedLabel(data: ResultData, count: number, label: string): string {
 }
 
 /**
- * Replaces the marker column by labels in the cells that it marks. Rows and the remaining columns keep their
- * indexes. A result without a marker column is returned unchanged.
+ * Removes the marker columns of a result: that of incomplete periods, and that of totals and Other, whose cells
+ * get labels. Rows and the remaining columns keep their indexes. A result without markers is returned unchanged.
  */
 export function withGroupLabels<Data extends ResultData>(data: Data): Data {
+  const known = decoded.get(data) ?? labelGroups(withoutIncompleteColumn(data));
+  decoded.set(data, known);
+  return known as Data;
+}
+
+function labelGroups(data: ResultData): ResultData {
   const last = data.columns.length - 1;
   if (data.columns[last]?.name !== MARKER_COLUMN) return data;
-  const known = decoded.get(data);
-  if (known) return known as Data;
   if (!data.rows.every((row) => MARKERS.test(String(row[last])))) return data;
   const count = String(data.rows[0]?.[last] ?? '').length;
   const [other, total] = [unusedLabel(data, count, 'Other'), unusedLabel(data, count, 'Total')];
@@ -33,9 +38,7 @@ export function withGroupLabels<Data extends ResultData>(data: Data): Data {
       return marker === 'o' ? other : marker === 't' ? total : cell;
     }),
   );
-  const labeled = { ...data, columns: data.columns.slice(0, last), rows, other, total };
-  decoded.set(data, labeled);
-  return labeled;
+  return { ...data, columns: data.columns.slice(0, last), rows, other, total };
 }
 
 export const isOther = (data: ResultData, cell: unknown) => data.other !== undefined && cell === data.other;

@@ -1,4 +1,4 @@
-import { compact, exact } from '../../ui/format.ts';
+import { compact, exact, percent } from '../../ui/format.ts';
 import { colorsInOrder } from './colors.ts';
 import { encoded, isTime, labelOf, measureName, numberAt } from './data.ts';
 import { styleOf } from './measures.ts';
@@ -69,7 +69,14 @@ export function fillGaps(bins: Bin[]): Bin[] {
   const known = new Map(sorted.map((bin, i) => [Math.round(steps[i] ?? 0), bin]));
   return Array.from({ length: Math.round(count) }, (_, i) => {
     const start = Number((first + i * width).toPrecision(12));
-    return known.get(i) ?? { start, label: String(start).replace('-', '−'), count: 0, row: -1 };
+    return (
+      known.get(i) ?? {
+        start,
+        label: Number.isInteger(start) ? String(start).replace('-', '−') : exact(start),
+        count: 0,
+        row: -1,
+      }
+    );
   });
 }
 
@@ -120,12 +127,8 @@ export function histogramOption(input: ChartInput): Option {
         const bin = bins[p.dataIndex];
         if (!bin) return '';
         const head =
-          bin.start === null
-            ? bin.label
-            : `${formatNumberPlain(bin.start)} to ${formatNumberPlain(bin.start + width)}${unit}`;
-        return tooltipHtml(head, [
-          `${formatNumberPlain(bin.count)}, ${((bin.count / sum) * 100).toFixed(1)}%`,
-        ]);
+          bin.start === null ? bin.label : `${exact(bin.start)} to ${exact(bin.start + width)}${unit}`;
+        return tooltipHtml(head, [`${exact(bin.count)}, ${percent(bin.count / sum)}`]);
       },
     },
     xAxis: {
@@ -148,11 +151,11 @@ export function histogramOption(input: ChartInput): Option {
             ...(input.width < BOTH_NOTES_WIDTH
               ? []
               : [
-                  note(`${((1 - beyond) * 100).toFixed(1)}% below ${threshold}${unit}`, t['accent-text'], {
+                  note(`${percent(1 - beyond)} below ${exact(threshold ?? 0)}${unit}`, t['accent-text'], {
                     left: 12,
                   }),
                 ]),
-            note(`${(beyond * 100).toFixed(1)}% from ${threshold}${unit}`, t['cat-2-text'], { right: 12 }),
+            note(`${percent(beyond)} from ${exact(threshold ?? 0)}${unit}`, t['cat-2-text'], { right: 12 }),
           ],
     series: [
       {
@@ -183,5 +186,3 @@ export function histogramOption(input: ChartInput): Option {
     ],
   };
 }
-
-const formatNumberPlain = (value: number) => exact(value);

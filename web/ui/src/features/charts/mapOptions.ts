@@ -20,7 +20,7 @@ import {
   cursorOf,
   FADED,
   isFaded,
-  legendOption,
+  legendOf,
   type Option,
   tooltipHtml,
   tooltipStyle,
@@ -48,9 +48,8 @@ function baseMap({ tokens: t }: ChartInput, outlines: Outlines) {
   };
 }
 
-/** Builds the part of the world map that contains `bounds`, leaving room for an optional legend. */
-function mapOf(input: ChartInput, bounds: Box | null, legend: boolean) {
-  const bottom = legend ? LEGEND_PX : 0;
+/** Builds the part of the world map that contains `bounds`, leaving `bottom` pixels for a legend. */
+function mapOf(input: ChartInput, bounds: Box | null, bottom: number) {
   const view = viewOf(bounds, input.width, input.height - bottom);
   return {
     ...baseMap(input, outlinesFor(view)),
@@ -95,7 +94,7 @@ export function regionMapOption(input: ChartInput): Option {
   const values = items.map(({ value }) => value);
   const write = (value: number) => formatted(spec, value, true);
   // Skip the lightest color, which looks like a region without data.
-  const steps = values.length > 0 ? pieces(values, t.seq.slice(1), write, width < LEGEND_WIDTH) : [];
+  const steps = values.length > 0 ? pieces(values, t.seq.slice(1), write, width) : [];
   const labelOfValue = (value: number) =>
     spec.display?.labels && {
       label: {
@@ -115,7 +114,7 @@ export function regionMapOption(input: ChartInput): Option {
         return tooltipHtml(nameOf(p.name), [value ?? 'no data']);
       },
     },
-    visualMap: legendOfPieces(t, steps),
+    visualMap: { ...legendOfPieces(t, steps), left: 'center' },
     series: [
       {
         type: 'map',
@@ -125,7 +124,7 @@ export function regionMapOption(input: ChartInput): Option {
               ...WHOLE_COUNTRY,
               itemStyle: { areaColor: t.hover, borderColor: t.control, borderWidth: 0.4 },
             }
-          : mapOf(input, boundsOf(items.map(({ name }) => name)), true)),
+          : mapOf(input, boundsOf(items.map(({ name }) => name)), LEGEND_PX)),
         cursor: cursorOf(input),
         labelLayout: { hideOverlap: true },
         data: items.map((item) => ({ ...item, ...labelOfValue(item.value) })),
@@ -136,9 +135,6 @@ export function regionMapOption(input: ChartInput): Option {
 
 /** With more points than this, labels appear only in tooltips. */
 const LABELS_MAX = 100;
-
-/** Below this width, only the ends of the legend are labeled. */
-const LEGEND_WIDTH = 340;
 
 /** Builds the option of a PointMap: points at coordinates, with optional size and color columns. */
 export function pointMapOption(input: ChartInput): Option {
@@ -158,7 +154,14 @@ export function pointMapOption(input: ChartInput): Option {
   const colors = value < 0 && e.series >= 0 ? valueColors(input, e.series, names) : t.cat;
   const sizeOf = pointSizes(data, e.size);
   const numbers = data.rows.map((row) => numberAt(row, value)).filter((item) => item !== null);
-  const legend = value >= 0 || groups.length > 1;
+  const legend =
+    value < 0 && groups.length > 1
+      ? legendOf(
+          input,
+          names.map((name) => ({ name })),
+        )
+      : undefined;
+  const bottom = legend?.bottom ?? (value >= 0 ? LEGEND_PX : 0);
   return {
     ...baseOption(t),
     tooltip: {
@@ -174,15 +177,15 @@ export function pointMapOption(input: ChartInput): Option {
         );
       },
     },
-    ...(value < 0 && groups.length > 1 && { legend: legendOption(t) }),
+    legend: legend?.legend,
     ...(numbers.length > 0 && {
       visualMap: legendOfPieces(
         t,
         // Skip the lightest colors, which are invisible against the land.
-        pieces(numbers, t.seq.slice(2), (v) => formatted(spec, v, true), width < LEGEND_WIDTH),
+        pieces(numbers, t.seq.slice(2), (v) => formatted(spec, v, true), width),
       ),
     }),
-    geo: { ...mapOf(input, located.length > 0 ? boxAround(located) : null, legend), silent: true },
+    geo: { ...mapOf(input, located.length > 0 ? boxAround(located) : null, bottom), silent: true },
     series: groups.map((group, i) => ({
       type: 'scatter',
       coordinateSystem: 'geo',

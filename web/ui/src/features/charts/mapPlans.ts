@@ -4,7 +4,14 @@ import { chooseMap } from './mapChoice.ts';
 import { WORLD_MAP } from './mapFiles.ts';
 import { countryName } from './mapNames.ts';
 import { regionsOf } from './mapRegions.ts';
-import { omit, type PlanState, refuseDuplicates, requireNumbers, resultOf } from './planRows.ts';
+import {
+  omit,
+  type PlanState,
+  refuseDuplicates,
+  requireNumbers,
+  requireValue,
+  resultOf,
+} from './planRows.ts';
 import { planPoints } from './planSteps.ts';
 
 /** The most unmatched names that a notice lists, and the most characters of each. */
@@ -34,6 +41,7 @@ export function planRegionMap(state: PlanState): number[] {
       `These names are on several maps. Showing ${name}; the chart's Map option selects another.`,
     );
   const { keyOf } = regionsOf(map, columnCells(resultOf(state), x));
+  requireValue(state, x);
   const isUnknown = (cells: unknown[]) => keyOf(cells[x]) === undefined;
   const unknown = new Set(
     state.rows.filter(({ cells }) => isUnknown(cells)).map(({ cells }) => labelOf(data, cells, x)),

@@ -1,5 +1,5 @@
 import type { Position } from 'geojson';
-import { type Box, type Country, countriesOfTheWorld, type Land } from './countries.ts';
+import { type Box, boxAround, type Country, countriesOfTheWorld, type Land } from './countries.ts';
 
 /**
  * The margin around the data, as a fraction of the data's extent. `MARGIN_MIN` is the smallest margin, in
@@ -7,6 +7,7 @@ import { type Box, type Country, countriesOfTheWorld, type Land } from './countr
  */
 const MARGIN = 0.08;
 const MARGIN_MIN = 1;
+const WORLD_MARGIN = 3;
 /**
  * The lower and upper limit for the map's aspect ratio: the rendered length of a degree of longitude divided
  * by that of a degree of latitude.
@@ -16,10 +17,26 @@ const LONGEST = 0.85;
 
 export const WORLD: Box = { west: -168, south: -56, east: 190, north: 78 };
 
-/** Returns the viewport of the given pixel size that contains `bounds` without distortion. */
+/** Data that spans more degrees of longitude than this is on several continents. */
+const CONTINENT_DEGREES = 150;
+
+/**
+ * Returns the viewport of the given pixel size that contains `bounds` without distortion. Data on several
+ * continents gets the whole world, because a view of only the data would look off center.
+ */
 export function viewOf(bounds: Box | null, width: number, height: number): Box {
-  const { west, south, east, north } = bounds ?? WORLD;
-  const room = Math.max(MARGIN_MIN, MARGIN * Math.max(east - west, north - south));
+  if (bounds && bounds.east - bounds.west <= CONTINENT_DEGREES) {
+    const size = Math.max(bounds.east - bounds.west, bounds.north - bounds.south);
+    return viewAround(bounds, Math.max(MARGIN_MIN, MARGIN * size), width, height);
+  }
+  const corners = [WORLD, bounds ?? WORLD].flatMap(({ west, south, east, north }) => [
+    [west, south],
+    [east, north],
+  ]);
+  return viewAround(boxAround(corners), WORLD_MARGIN, width, height);
+}
+
+function viewAround({ west, south, east, north }: Box, room: number, width: number, height: number): Box {
   const [x, y] = [(west + east) / 2, (south + north) / 2];
   const short = Math.min(LONGEST, Math.max(SHORTEST, Math.cos((y * Math.PI) / 180)));
   // Degrees of latitude per pixel.

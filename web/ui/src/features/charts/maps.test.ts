@@ -37,7 +37,8 @@ describe('region maps', () => {
 
   it('should list unmatched names, and refuse two values for one state', () => {
     expect(mapOf(['Texas', 'Ohio', 'Txas', null, 'TX']).notices).toEqual([
-      '2 rows not shown: the map of United States of America has no Txas, null.',
+      '1 row not shown: no value for place.',
+      '1 row not shown: the map of United States of America has no Txas.',
       '2 rows not shown: different values for the same place. Aggregate them in the query.',
     ]);
     const unknown = Array.from({ length: 13 }, (_, i) => `x${i}`);

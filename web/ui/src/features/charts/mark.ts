@@ -37,6 +37,7 @@ function dimensionColumns({ spec, data }: ChartPlan): number[] {
   const [firstY = -1] = y;
   const columns: Partial<Record<ChartSpec['type'], () => number[]>> = {
     BigNumber: () => (spec.encoding?.x && periodOf(spec, data) ? [x] : []),
+    Gauge: () => (spec.encoding?.x ? [x] : []),
     HeatMap: () => [x, firstY],
     Sankey: () => [x, firstY],
     Scatter: () => (label < 0 && series < 0 ? [x] : [label, series]),

@@ -1,5 +1,9 @@
 import type { ChartSpec, NumberFormatSpec } from '../../api/types.ts';
-import { columnAt, encoded, type Period, type RenderSpec, type ResultData } from './data.ts';
+import { withDecimals } from '../../ui/format.ts';
+import { capitalized, fieldLabel } from '../../ui/labels.ts';
+import { asPeriod } from '../../ui/periods.ts';
+import { columnLabels, dimensionColumn } from './columnLabels.ts';
+import { columnAt, columnCells, encoded, measureName, type RenderSpec, type ResultData } from './data.ts';
 
 /** Returns the display options of the measure in column `at`. */
 export const styleOf = (spec: ChartSpec, data: ResultData, at: number) =>
@@ -18,7 +22,9 @@ export function withFormats(spec: RenderSpec, data: ResultData): RenderSpec {
   const formatOf = (at: number): NumberFormatSpec | undefined => {
     const preset = defaultOf(at);
     const alike = !preset || preset.kind === defaultOf(e.value)?.kind;
-    return styleOf(spec, data, at)?.format ?? (alike ? (own ?? preset) : preset);
+    const format = styleOf(spec, data, at)?.format ?? (alike ? (own ?? preset) : preset);
+    // A table chooses the decimal places of all its columns itself.
+    return spec.type === 'Table' ? format : (withDecimals(format, columnCells(data, at)) ?? undefined);
   };
   const more = (spec.encoding?.values ?? []).map((name) => columnAt(data, name));
   const measures = [e.value, ...e.y, e.compare, ...more].filter((at) => at >= 0);
@@ -35,31 +41,49 @@ export function specOf(spec: RenderSpec, data: ResultData, at: number): RenderSp
     : spec;
 }
 
-const PERIODS: Record<string, Period> = { Year: 'year', Quarter: 'quarter', Month: 'month' };
-
-/** Adds the titles of the chart's measures, and the periods by which its query groups. */
-export function withColumnLabels(spec: ChartSpec, data: ResultData): ResultData {
+/** Adds the labels of the columns, the periods by which the query groups them, and the calendar. */
+export function withColumnLabels(spec: RenderSpec, data: ResultData): ResultData {
+  const labels = new Map(Object.entries(columnLabels(spec, spec.titles)));
+  const grains = new Map(spec.structuredQuery?.dimensions?.map((d) => [dimensionColumn(d), d.grain]));
+  const titles = data.columns.map(
+    ({ name }, at) => styleOf(spec, data, at)?.title || labels.get(name) || fieldLabel(name, spec.titles),
+  );
   return {
     ...data,
-    titles: data.columns.map((_, at) => styleOf(spec, data, at)?.title || undefined),
-    periods: (spec.structuredQuery?.dimensions ?? []).map(({ grain }) => PERIODS[grain ?? '']),
+    // Columns with the same label would be one series.
+    titles: titles.map((title, at) => (titles.indexOf(title) < at ? data.columns[at]?.name : title)),
+    periods: data.columns.map(({ name }) => asPeriod(grains.get(name))),
+    calendar: spec.calendar,
   };
 }
 
+/** Returns the definition of the measure in column `at` of a structured query's result. */
+export const measureAt = ({ structuredQuery }: ChartSpec, at: number) =>
+  structuredQuery?.measures?.[at - (structuredQuery.dimensions?.length ?? 0)];
+
 /**
- * Returns the column of the measure whose previous period is in column `at`: -1 if the result lacks it, and
- * undefined if the column is not a previous period.
+ * Returns the column of the measure from which column `at` is calculated: -1 if the result lacks it, and
+ * undefined if the column is not that calculation.
  */
-export function currentPeriodOf({ structuredQuery }: ChartSpec, at: number): number | undefined {
-  const { dimensions = [], measures = [] } = structuredQuery ?? {};
-  const previous = measures[at - dimensions.length];
-  if (previous?.calculation !== 'PreviousPeriod') return undefined;
-  const current = measures.findIndex(
+function baseOf(spec: ChartSpec, at: number, kind: 'PreviousPeriod' | 'MovingAverage'): number | undefined {
+  const { dimensions = [], measures = [] } = spec.structuredQuery ?? {};
+  const own = measureAt(spec, at);
+  if (own?.calculation !== kind) return undefined;
+  const base = measures.findIndex(
     ({ calculation, aggregate, field, measure }) =>
-      !calculation &&
-      aggregate === previous.aggregate &&
-      field === previous.field &&
-      measure === previous.measure,
+      !calculation && aggregate === own.aggregate && field === own.field && measure === own.measure,
   );
-  return current < 0 ? -1 : dimensions.length + current;
+  return base < 0 ? -1 : dimensions.length + base;
+}
+
+export const currentPeriodOf = (spec: ChartSpec, at: number) => baseOf(spec, at, 'PreviousPeriod');
+export const averagedMeasureOf = (spec: ChartSpec, at: number) => baseOf(spec, at, 'MovingAverage');
+
+/**
+ * Names column `at` beside the measure from which it is calculated, which its label need not repeat: `Previous
+ * month`.
+ */
+export function nameBeside(data: ResultData, at: number, base: number): string {
+  const [label, prefix] = [measureName(data, at), `${measureName(data, base)}, `];
+  return label.startsWith(prefix) ? capitalized(label.slice(prefix.length)) : label;
 }

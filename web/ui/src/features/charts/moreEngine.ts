@@ -2,7 +2,9 @@ import { BoxplotChart, FunnelChart, SankeyChart, TreemapChart } from 'echarts/ch
 import { CalendarComponent } from 'echarts/components';
 import { use } from 'echarts/core';
 import { addBuilders } from './build.ts';
+import { gaugeOption, planGauge } from './moreGauge.ts';
 import { boxOption, calendarOption, funnelOption, sankeyOption, treemapOption } from './moreOptions.ts';
+import { PLANNERS } from './planSteps.ts';
 
 // Less common chart types, loaded only by pages that use them.
 use([BoxplotChart, CalendarComponent, FunnelChart, SankeyChart, TreemapChart]);
@@ -10,6 +12,8 @@ addBuilders({
   BoxPlot: boxOption,
   Calendar: calendarOption,
   Funnel: funnelOption,
+  Gauge: gaugeOption,
   Sankey: sankeyOption,
   Treemap: treemapOption,
 });
+PLANNERS.Gauge = planGauge;

@@ -1,7 +1,7 @@
-import { toTime } from '../../ui/format.ts';
+import { percent, timePart } from '../../ui/format.ts';
 import { type AxisValue, axisValuesOf, keyOf } from './axis.ts';
 import { valueColors } from './colors.ts';
-import { encoded, formatted, labelOf, measureName, numberAt, withUnit } from './data.ts';
+import { encoded, formatted, labelOf, measureName, numberAt, timeAt, withUnit } from './data.ts';
 import {
   axisStyle,
   axisTitle,
@@ -20,7 +20,7 @@ import {
 import { legendOfPieces, pieces } from './otherOptions.ts';
 
 const DAY = 86_400_000;
-const NARROW = 340;
+const WEEKDAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 
 const fading = (input: ChartInput, row: number) =>
   isFaded(input, input.data.rows[row] ?? []) && { itemStyle: { opacity: FADED } };
@@ -40,13 +40,15 @@ export function calendarOption(input: ChartInput): Option {
   const { spec, data, tokens: t, width, height } = input;
   const e = encoded(spec, data);
   const days = data.rows
-    .map((row, i) => ({ time: toTime(row[e.x]), value: numberAt(row, e.value), row: i }))
+    .map((row, i) => ({ time: timeAt(data, row[e.x], e.x), value: numberAt(row, e.value), row: i }))
     .filter(
       (day): day is { time: number; value: number; row: number } => day.time !== null && day.value !== null,
     );
   const iso = (time: number) =>
     new Date(Math.floor(time / DAY) * DAY).toISOString().slice(0, '2001-01-01'.length);
   const years = [...new Set(days.map((day) => iso(day.time).slice(0, 4)))].sort();
+  const months = Array.from({ length: 12 }, (_, month) => timePart.month(Date.UTC(2001, month)));
+  const firstDay = WEEKDAYS.indexOf(data.calendar?.weekStart ?? 'Monday');
   const strip = (height - 48) / Math.max(1, years.length);
   const values = days.map((day) => day.value);
   const write = (value: number) => formatted(spec, value, true);
@@ -61,7 +63,7 @@ export function calendarOption(input: ChartInput): Option {
         ]);
       },
     },
-    visualMap: legendOfPieces(t, values.length > 0 ? pieces(values, t.seq, write, width < NARROW) : []),
+    visualMap: legendOfPieces(t, values.length > 0 ? pieces(values, t.seq, write, width) : []),
     calendar: years.map((year, i) => ({
       range: year,
       top: 20 + i * strip,
@@ -72,8 +74,8 @@ export function calendarOption(input: ChartInput): Option {
       itemStyle: { color: t.surface, borderColor: t.line, borderWidth: 1 },
       splitLine: { lineStyle: { color: t['line-2'] } },
       yearLabel: { color: t['text-2'], fontSize: 11, margin: 30 },
-      dayLabel: { firstDay: 1, color: t['text-3'], fontSize: 10, nameMap: 'en' },
-      monthLabel: { color: t['text-3'], fontSize: 11, nameMap: 'en' },
+      dayLabel: { firstDay, color: t['text-3'], fontSize: 10, nameMap: 'en' },
+      monthLabel: { color: t['text-3'], fontSize: 11, nameMap: months },
     })),
     series: years.map((year, i) => ({
       type: 'heatmap',
@@ -148,10 +150,7 @@ export function funnelOption(input: ChartInput): Option {
     tooltip: {
       ...tooltipStyle(t),
       formatter: (p: { name: string; value: number }) =>
-        tooltipHtml(p.name, [
-          withUnit(spec, p.value),
-          `${((p.value / first) * 100).toFixed(1)}% of the first`,
-        ]),
+        tooltipHtml(p.name, [withUnit(spec, p.value), `${percent(p.value / first)} of the first`]),
     },
     series: [
       {

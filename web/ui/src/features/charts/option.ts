@@ -4,6 +4,7 @@ import type { Tokens } from '../../ui/theme.ts';
 import type { ColorMemory } from './colors.ts';
 import { formatted, numberAt, type RenderSpec, type ResultData } from './data.ts';
 import { specOf } from './measures.ts';
+import { textWidth } from './textWidth.ts';
 
 /** The inputs of a chart's option builder. */
 export interface ChartInput {
@@ -154,16 +155,37 @@ export function textColorOn(color: string | undefined): string {
   return r * 0.299 + g * 0.587 + b * 0.114 > 150 ? '#171b22' : '#ffffff';
 }
 
-/** A scrollable legend below the chart. */
-export const legendOption = (t: Tokens) => ({
-  type: 'scroll',
-  bottom: 4,
-  left: 8,
-  right: 8,
-  itemWidth: 10,
-  itemHeight: 8,
-  icon: 'roundRect',
-  textStyle: { color: t['text-2'], fontSize: 11 },
-  pageTextStyle: { color: t['text-3'] },
-  pageIconColor: t['text-2'],
-});
+const LEGEND_ROW_PX = 21;
+const LEGEND_GAP_PX = 10;
+/** The width of an entry's icon, with the space before its text. */
+const LEGEND_ICON_PX = 15;
+
+/**
+ * Builds the legend below a chart, and returns the bottom margin that it needs. It wraps, and scrolls only if it
+ * would take over a third of the chart.
+ */
+export function legendOf({ tokens: t, width, height }: ChartInput, entries: { name: string }[]) {
+  const room = width - 26;
+  let [rows, used] = [1, 0];
+  for (const { name } of entries) {
+    const own = LEGEND_ICON_PX + textWidth(name, 11);
+    if (used > 0 && used + own > room) [rows, used] = [rows + 1, 0];
+    used += own + LEGEND_GAP_PX;
+  }
+  const wraps = rows === 1 || rows * LEGEND_ROW_PX <= height / 3;
+  const legend = {
+    type: wraps ? 'plain' : 'scroll',
+    data: entries,
+    bottom: 4,
+    left: 8,
+    width: room + 4,
+    itemWidth: 10,
+    itemHeight: 8,
+    itemGap: LEGEND_GAP_PX,
+    icon: 'roundRect',
+    textStyle: { color: t['text-2'], fontSize: 11 },
+    pageTextStyle: { color: t['text-3'] },
+    pageIconColor: t['text-2'],
+  };
+  return { legend, bottom: 30 + (wraps ? rows - 1 : 0) * LEGEND_ROW_PX };
+}

@@ -1,4 +1,4 @@
-import { toTime } from '../../ui/format.ts';
+import { percent } from '../../ui/format.ts';
 import type { Tokens } from '../../ui/theme.ts';
 import { axisValuesOf, isIdentifierColumn, keyOf } from './axis.ts';
 import { colorsInOrder, valueColors } from './colors.ts';
@@ -12,9 +12,12 @@ import {
   numberAt,
   type ResultData,
   seriesOf,
+  timeAt,
   withUnit,
 } from './data.ts';
 import { isOther } from './grouping.ts';
+import { tooltipLabel } from './incomplete.ts';
+import { tickLabel } from './lineAxisOption.ts';
 import { styleOf } from './measures.ts';
 import {
   type AxisOptions,
@@ -27,43 +30,52 @@ import {
   FADED,
   gridOption,
   isFaded,
-  legendOption,
+  legendOf,
   niceStep,
   type Option,
   textColorOn,
   tooltipHtml,
   tooltipStyle,
 } from './option.ts';
+import { textWidth } from './textWidth.ts';
 
 const PIECES = 6;
 /**
  * A blank legend label. It is a no-break space, because ECharts replaces an empty label with a generated one.
  */
 const UNNAMED = '\u00a0';
-/** The width of one legend entry. */
-const PIECE_PX = 56;
+/** The width of a legend entry without its label. */
+const PIECE_PX = 27;
 
-/** Splits the value range into labeled color steps. If `brief`, only the first and last are labeled. */
-export function pieces(values: number[], colors: string[], write: (value: number) => string, brief = false) {
+/** Splits the value range into labeled color steps. Only the first and last are labeled if all labels would exceed `width`. */
+export function pieces(
+  values: number[],
+  colors: string[],
+  write: (value: number) => string,
+  width = Infinity,
+) {
   const min = values.reduce((a, b) => Math.min(a, b), Infinity);
   const max = values.reduce((a, b) => Math.max(a, b), -Infinity);
   const step = niceStep(min, max, PIECES);
   const first = Math.floor(min / step) * step;
   const count = Math.max(1, Math.min(colors.length, Math.ceil((max - first) / step + 1e-9)));
-  return Array.from({ length: count }, (_, i) => {
+  const steps = Array.from({ length: count }, (_, i) => {
     const from = Number((first + i * step).toPrecision(12));
     const last = i === count - 1;
-    const named = !brief || last || i === 0;
     const color = colors[count === 1 ? 3 : Math.round((i * (colors.length - 1)) / (count - 1))];
     // The lower bound of a single step would read as the value itself.
     const label = min === max ? write(min) : write(from) + (last && max > from ? '+' : '');
     return {
       gte: from,
       ...(last ? {} : { lt: Number((first + (i + 1) * step).toPrecision(12)) }),
-      label: named ? label : UNNAMED,
+      label,
       color,
     };
   });
+  const needed = steps.reduce((sum, { label }) => sum + PIECE_PX + textWidth(label, 11), 16);
+  return needed <= width
+    ? steps
+    : steps.map((s, i) => (i === 0 || i === count - 1 ? s : { ...s, label: UNNAMED }));
 }
 
 /** Returns the text color that is readable on the step of a value. */
@@ -104,7 +116,7 @@ export function heatMapOption(input: ChartInput): Option {
     .filter((cell) => cell.value[2] !== null);
   const values = cells.map((cell) => cell.value[2] as number);
   const write = (value: number) => formatted(spec, value, true);
-  const steps = values.length > 0 ? pieces(values, t.seq, write, width < PIECES * PIECE_PX) : [];
+  const steps = values.length > 0 ? pieces(values, t.seq, write, width) : [];
   return {
     ...baseOption(t),
     grid: gridOption({ left: 10, right: 12, top: 4, bottom: 42 }),
@@ -112,7 +124,7 @@ export function heatMapOption(input: ChartInput): Option {
       ...tooltipStyle(t),
       formatter: (p: { data: { row: number } }) => {
         const row = data.rows[p.data.row] ?? [];
-        return tooltipHtml(`${labelOf(data, row, y)}, ${labelOf(data, row, e.x)}`, [
+        return tooltipHtml(`${tooltipLabel(data, row, y)}, ${tooltipLabel(data, row, e.x)}`, [
           `${measureName(data, e.value)}: ${withUnit(spec, numberAt(row, e.value))}`,
         ]);
       },
@@ -179,6 +191,15 @@ export function scatterOption(input: ChartInput): Option {
   const names = shown.map((s) => s.name);
   const colors =
     e.series >= 0 ? valueColors(input, e.series, names) : colorsInOrder(t, [styleOf(spec, data, y)?.color]);
+  const legend =
+    shown.length > 1
+      ? legendOf(
+          input,
+          names.map((name) => ({ name })),
+        )
+      : undefined;
+  const times = time ? data.rows.map((row) => timeAt(data, row[e.x], e.x) ?? 0).sort((a, b) => a - b) : [];
+  const span = (times.at(-1) ?? 0) - (times[0] ?? 0);
   const axis = (at: number, options: AxisOptions | undefined) => ({
     type: 'value',
     scale: true,
@@ -196,8 +217,8 @@ export function scatterOption(input: ChartInput): Option {
   });
   return {
     ...baseOption(t),
-    grid: gridOption({ left: 8, right: 18, top: 16, bottom: shown.length > 1 ? 30 : 6 }),
-    legend: shown.length > 1 ? legendOption(t) : undefined,
+    grid: gridOption({ left: 8, right: 18, top: 16, bottom: legend?.bottom ?? 6 }),
+    legend: legend?.legend,
     tooltip: {
       ...tooltipStyle(t),
       formatter: (p: { data: { row: number } }) => {
@@ -216,8 +237,9 @@ export function scatterOption(input: ChartInput): Option {
     xAxis: {
       ...axis(e.x, xAxis),
       type: time ? 'time' : 'value',
-      // A time axis uses the default time labels.
-      ...(time && { axisLabel: axisStyle(t).axisLabel }),
+      ...(time && {
+        axisLabel: { ...axisStyle(t).axisLabel, formatter: (tick: number) => tickLabel(tick, span) },
+      }),
     },
     yAxis: axis(y, yAxis),
     series: shown.map((s, i) => ({
@@ -225,7 +247,7 @@ export function scatterOption(input: ChartInput): Option {
       name: s.name,
       data: s.rows.map((row) => {
         const cells = data.rows[row] ?? [];
-        const value = [time ? toTime(cells[e.x]) : numberAt(cells, e.x), numberAt(cells, y)];
+        const value = [time ? timeAt(data, cells[e.x], e.x) : numberAt(cells, e.x), numberAt(cells, y)];
         const faded = isFaded(input, cells) && { itemStyle: { opacity: FADED / 2 } };
         return { value, at: value, row, symbolSize: sizeOf(cells), ...faded };
       }),
@@ -274,7 +296,7 @@ export function pieOption(input: ChartInput): Option {
     tooltip: {
       ...tooltipStyle(t),
       formatter: (p: { name: string; value: number }) =>
-        tooltipHtml(p.name, [`${withUnit(spec, p.value)}, ${((p.value / sum) * 100).toFixed(1)}%`]),
+        tooltipHtml(p.name, [`${withUnit(spec, p.value)}, ${percent(p.value / sum)}`]),
     },
     series: [
       {
@@ -289,8 +311,7 @@ export function pieOption(input: ChartInput): Option {
         label: {
           color: t['text-2'],
           fontSize: 11,
-          formatter: (p: { name: string; value: number }) =>
-            `${p.name} ${((p.value / sum) * 100).toFixed(1)}%`,
+          formatter: (p: { name: string; value: number }) => `${p.name} ${percent(p.value / sum)}`,
         },
         labelLine: { lineStyle: { color: t['line-2'] }, length: 8, length2: 6 },
         data: list.map((s, i) => ({

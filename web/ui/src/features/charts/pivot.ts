@@ -1,15 +1,8 @@
 import type { ChartSpec } from '../../api/types.ts';
 import { axisValuesOf, keyOf } from './axis.ts';
-import {
-  columnAt,
-  encoded,
-  labelOf,
-  measureName,
-  measureText,
-  type RenderSpec,
-  type ResultData,
-} from './data.ts';
+import { columnAt, encoded, measureName, measureText, type RenderSpec, type ResultData } from './data.ts';
 import { isTotal } from './grouping.ts';
+import { starredLabel } from './incomplete.ts';
 import { specOf } from './measures.ts';
 
 /** A value of a row or column field, with the values nested below it. The root stands for all values. */
@@ -88,7 +81,7 @@ function axisOf(spec: ChartSpec, data: ResultData, fields: number[], across: num
       if (!child) {
         child = {
           key,
-          label: labelOf(data, row, at),
+          label: starredLabel(data, row, at),
           path: [...group.path],
           children: new Map(),
           hasRows: false,

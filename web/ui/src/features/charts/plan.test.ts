@@ -58,7 +58,7 @@ describe('every chart type, with random rows', () => {
   const grid = { x: 'a', y: ['b'], value: 'n' };
   const parts = { x: 'a', value: 'n' };
   const CHARTS: Record<
-    Exclude<Exclude<ChartSpec['type'], 'Text'>, 'Gauge'>,
+    Exclude<ChartSpec['type'], 'Text' | 'Gauge'>,
     [keyof typeof X, ChartSpec['encoding']]
   > = {
     BigNumber: ['DATE', parts],
@@ -114,7 +114,7 @@ describe('every chart type, with random rows', () => {
       const plan = planChart(spec, data, { ...SIZE, rowsMax: 200 });
       const total = sum(rendered(plan));
 
-      if (type === 'BigNumber') expect(caption(plan), `round ${round}`).toMatch(/^a /);
+      if (type === 'BigNumber') expect(caption(plan), `round ${round}`).toMatch(/^(\d|A null)/);
       else
         expect(total, `round ${round}: the renderer omits nothing`).toBe(
           sum(plan.data.rows.map((r) => r[2])),
@@ -141,9 +141,9 @@ describe('notices', () => {
     ]);
     const plan = planChart(chart('PivotTable', { ...grid, values: ['m'] }), data);
     expect(pivotColumns(plan.spec, plan.data).map(({ cells }) => cells)).toEqual([
-      ['b', 'east', 'west'],
-      ['n', '2 rows', '7'],
-      ['m', '2 rows', '2'],
+      ['B', 'east', 'west'],
+      ['N', '2 rows', '7'],
+      ['M', '2 rows', '2'],
     ]);
     expect(plan.notices.join()).toContain('2 rows not shown: different values for the same a, b.');
     expect(planChart(chart('HeatMap', { ...grid, values: ['m'] }), data).notices).toContain('Not shown: m.');
@@ -194,6 +194,6 @@ describe('notices', () => {
     ]);
     const captionOf = (value: string) =>
       caption(planChart(chart('BigNumber', { x: 'year', y: ['n'], value }), data));
-    expect([captionOf('n'), captionOf('total')]).toEqual(['year 2023', '']);
+    expect([captionOf('n'), captionOf('total')]).toEqual(['2023', '']);
   });
 });

@@ -1,8 +1,10 @@
 import type { ChartSpec } from '../../api/types.ts';
 import { exact } from '../../ui/format.ts';
-import { barsThatFit } from './barOption.ts';
+import { barsThatFit, shortenedOther } from './barOption.ts';
+import { cellColorNotes } from './cellColors.ts';
 import { columnAt, type RenderSpec, type ResultData } from './data.ts';
 import { isTotal } from './grouping.ts';
+import { incompleteNotes } from './incomplete.ts';
 import { reportRanges } from './planRanges.ts';
 import {
   byColumns,
@@ -14,7 +16,7 @@ import {
   retain,
   type Viewport,
 } from './planRows.ts';
-import { PLANNERS } from './planSteps.ts';
+import { PLANNERS, sqlLimit } from './planSteps.ts';
 
 /**
  * The rows and notices that a chart displays. All omissions are decided here: renderers show every row of
@@ -27,6 +29,8 @@ export interface ChartPlan {
   sourceRows: number[];
   /** Sentences that report everything that was omitted or combined. */
   notices: string[];
+  /** Sentences that explain how the data is shown. */
+  notes: string[];
 }
 
 /**
@@ -66,12 +70,21 @@ export function planChart(spec: RenderSpec, data: ResultData, viewport: Viewport
     if (missing.length > 0) state.notices.push(`Not shown: ${namesOf(state, missing)}.`);
   }
   reportRanges(state);
+  const planned = resultOf(state);
   return {
     spec: state.spec,
-    data: resultOf(state),
+    data: planned,
     sourceRows: state.rows.map((row) => row.source),
     notices: state.notices,
+    notes: notesOf(state.spec, planned),
   };
+}
+
+function notesOf(spec: RenderSpec, data: ResultData): string[] {
+  if (spec.type === 'Table' || spec.type === 'PivotTable')
+    return [...incompleteNotes(data, true), ...cellColorNotes(spec, data)];
+  const shortened = shortenedOther(spec, data) ? [`The bar of ${data.other} is shortened.`] : [];
+  return [...incompleteNotes(data, false), ...shortened];
 }
 
 function firstRows(shown: number, { rows, truncated, totalRows }: ResultData): string {
@@ -120,7 +133,7 @@ function applyLimits(state: PlanState, viewport: Viewport) {
 function reportSqlLimit({ spec, data, e, notices }: PlanState) {
   const distorted =
     ['Pie', 'HeatMap', 'PivotTable'].includes(spec.type) || (limitsCategories(spec.type) && e.series >= 0);
-  const limit = spec.structuredQuery?.limit ?? /\bLIMIT\s+(\d+)[\s;]*$/i.exec(spec.sql ?? '')?.[1];
+  const limit = spec.structuredQuery?.limit ?? sqlLimit(spec);
   if (distorted && Number(limit) === data.rows.length)
     notices.push(`Only the ${exact(data.rows.length)} rows within the query's LIMIT are counted.`);
 }

@@ -1,4 +1,5 @@
-import { exact } from '../../ui/format.ts';
+import { exact, toNumber } from '../../ui/format.ts';
+import { inSentence } from '../../ui/labels.ts';
 import { type Encoded, encoded, measureName, numberAt, type RenderSpec, type ResultData } from './data.ts';
 import { isOther, isTotalRow, withGroupLabels } from './grouping.ts';
 import { withColumnLabels, withFormats } from './measures.ts';
@@ -40,7 +41,7 @@ export function initialState(chart: RenderSpec, result: ResultData): PlanState {
     data,
     e: encoded(spec, data),
     rows: showsTotals || !data.total ? rows : rows.filter(({ cells }) => !isTotalRow(data, cells)),
-    notices: [],
+    notices: [...(chart.notices ?? [])],
   };
 }
 
@@ -55,7 +56,7 @@ export const counted = (count: number, noun: string) => `${exact(count)} ${noun}
 export const namesOf = (state: PlanState, columns: number[]) =>
   [...new Set(columns)]
     .filter((at) => at >= 0)
-    .map((at) => measureName(state.data, at))
+    .map((at) => inSentence(measureName(state.data, at)))
     .join(', ');
 
 /** Identifies the mark, category or series that a row belongs to. */
@@ -109,11 +110,25 @@ export function omit(state: PlanState, isOmitted: (cells: unknown[]) => boolean,
   state.rows = rest;
 }
 
+export const requireValue = (state: PlanState, at: number) =>
+  omit(state, (cells) => cells[at] == null, `no value for ${namesOf(state, [at])}`);
+
+/** Removes the rows whose cell in column `at` is null, or is not what the chart needs, such as `a date`. */
+export function requireCells(
+  state: PlanState,
+  at: number,
+  isValid: (cell: unknown) => boolean,
+  what: string,
+) {
+  requireValue(state, at);
+  omit(state, (cells) => !isValid(cells[at]), `${namesOf(state, [at])} is not ${what}`);
+}
+
 /** Removes the rows that lack a number in one of `columns`. */
 export function requireNumbers(state: PlanState, columns: number[]) {
   for (const at of columns) {
-    const reason = at < 0 ? 'no numeric column' : `${namesOf(state, [at])} is null or not a number`;
-    omit(state, (cells) => numberAt(cells, at) === null, reason);
+    if (at < 0) omit(state, () => true, 'no numeric column');
+    else requireCells(state, at, (cell) => toNumber(cell) !== null, 'a number');
   }
 }
 

@@ -1,7 +1,9 @@
 import type { ChartSpec } from '../../api/types.ts';
 import { toNumber, toTime } from '../../ui/format.ts';
 import { scaleOf } from './axis.ts';
-import { GROUPS_MAX, isStacked, isTime, numberAt, withUnit } from './data.ts';
+import { barsThatFit } from './barOption.ts';
+import { GROUPS_MAX, isStacked, isTime, numberAt, timeAt, withUnit } from './data.ts';
+import { emptyPeriodsOf } from './emptyPeriods.ts';
 import { planPivot } from './planPivot.ts';
 import {
   byColumns,
@@ -14,7 +16,9 @@ import {
   refuseDuplicates,
   renameToOther,
   reportNonNumbers,
+  requireCells,
   requireNumbers,
+  resultOf,
   retain,
   retainLargest,
   sumDuplicates,
@@ -22,7 +26,7 @@ import {
   sumOf,
   type Viewport,
 } from './planRows.ts';
-import { previousPeriods } from './seriesLayout.ts';
+import { companions } from './seriesLayout.ts';
 
 /** Reduces the rows to those that a chart type renders. Returns the columns that it shows. */
 export type Planner = (state: PlanState, viewport: Viewport) => number[];
@@ -33,6 +37,7 @@ const FUNNEL_STEPS_MAX = 50;
 const AREAS_MAX = 200;
 const LINKS_MAX = 200;
 const YEARS_MAX = 5;
+const EMPTY_PERIODS_MAX = 10_000;
 const BOX_VALUES = 5;
 const DAY_MILLIS = 86_400_000;
 
@@ -46,7 +51,7 @@ const groupsMax = ({ spec }: PlanState, at: number) =>
 function planSeries(state: PlanState, position: KeyOf): number[] {
   const { spec, e } = state;
   const current = e.series >= 0 ? e.y.slice(0, 1) : e.y;
-  const measures = [...new Set([...current, ...previousPeriods(spec, state.data, current)])];
+  const measures = [...new Set([...current, ...companions(spec, state.data, current)])];
   if (measures.length === 0) requireNumbers(state, [-1]);
   reportNonNumbers(state, measures);
   const series = byColumns(e.series);
@@ -107,9 +112,35 @@ function planLines(state: PlanState): number[] {
   const scale = scaleOf(state.spec, state.data, x);
   if (scale === 'category') return planSeries(state, byColumns(x));
   const measured = scale === 'time' ? toTime : toNumber;
-  omit(state, (cells) => measured(cells[x]) === null, `${namesOf(state, [x])} is null or not finite`);
+  requireCells(state, x, (cell) => measured(cell) !== null, scale === 'time' ? 'a date' : 'a number');
+  // If most periods are empty, the rows are occasional measurements, which a line connects.
+  const empty = emptyPeriodsOf(
+    resultOf(state),
+    x,
+    state.data.periods?.[x] ? EMPTY_PERIODS_MAX : state.rows.length,
+  );
+  state.data = { ...state.data, emptyPeriods: empty ?? [] };
   return planSeries(state, (cells) => measured(cells[x]));
 }
+
+function planBars(state: PlanState, viewport: Viewport): number[] {
+  const { spec, e } = state;
+  const shown = planSeries(state, byColumns(e.x));
+  // The periods that a limit has removed are not empty.
+  if (spec.structuredQuery?.limit || spec.structuredQuery?.dimensions?.[e.x]?.top || sqlLimit(spec))
+    return shown;
+  const data = resultOf(state);
+  const room =
+    barsThatFit(spec, data, viewport) * (spec.horizontal ? 1 : 2) -
+    groupsOf(state.rows, byColumns(e.x)).length;
+  const empty = emptyPeriodsOf(data, e.x, room);
+  if (empty) state.data = { ...state.data, emptyPeriods: empty };
+  else state.notices.push('Periods without rows are left out, because there is no room for them.');
+  return shown;
+}
+
+/** Returns the number in the LIMIT that ends a chart's SQL. */
+export const sqlLimit = (spec: ChartSpec) => /\bLIMIT\s+(\d+)[\s;]*$/i.exec(spec.sql ?? '')?.[1];
 
 /**
  * Plans a chart whose marks are parts of a whole, such as a pie. Negative values are omitted with a notice.
@@ -174,9 +205,9 @@ function planHeatMap(state: PlanState): number[] {
 
 function planCalendar(state: PlanState): number[] {
   const { x, value } = state.e;
-  omit(state, (cells) => toTime(cells[x]) === null, `${namesOf(state, [x])} is null or not a date`);
+  requireCells(state, x, (cell) => toTime(cell) !== null, 'a date');
   reportNonNumbers(state, [value]);
-  const timeOf = (cells: unknown[]) => toTime(cells[x]) ?? 0;
+  const timeOf = (cells: unknown[]) => timeAt(state.data, cells[x], x) ?? 0;
   const years = groupsOf(state.rows, (cells) => new Date(timeOf(cells)).getUTCFullYear());
   if (years.length > YEARS_MAX) {
     retain(state, years.sort(([a], [b]) => timeOf(a.cells) - timeOf(b.cells)).slice(-YEARS_MAX));
@@ -210,21 +241,20 @@ export function planPoints(state: PlanState, coloredBySeries: boolean) {
 
 function planScatter(state: PlanState): number[] {
   const { x, series, size } = state.e;
-  if (isTime(state.data, x))
-    omit(state, (cells) => toTime(cells[x]) === null, `${namesOf(state, [x])} is null or not finite`);
+  if (isTime(state.data, x)) requireCells(state, x, (cell) => toTime(cell) !== null, 'a date');
   else requireNumbers(state, [x]);
   requireNumbers(state, [firstY(state)]);
   planPoints(state, series >= 0);
   return [x, firstY(state), size];
 }
 
-/** The planner of each chart type. `mapEngine.ts` adds the map planners when it loads. */
+/** The planner of each chart type. The engines that load on demand add those of maps and gauges. */
 export const PLANNERS: Partial<Record<ChartSpec['type'], Planner>> = {
   BigNumber: (state) => [state.e.value, firstY(state)],
   TimeSeries: planLines,
   Line: planLines,
   Area: planLines,
-  Bar: (state) => planSeries(state, byColumns(state.e.x)),
+  Bar: planBars,
   Histogram: planHistogram,
   HeatMap: planHeatMap,
   Scatter: planScatter,

@@ -1,7 +1,7 @@
 import type { ChartSpec } from '../../api/types.ts';
 import { keyOf } from './axis.ts';
 import { columnAt, encoded, isStacked, numberAt, type ResultData, type Series, seriesOf } from './data.ts';
-import { currentPeriodOf, styleOf } from './measures.ts';
+import { averagedMeasureOf, currentPeriodOf, nameBeside, styleOf } from './measures.ts';
 
 /** A series of a Bar, Line, Area or TimeSeries chart, with the way it is drawn. */
 export interface PlottedSeries extends Series {
@@ -10,7 +10,11 @@ export interface PlottedSeries extends Series {
   faint: boolean;
   secondary: boolean;
   previous: boolean;
-  /** For a previous period, the index of the current period's series; otherwise -1. */
+  /** Whether the series is a moving average of another series of the chart. */
+  average: boolean;
+  /** Whether the chart also has a moving average of this series. */
+  averaged: boolean;
+  /** For a previous period or a moving average, the index of its measure's series; otherwise -1. */
   current: number;
   /** Series with the same stack name are stacked. */
   stack: string | undefined;
@@ -18,23 +22,28 @@ export interface PlottedSeries extends Series {
   points: Map<number, { value: number; end: number }>;
 }
 
-/** Returns the columns with a previous period of the chart's measures that its `y` or `values` name. */
-export function previousPeriods(spec: ChartSpec, data: ResultData, measures: number[]): number[] {
+/** Returns the columns in `y` or `values` that are a previous period or a moving average of `measures`. */
+export function companions(spec: ChartSpec, data: ResultData, measures: number[]): number[] {
   const { y = [], values = [] } = spec.encoding ?? {};
   return [...y, ...values]
     .map((name) => columnAt(data, name))
-    .filter((at) => measures.includes(currentPeriodOf(spec, at) ?? -1));
+    .filter((at) => measures.includes(currentPeriodOf(spec, at) ?? averagedMeasureOf(spec, at) ?? -1));
 }
 
 function splitSeries(spec: ChartSpec, data: ResultData): Series[] {
   const e = encoded(spec, data);
   const measures = e.series < 0 ? e.y : e.y.slice(0, 1);
-  const previous = previousPeriods(spec, data, measures);
-  if (e.series < 0) return seriesOf(data, { ...e, y: [...new Set([...measures, ...previous])] });
+  const calculated = companions(spec, data, measures);
+  const [only = -1, ...others] = measures.filter((y) => !calculated.includes(y));
+  if (e.series < 0)
+    return seriesOf(data, { ...e, y: [...new Set([...measures, ...calculated])] }).map((s) =>
+      others.length === 0 ? { ...s, name: nameBeside(data, s.y, only) } : s,
+    );
   const current = seriesOf(data, e);
-  const earlier = previous.flatMap((y, i) =>
-    current.map((s) => ({ ...s, y, name: `${s.name}, previous${i > 0 ? ` ${i + 1}` : ''}` })),
-  );
+  const earlier = calculated.flatMap((y, i) => {
+    const kind = currentPeriodOf(spec, y) === undefined ? 'average' : 'previous';
+    return current.map((s) => ({ ...s, y, name: `${s.name}, ${kind}${i > 0 ? ` ${i + 1}` : ''}` }));
+  });
   return [...current, ...earlier];
 }
 
@@ -47,16 +56,31 @@ export function layOutSeries(spec: ChartSpec, data: ResultData): PlottedSeries[]
   const rawFirst = spec.type === 'TimeSeries' && measures.size > 1 && !marked;
   const series = all.map((s, i): PlottedSeries => {
     const base = currentPeriodOf(spec, s.y);
-    const current = all.findIndex((other) => other.y === base && other.rows === s.rows);
-    // A previous period follows the style of the current one.
-    const style = { ...styleOf(spec, data, base ?? -1), ...styleOf(spec, data, s.y) };
+    const source = base ?? averagedMeasureOf(spec, s.y);
+    const current = all.findIndex((other) => other.y === source && other.rows === s.rows);
+    const average = base === undefined && current >= 0;
+    const averaged = all.some((other) => averagedMeasureOf(spec, other.y) === s.y);
+    // A previous period follows the style of the current one, and an average its axis.
+    const [inherited, own] = [styleOf(spec, data, source ?? -1), styleOf(spec, data, s.y)];
+    const style = { ...inherited, ...(average && { mark: 'Line' as const }), ...own };
     const faint = rawFirst && i === 0;
     const mark = style.mark ?? (faint ? 'Bar' : usual);
     const secondary = style.axis === 'Secondary';
     const period =
       base === undefined ? '' : (spec.encoding?.series ?? spec.encoding?.color) ? s.y : 'previous';
-    const stack = isStacked(spec) && mark === usual ? `${secondary} ${period}` : undefined;
-    return { ...s, mark, faint, secondary, previous: base !== undefined, current, stack, points: new Map() };
+    const stack = isStacked(spec) && mark === usual && !average ? `${secondary} ${period}` : undefined;
+    return {
+      ...s,
+      mark,
+      faint,
+      secondary,
+      previous: base !== undefined,
+      average,
+      averaged,
+      current,
+      stack,
+      points: new Map(),
+    };
   });
   for (const s of series)
     if (series.every((other) => other === s || other.stack !== s.stack)) s.stack = undefined;

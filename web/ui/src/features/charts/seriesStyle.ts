@@ -6,15 +6,19 @@ import { type ChartInput, measureAxis, textColorOn } from './option.ts';
 import type { PlottedSeries } from './seriesLayout.ts';
 
 /** The opacity of the bars of a previous period. */
-export const PREVIOUS_OPACITY = 0.45;
+const PREVIOUS_OPACITY = 0.45;
 
-/** Returns the color of each series. A previous period has the color of the current one. */
+/** The opacity of a measure behind its moving average, and of the marks of an incomplete period. */
+export const LIGHTER = 0.4;
+
+/** Returns the color of each series. A previous period and a moving average have the color of their measure. */
 export function seriesColors(input: ChartInput, series: PlottedSeries[]): string[] {
   const { spec, data, tokens: t } = input;
   const at = encoded(spec, data).series;
   const given = (s: PlottedSeries) => styleOf(spec, data, s.y)?.color;
   // The faint bars of a time series have the color of the first line.
-  const leaderOf = (s: PlottedSeries) => (given(s) ? undefined : series[s.faint ? 1 : s.current]);
+  const leaderOf = (s: PlottedSeries) =>
+    given(s) ? undefined : series[s.faint && !s.averaged ? 1 : s.current];
   const leaders = series.filter((s) => !leaderOf(s) || (s.faint && series[1]?.previous));
   const colors =
     at >= 0
@@ -89,4 +93,10 @@ export function dataLabels(input: ChartInput, all: PlottedSeries[], s: PlottedSe
 }
 
 export const lineStyle = (s: PlottedSeries, color: string) =>
-  s.previous ? { color, width: 1.5, type: [4, 3] } : { color, width: 2 };
+  s.previous ? { color, width: 1.5, type: [4, 3] } : { color, width: s.averaged ? 1.5 : 2 };
+
+/** Returns the opacity of a series' bars, which its legend entry shares. */
+export const opacityOf = (s: PlottedSeries) => (s.previous ? PREVIOUS_OPACITY : s.averaged ? LIGHTER : 1);
+
+/** Returns the legend entry of a series. */
+export const legendEntry = (s: PlottedSeries) => ({ name: s.name, itemStyle: { opacity: opacityOf(s) } });

@@ -1,4 +1,5 @@
 import type { Tokens } from '../../ui/theme.ts';
+import type { ChartPlan } from './plan.ts';
 import { text, wrap } from './svgText.ts';
 
 const SIZE = 11;
@@ -6,17 +7,35 @@ const LINE_PX = 14;
 const PADDING = 12;
 const BELOW_PX = 6;
 
-/** The notices of a chart, wrapped to its width. */
-export const noticeLines = (notices: string[], width: number) =>
-  notices.length === 0 ? [] : wrap(notices.join(' '), width - 2 * PADDING, SIZE);
+/** A line of a chart's notices, or of its notes, which are no warnings. */
+export interface NoticeLine {
+  content: string;
+  warns: boolean;
+}
 
-export const noticesHeight = (lines: string[]) =>
+/** The notices and notes of a chart, wrapped to its width. */
+export const noticeLines = (
+  { notices, notes }: Pick<ChartPlan, 'notices' | 'notes'>,
+  width: number,
+): NoticeLine[] =>
+  [notices, notes].flatMap((sentences) =>
+    sentences.length === 0
+      ? []
+      : wrap(sentences.join(' '), width - 2 * PADDING, SIZE).map((content) => ({
+          content,
+          warns: sentences === notices,
+        })),
+  );
+
+export const noticesHeight = (lines: NoticeLine[]) =>
   lines.length === 0 ? 0 : lines.length * LINE_PX + BELOW_PX;
 
 /** Renders the lines at the bottom of a chart that is `height` pixels high. */
-export function noticesSvg(lines: string[], height: number, t: Tokens): string {
+export function noticesSvg(lines: NoticeLine[], height: number, t: Tokens): string {
   const top = Math.max(0, height - noticesHeight(lines));
   return lines
-    .map((line, i) => text(PADDING, top + SIZE + i * LINE_PX, line, { size: SIZE, fill: t.warn }))
+    .map(({ content, warns }, i) =>
+      text(PADDING, top + SIZE + i * LINE_PX, content, { size: SIZE, fill: warns ? t.warn : t['text-3'] }),
+    )
     .join('');
 }

@@ -1,17 +1,13 @@
 import { setPlatformAPI } from 'echarts/core';
 import { escapeHtml, FONT } from './option.ts';
-
-/** Returns the width of a string in pixels. */
-export type Measure = (text: string, size: number, bold: boolean) => number;
+import { type Measure, setMeasure, textWidth } from './textWidth.ts';
 
 const DEFAULT_SIZE = 12;
 const BOLD = 600;
 
-let widthOf: Measure = (text, size) => text.length * size * 0.55;
-
 /** Sets the text measurer for this module and for ECharts, which cannot measure text without a browser. */
 export function measureWith(measure: Measure) {
-  widthOf = measure;
+  setMeasure(measure);
   setPlatformAPI({
     measureText: (text: string, font?: string) => {
       const size = Number(/([\d.]+)px/.exec(font ?? '')?.[1] ?? DEFAULT_SIZE);
@@ -42,16 +38,14 @@ export function text(x: number, y: number, content: string, style: TextStyle): s
 
 export const round = (value: number) => Math.round(value * 100) / 100;
 
-export const textWidth = (content: string, size = DEFAULT_SIZE, bold = false) => widthOf(content, size, bold);
-
 /** Truncates a string with an ellipsis to fit `width`. */
 export function truncate(content: string, width: number, size = DEFAULT_SIZE, bold = false): string {
-  if (widthOf(content, size, bold) <= width) return content;
+  if (textWidth(content, size, bold) <= width) return content;
   let low = 0;
   let high = Math.min(content.length, Math.ceil(width));
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);
-    if (widthOf(`${content.slice(0, middle)}…`, size, bold) <= width) low = middle;
+    if (textWidth(`${content.slice(0, middle)}…`, size, bold) <= width) low = middle;
     else high = middle - 1;
   }
   return low === 0 ? '' : `${content.slice(0, low).trimEnd()}…`;
@@ -64,7 +58,7 @@ export function wrap(content: string, width: number, size = DEFAULT_SIZE, bold =
     let line = '';
     for (const word of paragraph.split(/\s+/)) {
       const longer = line === '' ? word : `${line} ${word}`;
-      if (line !== '' && widthOf(longer, size, bold) > width) {
+      if (line !== '' && textWidth(longer, size, bold) > width) {
         lines.push(line);
         line = word;
       } else line = longer;

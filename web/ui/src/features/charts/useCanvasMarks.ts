@@ -1,7 +1,8 @@
 import type { ECharts } from 'echarts/core';
 import { useCallback, useRef, useState } from 'react';
 import { type CanvasMark, type Cursor, linePointAt, marksOf, moveCursor, pixelOf } from './canvasMarks.ts';
-import { encoded, numberAt, withUnit } from './data.ts';
+import { encoded, measureName, numberAt, withUnit } from './data.ts';
+import { isIncomplete } from './incomplete.ts';
 import { type MarkListener, markOf, type Position } from './mark.ts';
 import { specOf } from './measures.ts';
 import type { Option } from './option.ts';
@@ -26,7 +27,8 @@ function announcement(drawing: Drawing, mark: CanvasMark): string {
   const { column, selected } = describe(drawing, mark);
   const labels = [...selected.dimensions.map(({ label }) => label), ...selected.other.map(() => data.other)];
   const value = withUnit(specOf(spec, data, column), numberAt(data.rows[mark.row] ?? [], column));
-  return [...labels, `${selected.measure}: ${value}`].join(', ');
+  const incomplete = isIncomplete(data, data.rows[mark.row] ?? []) ? ['incomplete'] : [];
+  return [...labels, `${measureName(data, column)}: ${value}`, ...incomplete].join(', ');
 }
 
 /** Lets the pointer and the keyboard select the marks of a canvas. */

@@ -1,20 +1,22 @@
 import { init, use } from 'echarts/core';
 import { SVGRenderer } from 'echarts/renderers';
-import type { ChartSpec } from '../../api/types.ts';
 import { polyline } from '../../ui/polyline.ts';
 import tokens from '../../ui/tokens.json';
 import { caption, downsample, splitUnit, trendOf } from '../charts/bigNumberText.ts';
 import { buildOption, usesECharts } from '../charts/build.ts';
-import { encoded, measureText, numberAt, type ResultData } from '../charts/data.ts';
+import { encoded, measureText, numberAt, type RenderSpec, type ResultData } from '../charts/data.ts';
 import { markdownBlocks } from './markdownBlocks.ts';
 import '../charts/engine.ts';
 import '../charts/mapBundle.ts';
 import '../charts/moreEngine.ts';
 import type { ColorMemory } from '../charts/colors.ts';
+import { describeFilters } from '../charts/describeFilters.ts';
 import { pivotFields } from '../charts/pivot.ts';
 import { type ChartPlan, planChart } from '../charts/plan.ts';
 import { noticeLines, noticesHeight, noticesSvg } from '../charts/svgNotices.ts';
-import { text, textWidth, truncate, wrap } from '../charts/svgText.ts';
+import { text, wrap } from '../charts/svgText.ts';
+import { asTable } from '../charts/tableColumns.ts';
+import { textWidth } from '../charts/textWidth.ts';
 import { pivotHeadRows } from './pivotColumns.ts';
 import { columnsOf, columnsThatFit, HEAD_PX, ROW_PX, tableSvg } from './table.ts';
 
@@ -26,6 +28,9 @@ export const LIGHT = tokens.light;
 const TITLE_PX = 34;
 const PADDING = 12;
 const LINE_PX = 18;
+const SMALL_LINE_PX = 14;
+/** A pivot table is scaled down to this fraction of its size before it loses columns. */
+const PIVOT_SCALE_MIN = 0.8;
 const INDENT_PX = 8;
 const INDENT_LEVELS_MAX = 6;
 
@@ -64,6 +69,8 @@ function echartsSvg(
   }
 }
 
+const captionLines = (plan: ChartPlan, width: number) => wrap(caption(plan), width - 2 * PADDING, 11);
+
 function bigNumberSvg(plan: ChartPlan, width: number): string {
   const { spec, data } = plan;
   const [first = []] = data.rows;
@@ -71,10 +78,12 @@ function bigNumberSvg(plan: ChartPlan, width: number): string {
   const value = numberAt(first, at);
   const { number, unit } =
     value === null ? { number: measureText(spec, first, at), unit: '' } : splitUnit(spec, value);
-  const end = PADDING + textWidth(number, 24, true);
+  const room = width - 2 * PADDING - (unit ? textWidth(unit, 13) + 4 : 0);
+  const size = Math.max(8, Math.floor(Math.min(24, (24 * room) / textWidth(number, 24, true))));
+  const end = PADDING + textWidth(number, size, true);
   const line = downsample(trendOf(spec, data));
   const parts = [
-    text(PADDING, 22, number, { size: 24, bold: true, fill: value === null ? LIGHT['text-3'] : LIGHT.text }),
+    text(PADDING, 22, number, { size, bold: true, fill: value === null ? LIGHT['text-3'] : LIGHT.text }),
   ];
   if (unit) parts.push(text(end + 4, 22, unit, { size: 13, fill: LIGHT['text-3'] }));
   const free = width - end - (unit ? textWidth(unit, 13) + 4 : 0) - 2 * PADDING;
@@ -84,44 +93,45 @@ function bigNumberSvg(plan: ChartPlan, width: number): string {
       `<polyline transform="translate(${(width - PADDING - w).toFixed(1)} 2)" points="${polyline(line, w, 24)}" fill="none" stroke="${LIGHT.cat[0]}" stroke-width="1.4" stroke-linejoin="round"/>`,
     );
   }
-  const below = wrap(caption(plan), width - 2 * PADDING, 11).map((content, i) =>
-    text(PADDING, 40 + i * 12, content, { size: 11, fill: LIGHT['text-3'] }),
+  const below = captionLines(plan, width).map((content, i) =>
+    text(PADDING, 39 + i * SMALL_LINE_PX, content, { size: 11, fill: LIGHT['text-3'] }),
   );
   return parts.concat(below).join('');
 }
 
 /** Lays out the first rows of a table or pivot table, and those of its columns that fit `width`. */
-export function fittedColumns(spec: ChartSpec, data: ResultData, width: number, rowsMax: number) {
+export function fittedColumns(spec: RenderSpec, data: ResultData, width: number, rowsMax: number) {
   let plan = planChart(spec, data, { rowsMax });
   let columns = columnsOf(plan.spec, plan.data);
-  const fit = columnsThatFit(columns, width);
+  const room = spec.type === 'PivotTable' ? width / PIVOT_SCALE_MIN : width;
+  const fit = columnsThatFit(columns, room);
   if (fit < columns.length && spec.type === 'PivotTable') {
     // The totals are kept, and can be wider than the columns that they displace.
     for (let columnsMax = fit - pivotFields(spec, data).rows.length; ; columnsMax--) {
       plan = planChart(spec, data, { rowsMax, columnsMax });
       columns = columnsOf(plan.spec, plan.data);
-      if (columnsMax <= 1 || columnsThatFit(columns, width) === columns.length) break;
+      if (columnsMax <= 1 || columnsThatFit(columns, room) === columns.length) break;
     }
   } else if (fit < columns.length) {
     plan.notices.push(`Showing the first ${fit} of ${columns.length} columns.`);
     columns = columns.slice(0, fit);
   }
-  return { columns, notices: plan.notices };
+  return { columns, notices: plan.notices, notes: plan.notes };
 }
 
 /** Lays out the part of a table or pivot table that fits the card, leaving `reserved` pixels at the bottom. */
-function fittedTable(spec: ChartSpec, data: ResultData, width: number, height: number, reserved: number) {
+function fittedTable(spec: RenderSpec, data: ResultData, width: number, height: number, reserved: number) {
   const subtitles = spec.type === 'PivotTable' ? pivotHeadRows(spec, data) - 1 : 0;
   const rowsMax = Math.max(0, Math.floor((height - HEAD_PX - reserved) / ROW_PX) - subtitles);
   const table = fittedColumns(spec, data, width, rowsMax);
-  return { ...table, lines: noticeLines(table.notices, width) };
+  return { ...table, lines: noticeLines(table, width) };
 }
 
 /** Receives the notices that a card shows. */
 export type NoticeListener = (notices: string[]) => void;
 
 function rowsSvg(
-  spec: ChartSpec,
+  spec: RenderSpec,
   data: ResultData,
   width: number,
   height: number,
@@ -186,7 +196,7 @@ const noteSvg = (note: string, width: number, fill: string) =>
     .join('');
 
 function bodySvg(
-  spec: ChartSpec,
+  spec: RenderSpec,
   result: ChartRows,
   width: number,
   height: number,
@@ -204,40 +214,86 @@ function bodySvg(
   if (!usesECharts(spec.type)) return rowsSvg(spec, result, width, height, onNotices);
   try {
     const plan = planChart(spec, result, { width, height });
-    const lines = noticeLines(plan.notices, width);
+    const lines = noticeLines(plan, width);
     const chartSvg = echartsSvg(plan, width, Math.max(1, height - noticesHeight(lines)), id, colors);
     onNotices?.(plan.notices);
     return chartSvg + noticesSvg(lines, height, LIGHT);
   } catch {
     const failure = 'This chart could not be rendered. Its rows are shown instead.';
     const warning = noteSvg(failure, width, LIGHT.warn);
-    return `${warning}<g transform="translate(0 26)">${rowsSvg({ name: spec.name, type: 'Table' }, result, width, height - 26, (notices) => onNotices?.([failure, ...notices]))}</g>`;
+    return `${warning}<g transform="translate(0 26)">${rowsSvg(asTable(spec), result, width, height - 26, (notices) => onNotices?.([failure, ...notices]))}</g>`;
   }
 }
 
-/** Renders a card's border and title around `body`. */
-export function frame(spec: ChartSpec, width: number, height: number, body: string): string {
+/** Lays out the title, subtitle and own filters of a card. They wrap, so that none is cut. */
+function headOf(spec: RenderSpec, width: number) {
   const small = spec.type === 'BigNumber';
-  const title = spec.title ?? spec.name;
   const size = small ? 12 : 13;
-  // Reserve width for a table's subtitle, so that a long title cannot push out the row count notice that it
-  // holds.
-  const reserved =
-    spec.type === 'Table' && spec.subtitle ? Math.min(textWidth(spec.subtitle) + 9, width / 2) : 0;
-  const shown = truncate(title, width - 2 * PADDING - reserved, size, !small);
-  const end = PADDING + textWidth(shown, size, !small) + 8;
-  const subtitle = small ? '' : truncate(spec.subtitle ?? '', Math.max(0, width - PADDING - end), 12);
+  const room = width - 2 * PADDING;
+  const titles = wrap(spec.title ?? spec.name, room, size, !small);
+  const end = PADDING + textWidth(titles.at(-1) ?? '', size, !small) + 8;
+  const subtitle = small ? '' : (spec.subtitle ?? '');
+  const beside = end + textWidth(subtitle) <= width - PADDING;
+  const below = [beside ? '' : subtitle, describeFilters(spec, spec.titles).join(' · ')]
+    .filter(Boolean)
+    .flatMap((content) => wrap(content, room, 11));
+  const lastTitle = 21 + (titles.length - 1) * LINE_PX;
+  const muted = LIGHT['text-3'];
+  const svg = [
+    ...titles.map((content, i) =>
+      text(PADDING, 21 + i * LINE_PX, content, {
+        size,
+        bold: !small,
+        fill: small ? LIGHT['text-2'] : LIGHT.text,
+      }),
+    ),
+    beside && subtitle ? text(end, lastTitle, subtitle, { fill: muted }) : '',
+    ...below.map((content, i) =>
+      text(PADDING, lastTitle + 1 + (i + 1) * SMALL_LINE_PX, content, { size: 11, fill: muted }),
+    ),
+  ].join('');
+  return { svg, height: (small ? 30 : TITLE_PX) + lastTitle - 21 + below.length * SMALL_LINE_PX };
+}
+
+/** Renders a card's border and head around a body, which gets the remaining size. */
+function frame(
+  spec: RenderSpec,
+  width: number,
+  height: number,
+  body: (width: number, height: number) => string,
+) {
+  const head = headOf(spec, width);
+  const [w, h] = [width - 2, Math.max(1, height - head.height - 2)];
   return (
     `<rect x="0.5" y="0.5" width="${width - 1}" height="${height - 1}" rx="6" fill="${LIGHT.surface}" stroke="${LIGHT['line-2']}"/>` +
-    text(PADDING, 21, shown, { size, bold: !small, fill: small ? LIGHT['text-2'] : LIGHT.text }) +
-    text(end, 21, subtitle, { fill: LIGHT['text-3'] }) +
-    body
+    `${head.svg}<svg x="1" y="${head.height}" width="${w}" height="${h}" viewBox="0 0 ${w} ${h}">${body(w, h)}</svg>`
   );
+}
+
+/** The least height of a chart below the head of its card. */
+const PLOT_PX_MIN = 60;
+
+/** Returns the height that a card needs to cut nothing. A pivot table needs none if it exceeds `max`. */
+export function heightNeeded(spec: RenderSpec, result: ChartRows, width: number, max: number): number {
+  if (spec.type === 'Text') return 0;
+  const head = headOf(spec, width).height + 2;
+  if (result.error || result.rows.length === 0) return head + LINE_PX + 8;
+  if (spec.type === 'BigNumber')
+    return head + 32 + captionLines(planChart(spec, result), width - 2).length * SMALL_LINE_PX;
+  if (spec.type !== 'PivotTable') return head + PLOT_PX_MIN;
+  const table = fittedColumns(spec, result, width - 2, Math.floor(max / ROW_PX));
+  const needed =
+    head +
+    HEAD_PX +
+    (table.columns[0]?.cells.length ?? 0) * ROW_PX +
+    noticesHeight(noticeLines(table, width - 2)) +
+    4;
+  return needed <= max ? needed : 0;
 }
 
 /** Renders a chart card as an SVG fragment. `id` must be unique within the enclosing SVG. */
 export function cardSvg(
-  spec: ChartSpec,
+  spec: RenderSpec,
   result: ChartRows,
   width: number,
   height: number,
@@ -246,31 +302,29 @@ export function cardSvg(
   colors?: ColorMemory,
 ): string {
   if (spec.type === 'Text') return textSvg(linesOf(spec.text ?? '', width));
-  const top = spec.type === 'BigNumber' ? 30 : TITLE_PX;
-  const room = { width: width - 2, height: height - top - 2 };
-  return frame(
-    spec,
-    width,
-    height,
-    `<svg x="1" y="${top}" width="${room.width}" height="${room.height}" viewBox="0 0 ${room.width} ${room.height}">${bodySvg(spec, result, room.width, room.height, id, onNotices, colors)}</svg>`,
-  );
+  return frame(spec, width, height, (w, h) => bodySvg(spec, result, w, h, id, onNotices, colors));
 }
 
-/** Renders the part of a long table that fits on one page. */
-export const tableCard = (
-  spec: ChartSpec,
-  columns: ReturnType<typeof columnsOf>,
-  part: [number, number],
-  width: number,
-  height: number,
-) =>
-  frame(
-    spec,
-    width,
-    height,
-    `<svg x="1" y="${TITLE_PX}" width="${width - 2}" height="${height - TITLE_PX - 2}">${tableSvg(columns, part, width - 2, LIGHT)}</svg>`,
-  );
-
-/** Returns how many table rows fit into a card of this height; `heightOf` is the inverse. */
-export const rowsIn = (height: number) => Math.floor((height - TITLE_PX - HEAD_PX - 2) / ROW_PX);
-export const heightOf = (rows: number) => TITLE_PX + HEAD_PX + rows * ROW_PX + 2;
+/** The cards of a long table or pivot table, one for each page. Each repeats the header and the notices. */
+export function tableCards(spec: RenderSpec, table: ReturnType<typeof fittedColumns>, width: number) {
+  const lines = noticeLines(table, width - 2);
+  const subtitles = table.columns[0]?.subtitles ?? 0;
+  const fixed =
+    headOf(spec, width).height +
+    HEAD_PX +
+    subtitles * ROW_PX +
+    2 +
+    (lines.length > 0 ? noticesHeight(lines) + 4 : 0);
+  const heightOf = (rows: number) => fixed + rows * ROW_PX;
+  return {
+    heightOf,
+    rowsIn: (height: number) => Math.floor((height - fixed) / ROW_PX),
+    svgOf: (from: number, to: number) =>
+      frame(
+        spec,
+        width,
+        heightOf(to - from),
+        (w, h) => tableSvg(table.columns, [from, to], w, LIGHT) + noticesSvg(lines, h, LIGHT),
+      ),
+  };
+}

@@ -1,16 +1,17 @@
-import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
+import { exact } from '../../ui/format.ts';
 import { newColorMemory } from '../charts/colors.ts';
+import type { RenderSpec } from '../charts/data.ts';
 import { withGroupLabels } from '../charts/grouping.ts';
-import { withFormats } from '../charts/measures.ts';
-import { textWidth } from '../charts/svgText.ts';
+import { planChart } from '../charts/plan.ts';
 import { tableColumns } from '../charts/tableColumns.ts';
-import { layoutOn } from '../dashboard-model/layout.ts';
-import { type ChartRows, rowsIn } from './card.ts';
+import { textWidth } from '../charts/textWidth.ts';
+import type { ChartRows } from './card.ts';
+import { type Figure, figuresOf } from './figures.ts';
 import {
   APPENDIX_ROWS,
   CONTENT,
-  cardSize,
   IMAGE_ROWS_MAX,
+  numbered,
   type Page,
   pagesOf,
   type RenderRequest,
@@ -21,19 +22,16 @@ import { columnsOf } from './table.ts';
 const CELL_PX = 24;
 const BAR_PX = 66;
 const COLUMN_PX_MAX = 420;
-/** The number of table rows that a notice can displace in a card. */
-const NOTICE_ROWS = 2;
 
 interface Table {
-  chart: ChartSpec;
+  chart: RenderSpec;
   result: ChartRows;
 }
 
-const count = (value: number) => value.toLocaleString('en-GB');
-
 /** Indexes of the table's columns in groups that fit `width`. Later groups repeat the first column. */
 function columnGroups({ chart, result }: Table, width: number): number[][] {
-  const widths = columnsOf(withFormats(chart, result), result).map((column) => {
+  const { spec, data } = planChart(chart, result);
+  const widths = columnsOf(spec, data).map((column) => {
     const longest = column.cells.reduce((most, cell) => (cell.length > most.length ? cell : most), '');
     const content = Math.max(
       textWidth(column.title, 12, true),
@@ -78,7 +76,7 @@ function split(table: Table): Table[] {
   });
 }
 
-function tableOf(chart: ChartSpec, { answers }: RenderRequest): Table | null {
+function tableOf(chart: RenderSpec, { answers }: RenderRequest): Table | null {
   const result = answers[chart.name];
   return chart.type === 'Table' && result && result.rows.length > 0 ? { chart, result } : null;
 }
@@ -96,28 +94,26 @@ function withSplitTables(request: RenderRequest): RenderRequest {
 
 const rowsWithinLimit = ({ chart, result }: Table) => Math.min(result.rows.length, chart.limit ?? Infinity);
 
-/** Whether the card of a dashboard may be too small for the table. */
-function overflows(table: Table, { spec }: RenderRequest): boolean {
-  const item = (spec.tabs?.length ? spec.tabs : [{ name: '' }])
-    .flatMap(({ name }) => layoutOn(spec as DashboardSpec, name))
-    .find(({ chart }) => chart === table.chart.name);
-  if (!item) return true;
-  const { w, h } = cardSize(item);
-  const room = rowsIn(h) - (table.result.truncated ? NOTICE_ROWS : 0);
-  return rowsWithinLimit(table) > room || columnGroups(table, w).length > 1;
+/** The notices on each card, by chart name. */
+type CardNotices = Map<string, string[]>;
+
+/** Whether a table or pivot table has lost rows or columns to the size of its card. */
+function overflows(chart: RenderSpec, result: ChartRows, onCards: CardNotices): boolean {
+  const inherent = planChart(chart, result).notices;
+  return (onCards.get(chart.name) ?? []).some((notice) => !inherent.includes(notice));
 }
 
-/** Returns an appendix with the tables that overflow their cards, and the pivot tables with notices; null if there are none. */
-function appendixOf(request: RenderRequest, onCards: Map<string, string[]>): RenderRequest | null {
+/** Returns an appendix with the tables and pivot tables that overflow their cards; null if there are none. */
+function appendixOf(request: RenderRequest, onCards: CardNotices): RenderRequest | null {
   const answers: RenderRequest['answers'] = {};
   const charts = request.spec.charts.filter((chart) => {
     const result = request.answers[chart.name];
-    if (chart.type === 'PivotTable' && result && onCards.get(chart.name)?.length) {
+    if (chart.type === 'PivotTable' && result && overflows(chart, result, onCards)) {
       answers[chart.name] = result;
       return true;
     }
     const table = tableOf(chart, request);
-    if (!table || !overflows(table, request)) return false;
+    if (!table || !overflows(chart, table.result, onCards)) return false;
     const { rows, truncated, totalRows } = table.result;
     answers[chart.name] = {
       ...table.result,
@@ -132,24 +128,24 @@ function appendixOf(request: RenderRequest, onCards: Map<string, string[]>): Ren
 }
 
 /** Returns a notice for the report's message if the document omits rows of the chart. */
-function omission(chart: ChartSpec, request: RenderRequest): string[] {
+function omission(chart: RenderSpec, request: RenderRequest, onCards: CardNotices): string[] {
   const { flow, paged, answers } = request;
   const result = answers[chart.name];
   if (!result) return [];
   const name = chart.title ?? chart.name;
   const total = result.truncated ? result.totalRows : result.rows.length;
-  const of = total == null ? `more than ${count(result.rows.length)}` : count(total);
+  const of = total == null ? `more than ${exact(result.rows.length)}` : exact(total);
   const table = tableOf(chart, request);
-  if (table && !flow && !paged && overflows(table, request))
+  if (table && !flow && !paged && overflows(chart, result, onCards))
     return [`${name}: of ${of} rows, the image has only the rows and columns that fit.`];
   const room = paged ? (flow ? Infinity : APPENDIX_ROWS) : IMAGE_ROWS_MAX;
   const shown = table ? Math.min(rowsWithinLimit(table), room) : result.rows.length;
-  return shown === total ? [] : [`${name}: first ${count(shown)} of ${of} rows.`];
+  return shown === total ? [] : [`${name}: first ${exact(shown)} of ${of} rows.`];
 }
 
 /** The pages of a report. Wide tables are split, and a dashboard's long tables continue on further pages. */
-export function documentOf(given: RenderRequest): (Page & { notices: string[] })[] {
-  const onCards = new Map<string, string[]>();
+export function documentOf(given: RenderRequest): (Page & { notices: string[]; figures: Figure[] })[] {
+  const onCards: CardNotices = new Map();
   const request: RenderRequest = {
     ...given,
     answers: Object.fromEntries(
@@ -164,8 +160,12 @@ export function documentOf(given: RenderRequest): (Page & { notices: string[] })
   const pages = [...main, ...(appendix ? pagesOf(withSplitTables(appendix)) : [])];
   const notices = request.spec.charts.flatMap((chart) => {
     // Ignore the notices on a table's card, because the document shows more of the table on later pages.
-    const shown = chart.type === 'Table' ? [] : (onCards.get(chart.name) ?? []);
-    return shown.length > 0 ? [`${chart.title ?? chart.name}: ${shown.join(' ')}`] : omission(chart, request);
+    const shown = (chart.type === 'Table' ? chart.notices : onCards.get(chart.name)) ?? [];
+    const own = shown.length > 0 ? [`${chart.title ?? chart.name}: ${shown.join(' ')}`] : [];
+    return own.length > 0 && chart.type !== 'Table' ? own : [...own, ...omission(chart, request, onCards)];
   });
-  return pages.map((page, i) => ({ ...page, notices: i === 0 ? notices : [] }));
+  const figures = figuresOf(request);
+  return (request.paged ? numbered(pages) : pages).map((page, i) =>
+    i === 0 ? { ...page, notices, figures } : { ...page, notices: [], figures: [] },
+  );
 }

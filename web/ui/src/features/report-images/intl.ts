@@ -1,38 +1,28 @@
 /**
- * A minimal `en-GB` polyfill of `Intl`, for the JavaScript engine that renders report images on the server.
+ * A minimal polyfill of `Intl`, for the JavaScript engine that renders report images on the server. The server
+ * provides the data of the locale.
  */
 
-const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sept Oct Nov Dec'.split(' ');
-const SYMBOLS: Record<string, string> = {
-  AUD: 'A$',
-  BRL: 'R$',
-  CAD: 'CA$',
-  CNY: 'CN¥',
-  EUR: '€',
-  GBP: '£',
-  HKD: 'HK$',
-  ILS: '₪',
-  INR: '₹',
-  JPY: 'JP¥',
-  KRW: '₩',
-  MXN: 'MX$',
-  NZD: 'NZ$',
-  PHP: '₱',
-  TWD: 'NT$',
-  USD: 'US$',
-  VND: '₫',
-  XAF: 'FCFA',
-  XCD: 'EC$',
-  XCG: 'Cg.',
-  XOF: 'F\u202fCFA',
-  XPF: 'CFPF',
-};
-const WITHOUT_CENTS =
-  'AFN ALL BIF CLP COP DJF GNF HUF IDR IQD IRR ISK JPY KMF KPW KRW LAK LBP MGA MMK PKR PYG RWF SLL SOS SYP UGX VND VUV XAF XOF XPF YER';
-const WITH_THOUSANDTHS = 'BHD JOD KWD LYD OMR TND';
+/** The symbols of a number format. Each sign has the text before and after the digits. */
+export interface NumberSymbols {
+  decimal: string;
+  group: string;
+  positive: string[];
+  negative: string[];
+  /** The usual number of decimal places of the currency. */
+  decimals: number;
+}
 
-const decimalsOf = (currency: string) =>
-  WITHOUT_CENTS.includes(currency) ? 0 : WITH_THOUSANDTHS.includes(currency) ? 3 : 2;
+declare global {
+  /** Returns the symbols of a locale for a currency, or with an empty code for plain numbers. */
+  var weirNumberSymbols: (locale: string, currency: string) => NumberSymbols;
+  /** Formats the fields of a CLDR skeleton, such as `yMMMd`, in UTC. */
+  var weirTime: (locale: string, skeleton: string, epochMillis: number) => string;
+}
+
+// The JVM lacks two rules of CLDR: these locales do not group four digits, or group by two after the first three.
+const GROUPS_FROM_FIVE = /^(es(-ES)?|pt-PT|(be|bg|et|hu|hy|ka|lv|pl|sl|sq)(-.*)?|it(-IT)?)$/;
+const GROUPS_BY_TWO = /^(bn|gu|hi|ml|mr|or|pa|ta|te)\b|-IN$/;
 
 /**
  * Rounds the shortest decimal representation of `value`, and returns its digits and the position of the
@@ -52,65 +42,72 @@ function rounded(value: number, keep: (point: number) => number): { digits: stri
 
 /** A polyfill of `Intl.NumberFormat`. @internal */
 export class PlainNumberFormat {
-  private readonly options: Intl.NumberFormatOptions;
+  private readonly symbols: NumberSymbols;
 
-  constructor(_locale?: string, options: Intl.NumberFormatOptions = {}) {
-    this.options = options;
+  constructor(
+    private readonly locale: string,
+    private readonly options: Intl.NumberFormatOptions = {},
+  ) {
+    this.symbols = weirNumberSymbols(locale, options.currency?.toUpperCase() ?? '');
   }
 
-  format(value: number): string {
-    const { style, currency = '', maximumSignificantDigits: significant } = this.options;
-    const defaults = style === 'currency' ? decimalsOf(currency) : 3;
-    const least = this.options.minimumFractionDigits;
+  format(value: number | bigint): string {
+    const negative = value < 0 || Object.is(value, -0);
+    const size = negative ? -value : value;
+    const digits = typeof size === 'bigint' ? this.grouped(String(size)) : this.digits(size);
+    const [prefix = '', suffix = ''] = negative ? this.symbols.negative : this.symbols.positive;
+    const apart = /[A-Za-z.]$/.test(prefix) && /^\d/.test(digits);
+    return `${prefix}${apart ? '\u00a0' : ''}${digits}${suffix}`;
+  }
+
+  private digits(value: number): string {
+    if (!Number.isFinite(value)) return Number.isNaN(value) ? 'NaN' : '∞';
+    const { style, maximumSignificantDigits: significant, minimumFractionDigits: least } = this.options;
+    const defaults = style === 'currency' ? this.symbols.decimals : 3;
     const most = this.options.maximumFractionDigits ?? Math.max(least ?? 0, defaults);
     const fill = significant ? 0 : (least ?? (style === 'currency' ? Math.min(defaults, most) : 0));
-    const sign = value < 0 || Object.is(value, -0) ? '-' : '';
-    const text = Number.isNaN(value)
-      ? 'NaN'
-      : value === Infinity || value === -Infinity
-        ? '∞'
-        : plain(
-            rounded(Math.abs(value), (point) => significant ?? point + most),
-            fill,
-          );
-    if (style !== 'currency') return sign + text;
-    const symbol = SYMBOLS[currency] ?? currency;
-    const apart = /[A-Z.]$/.test(symbol) && /^\d/.test(text);
-    return `${sign}${symbol}${apart ? '\u00a0' : ''}${text}`;
+    const { digits, point } = rounded(value, (at) => significant ?? at + most);
+    const whole = point > 0 ? digits.slice(0, point).padEnd(point, '0') : '0';
+    const rest = point > 0 ? digits.slice(point) : '0'.repeat(-point) + digits;
+    const fraction = rest.replace(/0+$/, '').padEnd(fill, '0');
+    return this.grouped(whole) + (fraction && this.symbols.decimal + fraction);
   }
-}
 
-function plain({ digits, point }: { digits: string; point: number }, fill: number): string {
-  const whole = point > 0 ? digits.slice(0, point).padEnd(point, '0') : '0';
-  const rest = point > 0 ? digits.slice(point) : '0'.repeat(-point) + digits;
-  const fraction = rest.replace(/0+$/, '').padEnd(fill, '0');
-  return whole.replace(/\B(?=(\d{3})+$)/g, ',') + (fraction && `.${fraction}`);
+  private grouped(whole: string): string {
+    if (whole.length < (GROUPS_FROM_FIVE.test(this.locale) ? 5 : 4)) return whole;
+    const boundary = GROUPS_BY_TWO.test(this.locale) ? /\B(?=(\d\d)*\d{3}$)/g : /\B(?=(\d{3})+$)/g;
+    return whole.replace(boundary, this.symbols.group);
+  }
 }
 
 /** A polyfill of `Intl.DateTimeFormat` that always formats in UTC. @internal */
 export class PlainDateTimeFormat {
-  private readonly options: Intl.DateTimeFormatOptions;
+  private readonly skeletons: string[];
 
-  constructor(_locale?: string, options: Intl.DateTimeFormatOptions = {}) {
-    this.options = options;
+  constructor(
+    private readonly locale: string,
+    { year, month, day, hour, second, timeZone = 'UTC' }: Intl.DateTimeFormatOptions = {},
+  ) {
+    if (timeZone !== 'UTC') throw new RangeError('The server converts timestamps to their time zone.');
+    const date = `${year ? 'y' : ''}${month ? 'MMM' : ''}${day ? 'd' : ''}`;
+    this.skeletons = [date, hour ? `jm${second ? 's' : ''}` : ''].filter(Boolean);
   }
 
-  format(value: number | Date): string {
-    const at = new Date(value);
-    const { day, month, year, hour, minute, second } = this.options;
-    const era = at.getUTCFullYear();
-    const date = [
-      day && at.getUTCDate(),
-      month && MONTHS[at.getUTCMonth()],
-      year && (era > 0 ? era : 1 - era),
-    ].filter(Boolean);
-    const two = (part: number) => String(part).padStart(2, '0');
-    const time = [
-      hour && two(at.getUTCHours()),
-      minute && two(at.getUTCMinutes()),
-      second && two(at.getUTCSeconds()),
-    ].filter(Boolean);
-    return [date.join(' '), time.join(':')].filter(Boolean).join(', ');
+  format(time: number): string {
+    return this.skeletons.map((skeleton) => weirTime(this.locale, skeleton, time)).join(', ');
+  }
+
+  /** Formats a range of days. Within a month, it writes the month and year once. */
+  formatRange(first: number, last: number): string {
+    const [from, to] = [new Date(first), new Date(last)];
+    if (from.toISOString().slice(0, 7) !== to.toISOString().slice(0, 7))
+      return `${this.format(first)} – ${this.format(last)}`;
+    if (from.getUTCDate() === to.getUTCDate()) return this.format(first);
+    // Two days that differ in both digits show where the day is.
+    const [a = '', b = ''] = [19, 20].map((day) => this.format(new Date(first).setUTCDate(day)));
+    const at = a.split('').findIndex((character, i) => character !== b[i]);
+    const ordinal = /^\.\s/.test(a.slice(at + 2)) ? '.' : '';
+    return `${a.slice(0, at)}${from.getUTCDate()}${ordinal}–${to.getUTCDate()}${a.slice(at + 2)}`;
   }
 }
 
@@ -137,8 +134,4 @@ if (!('Intl' in globalThis)) {
       Collator: PlainCollator,
     },
   });
-  const defaults = new PlainNumberFormat();
-  Number.prototype.toLocaleString = function (this: number) {
-    return defaults.format(this.valueOf());
-  };
 }

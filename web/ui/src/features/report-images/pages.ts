@@ -1,5 +1,7 @@
-import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
+import type { DashboardSpec } from '../../api/types.ts';
+import { usesECharts } from '../charts/build.ts';
 import type { ColorMemory } from '../charts/colors.ts';
+import type { RenderSpec } from '../charts/data.ts';
 import { planChart } from '../charts/plan.ts';
 import { text, truncate } from '../charts/svgText.ts';
 import { layoutOn } from '../dashboard-model/layout.ts';
@@ -7,16 +9,16 @@ import {
   type ChartRows,
   cardSvg,
   fittedColumns,
-  heightOf,
+  heightNeeded,
   LIGHT,
   linesIn,
   linesOf,
-  rowsIn,
-  tableCard,
+  tableCards,
   textHeight,
   textSvg,
 } from './card.ts';
-import { columnsOf, type Column as TableColumn } from './table.ts';
+import { GAP, gridPages, ROW } from './gridPages.ts';
+import { columnsOf } from './table.ts';
 
 /** A4 landscape, at a width that matches a dashboard on a typical screen. */
 const WIDTH = 1240;
@@ -26,9 +28,6 @@ const HEADING = 52;
 export const CONTENT = WIDTH - 2 * MARGIN;
 const ROOM = HEIGHT - 2 * MARGIN;
 
-/** The height of a dashboard grid row in pixels: 8 for the row plus 12 for the gap. */
-const ROW = 20;
-const GAP = 12;
 const COLUMN = (CONTENT + GAP) / 12;
 
 const CHART_PX = 328;
@@ -51,7 +50,9 @@ export interface RenderRequest {
   title: string;
   /** The line below the title: the active filters and the time of the data. */
   note: string;
-  spec: Pick<DashboardSpec, 'charts' | 'layout' | 'tabs'>;
+  spec: Pick<DashboardSpec, 'layout' | 'tabs'> & { charts: RenderSpec[] };
+  /** The locale of numbers and dates, such as `de-DE`. */
+  locale?: string | null;
   /** Whether to stack the charts at their natural heights instead of using the dashboard layout. */
   flow: boolean;
   /** Query results by chart name. */
@@ -59,7 +60,7 @@ export interface RenderRequest {
   /** Whether to render fixed-size pages instead of a single image. */
   paged: boolean;
   /** Receives the notices on each card. */
-  onNotices?: (chart: ChartSpec, notices: string[]) => void;
+  onNotices?: (chart: RenderSpec, notices: string[]) => void;
   /** Gives a value the same color on all cards. */
   colors?: ColorMemory;
 }
@@ -77,29 +78,33 @@ interface Block {
   svg: string;
 }
 
-/** The size in pixels of a layout item. No card is higher than a page. */
-export const cardSize = ({ w, h }: { w: number; h: number }) => ({
-  w: Math.round(w * COLUMN - GAP),
-  h: Math.min(h * ROW - GAP, ROOM - HEADING),
-});
-
-/** Renders the charts of a tab at their dashboard positions. */
-function gridBlocks({ spec, answers, onNotices, colors }: RenderRequest, tab: string): Block[] {
-  return layoutOn(spec as DashboardSpec, tab).flatMap((item, i) => {
+/** Renders the charts of a tab at their dashboard positions, on pages. */
+function gridBlocks({ spec, answers, paged, onNotices, colors }: RenderRequest, tab: string): Block[][] {
+  const cards = layoutOn(spec as DashboardSpec, tab).flatMap((item, i) => {
     const chart = spec.charts.find((other) => other.name === item.chart);
     if (!chart) return [];
-    const { w, h } = cardSize(item);
-    const svg = cardSvg(
-      chart,
-      answers[chart.name] ?? NO_ROWS,
-      w,
+    const [result, width] = [answers[chart.name] ?? NO_ROWS, Math.round(item.w * COLUMN - GAP)];
+    const needs = heightNeeded(chart, result, width, ROOM - HEADING);
+    const h = Math.min(item.h, Math.floor((ROOM - HEADING + GAP) / ROW));
+    return {
+      ...item,
       h,
-      `${tab}c${i}`,
-      (notices) => onNotices?.(chart, notices),
-      colors,
-    );
-    return [{ x: Math.round(item.x * COLUMN), y: item.y * ROW, h, svg }];
+      spec: chart,
+      result,
+      width,
+      id: `${tab}c${i}`,
+      flexible: usesECharts(chart.type),
+      needs,
+    };
   });
+  const pages = gridPages(cards, (page) => (paged ? ROOM - (page === 0 ? HEADING : 0) : Infinity));
+  return (pages.length > 0 ? pages : [[]]).map((page) =>
+    page.map(({ card, top, height }) => {
+      const listener = (notices: string[]) => onNotices?.(card.spec, notices);
+      const svg = cardSvg(card.spec, card.result, card.width, height, card.id, listener, colors);
+      return { x: Math.round(card.x * COLUMN), y: top, h: height, svg };
+    }),
+  );
 }
 
 /** Stacks blocks vertically and tracks the space that is left on the current page. */
@@ -134,16 +139,12 @@ function flowBlocks({ title, spec, answers, paged, onNotices, colors }: RenderRe
     if (chart.type === 'Text') addText(chart, i === 0 ? title : '', column);
     else if (chart.type === 'Table' && !empty) addTable(chart, result, paged, column);
     else if (chart.type === 'PivotTable' && !empty) {
-      const { columns, notices } = fittedColumns(
-        chart,
-        result,
-        CONTENT - 2,
-        paged ? APPENDIX_ROWS : IMAGE_ROWS_MAX,
-      );
-      onNotices?.(chart, notices);
-      addRows(chart, columns, notices, column);
+      const table = fittedColumns(chart, result, CONTENT - 2, paged ? APPENDIX_ROWS : IMAGE_ROWS_MAX);
+      onNotices?.(chart, table.notices);
+      addRows(chart, table, column);
     } else {
-      const h = chart.type === 'BigNumber' || empty ? BIG_NUMBER_PX : CHART_PX;
+      const usual = chart.type === 'BigNumber' || empty ? BIG_NUMBER_PX : CHART_PX;
+      const h = Math.max(usual, heightNeeded(chart, result, CONTENT, ROOM));
       column.add(
         h,
         cardSvg(chart, result, CONTENT, h, `c${i}`, (notices) => onNotices?.(chart, notices), colors),
@@ -154,7 +155,7 @@ function flowBlocks({ title, spec, answers, paged, onNotices, colors }: RenderRe
 }
 
 /** Adds a text block. A leading heading that equals the page title `above` is omitted. */
-function addText(chart: ChartSpec, above: string, column: Column) {
+function addText(chart: RenderSpec, above: string, column: Column) {
   const lines = linesOf(chart.text ?? '', READING_PX, READING_SCALE);
   if (lines[0]?.bold && lines[0].content === above) lines.shift();
   for (let from = 0; from < lines.length; ) {
@@ -168,26 +169,20 @@ function addText(chart: ChartSpec, above: string, column: Column) {
   }
 }
 
-function addTable(chart: ChartSpec, result: ChartRows, paged: boolean, column: Column) {
-  const { spec, data, notices } = planChart(chart, result, paged ? {} : { rowsMax: IMAGE_ROWS_MAX });
-  addRows(chart, columnsOf(spec, data), notices, column);
+function addTable(chart: RenderSpec, result: ChartRows, paged: boolean, column: Column) {
+  const { spec, data, notices, notes } = planChart(chart, result, paged ? {} : { rowsMax: IMAGE_ROWS_MAX });
+  addRows(chart, { columns: columnsOf(spec, data), notices, notes }, column);
 }
 
 /** Adds the rows of a table or pivot table, with its header on each page. */
-function addRows(chart: ChartSpec, columns: TableColumn[], notices: string[], column: Column) {
-  const head = columns[0]?.subtitles ?? 0;
-  const all = columns[0]?.cells.length ?? 0;
-  const card: ChartSpec = {
-    ...chart,
-    type: 'Table',
-    subtitle: [...notices, chart.subtitle ?? ''].join(' ').trim(),
-  };
-  for (let from = head; from < all; ) {
+function addRows(chart: RenderSpec, table: ReturnType<typeof fittedColumns>, column: Column) {
+  const { heightOf, rowsIn, svgOf } = tableCards(chart, table, CONTENT);
+  const all = table.columns[0]?.cells.length ?? 0;
+  for (let from = table.columns[0]?.subtitles ?? 0; from < all; ) {
     const rest = all - from;
-    const fits = rowsIn(column.left) - head;
-    const count = Math.min(rest, fits >= Math.min(rest, ROWS_MIN) ? fits : rowsIn(ROOM) - head);
-    const h = heightOf(head + count);
-    column.add(h, tableCard(card, columns, [from, from + count], CONTENT, h));
+    const fits = rowsIn(column.left);
+    const count = Math.min(rest, fits >= Math.min(rest, ROWS_MIN) ? fits : Math.max(1, rowsIn(ROOM)));
+    column.add(heightOf(count), svgOf(from, from + count));
     from += count;
   }
 }
@@ -208,7 +203,7 @@ function paginate(blocks: Block[], paged: boolean): Block[][] {
   return pages;
 }
 
-function pageSvg(blocks: Block[], heading: string, foot: string, height: number): Page {
+function pageSvg(blocks: Block[], heading: string, height: number): Page {
   const top = MARGIN + (heading ? HEADING : 0);
   const body = blocks.map((p) => `<g transform="translate(${MARGIN + p.x} ${top + p.y})">${p.svg}</g>`);
   return {
@@ -216,7 +211,7 @@ function pageSvg(blocks: Block[], heading: string, foot: string, height: number)
     height,
     svg:
       `<svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}">` +
-      `<rect width="${WIDTH}" height="${height}" fill="${LIGHT.surface}"/>${heading}${body.join('')}${foot}</svg>`,
+      `<rect width="${WIDTH}" height="${height}" fill="${LIGHT.surface}"/>${heading}${body.join('')}</svg>`,
   };
 }
 
@@ -226,10 +221,10 @@ export function pagesOf(request: RenderRequest): Page[] {
   const tabs = flow || !spec.tabs?.length ? [{ name: '', title: '' }] : spec.tabs;
   const parts = tabs.flatMap((tab) => {
     const heading = tab.title ? `${title}: ${tab.title}` : title;
-    const blocks = flow ? flowBlocks(request) : gridBlocks(request, tab.name);
-    return paginate(blocks, paged).map((page, i) => ({ page, heading: i === 0 ? heading : '' }));
+    const pages = flow ? paginate(flowBlocks(request), paged) : gridBlocks(request, tab.name);
+    return pages.map((page, i) => ({ page, heading: i === 0 ? heading : '' }));
   });
-  return parts.map(({ page, heading }, i) => {
+  return parts.map(({ page, heading }) => {
     const end = Math.max(0, ...page.map((block) => block.y + block.h));
     const head =
       heading &&
@@ -238,14 +233,15 @@ export function pagesOf(request: RenderRequest): Page[] {
         bold: true,
         fill: LIGHT.text,
       }) + text(MARGIN, MARGIN + 37, truncate(note, CONTENT), { fill: LIGHT['text-3'] });
-    const foot =
-      paged && parts.length > 1
-        ? text(WIDTH - MARGIN, HEIGHT - 8, `${i + 1} / ${parts.length}`, {
-            size: 10,
-            fill: LIGHT['text-3'],
-            end: true,
-          })
-        : '';
-    return pageSvg(page, head, foot, paged ? HEIGHT : end + 2 * MARGIN + (heading ? HEADING : 0));
+    return pageSvg(page, head, paged ? HEIGHT : end + 2 * MARGIN + (heading ? HEADING : 0));
   });
 }
+
+/** Numbers the pages of a document that has several. */
+export const numbered = (pages: Page[]): Page[] =>
+  pages.map((page, i) => {
+    const style = { size: 10, fill: LIGHT['text-3'], end: true };
+    const foot =
+      pages.length > 1 ? text(WIDTH - MARGIN, HEIGHT - 8, `${i + 1} / ${pages.length}`, style) : '';
+    return { ...page, svg: `${page.svg.slice(0, -'</svg>'.length)}${foot}</svg>` };
+  });

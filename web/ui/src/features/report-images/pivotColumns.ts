@@ -1,3 +1,5 @@
+import tokens from '../../ui/tokens.json';
+import { cellPainter } from '../charts/cellColors.ts';
 import { measureName, type RenderSpec, type ResultData } from '../charts/data.ts';
 import {
   headersOf,
@@ -25,10 +27,12 @@ export function pivotColumns(spec: RenderSpec, data: ResultData): Column[] {
   const [rows, columns] = [linesOf(table.rows.root), linesOf(table.columns.root)];
   const [rowHeaders, columnHeaders] = [headersOf(table.rows, rows), headersOf(table.columns, columns)];
   const depth = pivotHeadRows(spec, data);
+  const styleOf = cellPainter(spec, data, tokens.light);
   const column = (head: string[], cells: string[], right: boolean, total: boolean): Column => ({
     title: head[0] ?? '',
     right,
     subtitles: depth - 1,
+    styles: [],
     cells: [...head.slice(1, depth), ...cells],
     totals: [
       ...head.slice(1, depth).map(() => false),
@@ -50,7 +54,11 @@ export function pivotColumns(spec: RenderSpec, data: ResultData): Column[] {
     );
     return table.measures.map(({ at, title }) => {
       const cells = rows.map((row) => table.text(table.rowAt(row, line), at));
-      return column([...labels, title], cells, true, isTotalLine(table.columns, line));
+      const styles = rows.map((row) => styleOf(data.rows[table.rowAt(row, line) ?? -1], at));
+      return {
+        ...column([...labels, title], cells, true, isTotalLine(table.columns, line)),
+        styles: [...Array<undefined>(depth - 1), ...styles],
+      };
     });
   });
   return [...corners, ...values];

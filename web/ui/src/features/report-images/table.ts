@@ -1,10 +1,12 @@
-import type { ChartSpec } from '../../api/types.ts';
-import { columnFormat, isAmount, tableCell, toNumber } from '../../ui/format.ts';
+import { isAmount, tableCell, tableFormat, toNumber } from '../../ui/format.ts';
 import type { Tokens } from '../../ui/theme.ts';
-import type { ResultData } from '../charts/data.ts';
+import tokens from '../../ui/tokens.json';
+import { type CellStyle, cellPainter } from '../charts/cellColors.ts';
+import type { RenderSpec, ResultData } from '../charts/data.ts';
 import { isTotalRow } from '../charts/grouping.ts';
-import { round, text, textWidth, truncate } from '../charts/svgText.ts';
+import { round, text, truncate } from '../charts/svgText.ts';
 import { tableColumns } from '../charts/tableColumns.ts';
+import { textWidth } from '../charts/textWidth.ts';
 import { pivotColumns } from './pivotColumns.ts';
 
 export const HEAD_PX = 28;
@@ -31,23 +33,30 @@ export interface Column {
   totals: boolean[];
   /** Each value as a fraction of the largest, for bar cells. */
   shares?: number[];
+  /** The conditional colors of each cell. */
+  styles: (CellStyle | undefined)[];
 }
 
 /** Formats the cells of a table by column, as the web page shows them. */
-export function columnsOf(spec: ChartSpec, data: ResultData): Column[] {
+export function columnsOf(spec: RenderSpec, data: ResultData): Column[] {
   if (spec.type === 'PivotTable') return pivotColumns(spec, data);
+  const styleOf = cellPainter(spec, data, tokens.light);
   const totals = data.rows.map((row) => isTotalRow(data, row));
   return tableColumns(spec, data, spec.type !== 'Table').map((column) => {
     const values = data.rows.map((row) => row[column.at]);
-    const format = columnFormat(column.format, column.name ?? column.title, column.type, values);
+    const format = tableFormat(column.format, column.name ?? column.title, column.type, values);
     const numbers = column.bar ? values.map((value) => Math.abs(toNumber(value) ?? 0)) : [];
     const largest = numbers.reduce((most, value) => Math.max(most, value), 1e-12);
     return {
       title: column.title,
       totals,
       right: isAmount(column.type, format),
-      cells: values.map((value) => {
-        const shown = tableCell(value, column.type, format);
+      styles: data.rows.map((row) => styleOf(row, column.at)),
+      cells: values.map((value, i) => {
+        const shown =
+          column.write && value != null
+            ? column.write(data.rows[i] ?? [])
+            : tableCell(value, column.type, format);
         return shown === '' ? "''" : (shown ?? 'null').replace(/\s+/g, ' ');
       }),
       ...(column.bar && { shares: numbers.map((value) => value / largest) }),
@@ -79,7 +88,7 @@ function widths(columns: Column[], width: number): number[] {
   const wanted = columns.map(preferred);
   if (sum(wanted) <= width) return wanted.map((item) => item * Math.min(width / sum(wanted), STRETCH_MAX));
   const least = columns.map(narrowest);
-  if (sum(least) >= width) return least.map((item) => (item * width) / sum(least));
+  if (sum(least) >= width) return least;
   const share = (width - sum(least)) / (sum(wanted) - sum(least));
   return least.map((item, i) => item + ((wanted[i] ?? item) - item) * share);
 }
@@ -97,9 +106,15 @@ export function columnsThatFit(columns: Column[], width: number): number {
   return beyond < 0 ? columns.length : Math.max(1, beyond);
 }
 
-/** Renders the header and the rows from `from` to `to`. */
-export function tableSvg(columns: Column[], [from, to]: [number, number], width: number, t: Tokens): string {
-  const sizes = widths(columns, width);
+/** Renders the header and the rows from `from` to `to`. A table that is too wide is scaled down, not cut. */
+export function tableSvg(
+  columns: Column[],
+  [from, to]: [number, number],
+  available: number,
+  t: Tokens,
+): string {
+  const sizes = widths(columns, available);
+  const width = Math.max(available, Math.floor(sizes.reduce((all, size) => all + size, 0)));
   const subtitles = columns[0]?.subtitles ?? 0;
   const rows = Array.from({ length: subtitles + to - from }, (_, i) =>
     i < subtitles ? i : from + i - subtitles,
@@ -116,14 +131,20 @@ export function tableSvg(columns: Column[], [from, to]: [number, number], width:
       x + PADDING,
       x + size - 2 * PADDING - BAR_PX - (column.shares ? longest(column) : 0),
     );
-    const put = (y: number, content: string, bold: boolean, free = room) => {
-      const fill = bold ? t['text-2'] : content === 'null' ? t['text-3'] : t.text;
+    const put = (y: number, content: string, bold: boolean, free = room, color?: string) => {
+      const fill = color ?? (bold ? t['text-2'] : content === 'null' ? t['text-3'] : t.text);
       parts.push(text(at, y, truncate(content, free, 12, bold), { bold, fill, end: column.right }));
     };
     put(18, column.title, true);
     for (const [line, row] of rows.entries()) {
       const top = HEAD_PX + line * ROW_PX;
       const share = column.shares?.[row];
+      const style = column.styles[row];
+      const background = style?.background ?? (column.totals[row] && t.sunken);
+      if (background)
+        parts.push(
+          `<rect x="${Math.floor(x)}" y="${top}" width="${Math.ceil(size) + 1}" height="${ROW_PX}" fill="${background}"/>`,
+        );
       if (share !== undefined)
         parts.push(
           `<rect x="${round(bar)}" y="${top + 9}" width="${Math.max(1, share * BAR_PX).toFixed(1)}" height="6" fill="${t.cat[0]}" opacity="0.55"/>`,
@@ -133,6 +154,7 @@ export function tableSvg(columns: Column[], [from, to]: [number, number], width:
         column.cells[row] ?? '',
         isBold(column, row),
         share === undefined ? room : room - BAR_PX - PADDING,
+        style?.color,
       );
     }
     x += size;
@@ -141,5 +163,7 @@ export function tableSvg(columns: Column[], [from, to]: [number, number], width:
     const y = HEAD_PX + (line + 1) * ROW_PX - 0.5;
     parts.push(`<path d="M0 ${y}H${width}" stroke="${t.line}" fill="none"/>`);
   }
-  return parts.join('');
+  return width > available
+    ? `<g transform="scale(${(available / width).toFixed(4)})">${parts.join('')}</g>`
+    : parts.join('');
 }

@@ -1,10 +1,12 @@
-import type { ChartSpec } from '../../../api/types.ts';
+import { humanize } from '../../../ui/labels.ts';
+import { columnLabels } from '../../charts/columnLabels.ts';
+import type { RenderSpec } from '../../charts/data.ts';
 import { displaySupport, type MeasureStyle } from '../../charts/display.ts';
 import { FormatFields } from './FormatFields.tsx';
 import { ColorField, SelectField, TextField } from './fields.tsx';
 
 interface MeasureOptionsProps {
-  chart: ChartSpec;
+  chart: RenderSpec;
   column: string;
   onChange: (measures: MeasureStyle[]) => void;
 }
@@ -22,13 +24,14 @@ export function MeasureOptions({ chart, column, onChange }: MeasureOptionsProps)
         name === column ? ({ ...style, ...part } as MeasureStyle) : styleOf(name),
       ),
     );
+  const labels = new Map(Object.entries(columnLabels({ ...chart, display: {} }, chart.titles)));
   const several = support.measures.length > 1;
   const lastOnPrimary = support.measures.every(
     (name) => name === column || styleOf(name).axis === 'Secondary',
   );
   return (
     <fieldset>
-      <legend>{column}</legend>
+      <legend>{labels.get(column) ?? humanize(column)}</legend>
       {support.measureText && (
         <TextField label="Title" value={style.title} onChange={(title) => change({ title })} />
       )}

@@ -14,7 +14,7 @@ public final class RuntimeLayer {
   public static final String HOME = "opt/java";
 
   // The JDK modules to include. They are needed by Quarkus, JDBC, gRPC and Flight, chart rendering
-  // (AWT), Lucene (vector API), the operator's webhook server, and debugging (jcmd).
+  // (AWT, locale data), Lucene (vector API), the operator's webhook server, and debugging (jcmd).
   private static final List<String> MODULES =
       List.of(
           "java.se",
@@ -23,6 +23,7 @@ public final class RuntimeLayer {
           "jdk.incubator.vector",
           "jdk.jcmd",
           "jdk.jfr",
+          "jdk.localedata",
           "jdk.management",
           "jdk.management.agent",
           "jdk.naming.dns",

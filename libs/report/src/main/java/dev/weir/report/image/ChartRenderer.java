@@ -92,7 +92,8 @@ public final class ChartRenderer {
                       page.width(),
                       page.height(),
                       PrintableCharacters.printable(page.svg()),
-                      page.notices()))
+                      page.notices(),
+                      page.figures()))
           .toList();
     } catch (ExecutionException e) {
       throw new IllegalStateException("the chart rendering script failed", e.getCause());

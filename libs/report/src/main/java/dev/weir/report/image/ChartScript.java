@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the web UI's chart code in an embedded QuickJS engine. The script can access only its JSON
- * input and text measurements, not files, the network or Java classes. Confined to the thread that
- * loaded it.
+ * input, text measurements and locale data, not files, the network or Java classes. Confined to the
+ * thread that loaded it.
  */
 final class ChartScript {
   private static final String SCRIPT = "pictures.js";
@@ -50,6 +50,10 @@ final class ChartScript {
         json.replace(/[^ -~]/g, (c) => '\\\\u' + c.charCodeAt(0).toString(16).padStart(4, '0'));
       globalThis.weirMeasure = (text, size, bold) =>
         weirWidth(weirAscii(JSON.stringify(String(text))), size, bold);
+      globalThis.weirNumberSymbols = (locale, currency) =>
+        JSON.parse(weirSymbolsJson(locale, currency));
+      globalThis.weirTime = (locale, skeleton, millis) =>
+        JSON.parse(weirTimeJson(locale, skeleton, millis));
       """;
 
   private final QuickJs engine;
@@ -74,6 +78,17 @@ final class ChartScript {
                 ((Number) arguments[1]).doubleValue(),
                 (boolean) arguments[2]);
     engine.defineBinding("weirWidth", measure);
+    FunctionBinding<String> symbols =
+        arguments -> encode(LocaleData.numberSymbols((String) arguments[0], (String) arguments[1]));
+    engine.defineBinding("weirSymbolsJson", symbols);
+    FunctionBinding<String> time =
+        arguments ->
+            encode(
+                LocaleData.formatTime(
+                    (String) arguments[0],
+                    (String) arguments[1],
+                    ((Number) arguments[2]).longValue()));
+    engine.defineBinding("weirTimeJson", time);
     ChartScript script = new ChartScript(engine);
     String unused = script.evaluate(BRIDGE + BundledResources.text(Fonts.class, SCRIPT) + "\n;''");
     return script;
@@ -81,8 +96,12 @@ final class ChartScript {
 
   /** Renders the JSON input and returns the pages as JSON. */
   String pages(String input) {
+    return evaluate("weirAscii(weirPages(" + encode(input) + "))");
+  }
+
+  private static String encode(Object value) {
     try {
-      return evaluate("weirAscii(weirPages(" + JSON.writeValueAsString(input) + "))");
+      return JSON.writeValueAsString(value);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(e);
     }

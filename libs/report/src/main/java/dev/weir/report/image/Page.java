@@ -10,5 +10,14 @@ import java.util.List;
  * @param svg the page content
  * @param notices sentences that tell the reader which data the document omits or combines; only the
  *     first page carries them
+ * @param figures the key numbers of the document; only the first page carries them
  */
-public record Page(int width, int height, String svg, List<String> notices) {}
+public record Page(int width, int height, String svg, List<String> notices, List<Figure> figures) {
+
+  /**
+   * The texts of a big number or a gauge, as its card shows them.
+   *
+   * @param note the period, comparison, notices and filters; may be empty
+   */
+  public record Figure(String title, String value, String note) {}
+}

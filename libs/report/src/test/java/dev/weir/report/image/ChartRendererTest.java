@@ -232,7 +232,7 @@ class ChartRendererTest {
             .mapToObj(i -> "<path d=\"M%d %dh1v1h-1z\"/>".formatted(i % 100, i / 100))
             .collect(Collectors.joining());
     String svg = "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"100\" height=\"50\">%s</svg>";
-    Page page = new Page(100, 50, svg.formatted(dots), List.of());
+    Page page = new Page(100, 50, svg.formatted(dots), List.of(), List.of());
 
     BufferedImage image = ImageIO.read(new ByteArrayInputStream(RENDERER.png(page)));
 

@@ -90,7 +90,7 @@ class UnicodeTextTest {
         """
         <svg xmlns="http://www.w3.org/2000/svg" width="90" height="20"><text x="2" y="15" \
         style="font-size:12px;font-family:Inter;">%s</text></svg>""";
-    return RENDERER.png(new Page(90, 20, svg.formatted(text), List.of()));
+    return RENDERER.png(new Page(90, 20, svg.formatted(text), List.of(), List.of()));
   }
 
   @Test

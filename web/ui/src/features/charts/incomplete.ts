@@ -1,0 +1,78 @@
+import { dataTime, dayRange, toTime, typeKind } from '../../ui/format.ts';
+import { addPeriods, DAY } from '../../ui/periods.ts';
+import { labelOf, type ResultData, timeAt } from './data.ts';
+
+/** The last column of a result: null, or for an incomplete period the last day that it covers. */
+const MARKER_COLUMN = '_incomplete';
+const DATE = /^\d{4}-\d\d-\d\d$/;
+
+/** Moves the marker column into `incomplete`. A result without that column is returned unchanged. */
+export function withoutIncompleteColumn<Data extends ResultData>(data: Data): Data {
+  const last = data.columns.length - 1;
+  if (data.columns[last]?.name !== MARKER_COLUMN) return data;
+  if (!data.rows.every((row) => row[last] === null || DATE.test(String(row[last])))) return data;
+  const rest = {
+    ...data,
+    columns: data.columns.slice(0, last),
+    rows: data.rows.map((row) => row.slice(0, last)),
+  };
+  const marked = data.rows.filter((row) => row[last] !== null);
+  const candidates = rest.columns.flatMap(({ name, type }, at) => {
+    if (typeKind(type) !== 'time' || marked.length === 0) return [];
+    const lastDays = new Map(marked.map((row) => [row[at], toTime(row[last]) ?? 0]));
+    const complete = data.rows.filter((row) => row[last] === null && lastDays.has(row[at])).length;
+    return { column: name, lastDays, complete };
+  });
+  // Of a year and its months, the months are incomplete: the year also has complete rows.
+  const [incomplete] = candidates.sort((a, b) => a.complete - b.complete);
+  return incomplete ? { ...rest, incomplete } : rest;
+}
+
+/** Returns the index of the column that has incomplete periods; -1 if there is none. */
+export const incompleteColumn = ({ columns, incomplete }: ResultData) =>
+  incomplete ? columns.findIndex(({ name }) => name === incomplete.column) : -1;
+
+/** Whether a row belongs to an incomplete period. */
+export const isIncomplete = (data: ResultData, row: unknown[]) =>
+  data.incomplete?.lastDays.has(row[incompleteColumn(data)]) === true;
+
+/**
+ * Returns the first day of a row's period, and the last day that it covers. Null if the period is complete or
+ * reaches its last day, as it does if it lacks hours or its first days.
+ */
+export function coveredDays(data: ResultData, row: unknown[]): [number, number] | null {
+  const at = incompleteColumn(data);
+  const [first, last] = [timeAt(data, row[at], at), data.incomplete?.lastDays.get(row[at])];
+  const period = data.periods?.[at];
+  if (first === null || last === undefined || last < first) return null;
+  return period && last + DAY >= addPeriods(first, period, 1) ? null : [first, last];
+}
+
+/** Labels a cell for a tooltip: `May 1998 (incomplete: through 6 May 1998)`. */
+export function tooltipLabel(data: ResultData, row: unknown[], at: number): string {
+  const label = labelOf(data, row, at);
+  if (at !== incompleteColumn(data) || !isIncomplete(data, row)) return label;
+  const days = coveredDays(data, row);
+  return `${label} (incomplete${days ? `: through ${dataTime(days[1], 'day')}` : ''})`;
+}
+
+/** Labels a cell for a table, in which an asterisk refers to the note on incomplete periods. */
+export const starredLabel = (data: ResultData, row: unknown[], at: number) =>
+  labelOf(data, row, at) + (at === incompleteColumn(data) && isIncomplete(data, row) ? '*' : '');
+
+/** Names the period of a single row by the days that it covers: `1–6 May 1998`. */
+export function coveredLabel(data: ResultData, row: unknown[], at: number): string {
+  const days = at === incompleteColumn(data) && coveredDays(data, row);
+  return days ? dayRange(...days) : tooltipLabel(data, row, at);
+}
+
+/** Returns a sentence for each incomplete period among the rows. */
+export function incompleteNotes(data: ResultData, starred: boolean): string[] {
+  const at = incompleteColumn(data);
+  const rows = new Map(data.rows.filter((row) => isIncomplete(data, row)).map((row) => [row[at], row]));
+  return [...rows.values()].map((row) => {
+    const days = coveredDays(data, row);
+    const through = days ? `: through ${dataTime(days[1], 'day')}` : '';
+    return `${starred ? '* ' : ''}${labelOf(data, row, at)} is incomplete${through}.`;
+  });
+}
