@@ -36,8 +36,8 @@ export const changeUser = (name: string, body: UserChange) =>
 export const deleteUser = (name: string) => call('DELETE /users/{name}', { path: { name } });
 export const revokeUserTokens = (name: string) => call('DELETE /users/{name}/tokens', { path: { name } });
 
-export const createInvitation = (name: string, lifetimeSeconds: number) =>
-  call('POST /users/{name}/invitation', { path: { name }, body: { lifetimeSeconds } });
+export const createInvitation = (name: string, lifetimeSeconds: number, mail: boolean) =>
+  call('POST /users/{name}/invitation', { path: { name }, body: { lifetimeSeconds, mail } });
 export const revokeInvitation = (name: string) => call('DELETE /users/{name}/invitation', { path: { name } });
 export const previewInvitation = (secret: string) => call('POST /invitations/preview', { body: { secret } });
 export const acceptInvitation = (secret: string) => call('POST /invitations/accept', { body: { secret } });

@@ -21,6 +21,11 @@ export const signIn = (token: string) => call('POST /session', { body: { token }
 export const loadOidcStatus = () => call('GET /oidc', {});
 /** Returns the URL that sends the browser to the identity provider and afterwards to `next`. */
 export const oidcStartUrl = (next: string) => apiUrl('/oidc/start', {}, { next });
+export const loadSignInLinkSettings = () => call('GET /sign-in-links', {});
+export const requestSignInLink = (email: string) => call('POST /sign-in-links', { body: { email } });
+export const previewSignInLink = (secret: string) =>
+  call('POST /sign-in-links/preview', { body: { secret } });
+export const acceptSignInLink = (secret: string) => call('POST /sign-in-links/accept', { body: { secret } });
 export const signOut = () => call('DELETE /session', {});
 
 export const loadSampleData = () => call('GET /sample-data', {});

@@ -15,6 +15,10 @@ export interface FileNote {
   option?: string | null;
   /** Whether the file cannot be loaded with the current options. */
   refuses: boolean;
+  /** The value of `option` that the file almost certainly needs. */
+  value?: string | null;
+  /** The text of the unreadable row that the note is about. */
+  text?: string | null;
 }
 
 /** The detected format, columns and first rows of a file. */
@@ -25,6 +29,8 @@ export interface FilePreview {
   columns: FileColumn[];
   rows: (string | null)[][];
   notes: FileNote[];
+  /** How many leading bytes were examined, if not the whole file. */
+  examinedBytes?: number;
 }
 
 export type { UploadTargets } from './schema.ts';
@@ -56,7 +62,8 @@ export async function previewFile(
   const partial = !whole && file.size > PREVIEW_BYTES;
   const query = { ...options, name: file.name, ...(table && { table }), ...(partial && { partial: 'true' }) };
   const part = partial ? file.slice(0, PREVIEW_BYTES) : file;
-  return (await sendFile(apiUrl('/uploads/preview', {}, query), part, { signal })) as FilePreview;
+  const preview = (await sendFile(apiUrl('/uploads/preview', {}, query), part, { signal })) as FilePreview;
+  return partial ? { ...preview, examinedBytes: PREVIEW_BYTES } : preview;
 }
 
 /** Uploads a file and returns the query that loads it. */

@@ -38,6 +38,9 @@ const CatalogPage = page(() => import('../features/catalog/CatalogPage.tsx').the
 const AdminPages = page(() => import('../features/admin/AdminPages.tsx').then((m) => m.AdminPages));
 const SettingsPage = page(() => import('../features/admin/SettingsPage.tsx').then((m) => m.SettingsPage));
 const InvitePage = page(() => import('../features/session/InvitePage.tsx').then((m) => m.InvitePage));
+const SignInLinkPage = page(() =>
+  import('../features/session/SignInLinkPage.tsx').then((m) => m.SignInLinkPage),
+);
 const ModelsPage = page(() => import('../features/models/ModelsPage.tsx').then((m) => m.ModelsPage));
 const ModelPage = page(() => import('../features/models/ModelPage.tsx').then((m) => m.ModelPage));
 const ActivityPage = page(() => import('../features/activity/ActivityPage.tsx').then((m) => m.ActivityPage));
@@ -104,6 +107,7 @@ export function App() {
   return (
     <Switch>
       <Route path="/login" component={LoginPage} />
+      <Route path="/sign-in" component={SignInLinkPage} />
       <Route path="/invite" component={InvitePage} />
       <Route path="/embed/:slug/:token">
         {(guest) => (

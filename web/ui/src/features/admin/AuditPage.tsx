@@ -14,7 +14,7 @@ const PAGE_ENTRIES = 100;
 const TEXT_FILTERS = ['user', 'action', 'object', 'outcome'] as const;
 const TIME_FILTERS = ['from', 'to'] as const;
 const ACTIONS =
-  'accept apply create delete drop grant invite query request revoke sign-in sign-out update view view-as';
+  'accept apply certify create delete drop grant invite query request request-link revoke send share sign-in sign-out update view view-as';
 const OUTCOMES = { '': 'Any', OK: 'Succeeded', FAILED: 'Failed or denied', PERMISSION_DENIED: 'Denied' };
 
 /** Reads the filters from the URL, where times are epoch milliseconds. */

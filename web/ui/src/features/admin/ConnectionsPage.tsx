@@ -1,5 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
+import { Link } from 'wouter';
 import { type Connection, deleteConnection, listConnections, testConnection } from '../../api/admin.ts';
 import { WeirError } from '../../api/client.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
@@ -13,6 +14,7 @@ import { type Confirmation, ConfirmDialog } from './ConfirmDialog.tsx';
 import { ConnectionDialog } from './ConnectionDialog.tsx';
 import { resourceOf } from './connections.ts';
 import { counted } from './queries.ts';
+import { useRequestedDialog } from './useRequestedDialog.ts';
 
 /** Above this count, connections are tested only on request, because each test connects to a database. */
 const AUTO_TEST_MAX = 20;
@@ -35,6 +37,7 @@ export function ConnectionsPage() {
     staleTime: 0,
   });
   const [open, setOpen] = useState<Open | null>(null);
+  useRequestedDialog(setOpen);
   const close = () => setOpen(null);
   const rows = connections.data ?? [];
   const add = (
@@ -118,7 +121,10 @@ function ConnectionRow({ connection, autoTest, onOpen }: ConnectionRowProps) {
           </>
         ) : test.data ? (
           <>
-            <span className="tag ok">connected</span> {test.data.server}, {counted(test.data.tables, 'table')}
+            <span className="tag ok">connected</span> {test.data.server},{' '}
+            <Link href="/catalog" className="admin-link">
+              {counted(test.data.tables, 'table')}
+            </Link>
           </>
         ) : (
           <span className="t2">not tested</span>

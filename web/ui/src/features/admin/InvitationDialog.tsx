@@ -4,18 +4,21 @@ import { createInvitation, type NewInvitation, type User } from '../../api/admin
 import { dateTime } from '../../ui/format.ts';
 import { SecretField } from '../../ui/SecretField.tsx';
 import { Warnings } from '../../ui/Warnings.tsx';
-import { Field, FormDialog } from './FormDialog.tsx';
+import { useSignInLinkSettings } from '../session/session.ts';
+import { Checkbox, Field, FormDialog } from './FormDialog.tsx';
 import { counted, DAY_SECONDS, useReload } from './queries.ts';
 
 const LIFETIME_DAYS = [1, 7, 30];
 const LOOPBACK = /^(localhost|127\.[\d.]+|\[::1\])$/;
 
-/** Creates a link with which a user signs in once, and shows it. */
+/** Creates a link with which a user signs in once, mails it if possible, and shows it. */
 export function InvitationDialog({ user, onClose }: { user: User; onClose: () => void }) {
   const reload = useReload();
   const [days, setDays] = useState(7);
+  const [mail, setMail] = useState(true);
+  const mailable = useSignInLinkSettings()?.enabled && user.email;
   const invite = useMutation({
-    mutationFn: () => createInvitation(user.name, days * DAY_SECONDS),
+    mutationFn: () => createInvitation(user.name, days * DAY_SECONDS, mail),
     onSuccess: () => void reload(),
     gcTime: 0,
   });
@@ -42,12 +45,17 @@ export function InvitationDialog({ user, onClose }: { user: User; onClose: () =>
           ))}
         </select>
       </Field>
+      {mailable && (
+        <Checkbox checked={mail} onChange={setMail}>
+          Email the link to {user.email}
+        </Checkbox>
+      )}
     </FormDialog>
   );
 }
 
 function LinkDialog(props: { title: string; invitation: NewInvitation; onClose: () => void }) {
-  const { url, expiresEpochMillis, warnings } = props.invitation;
+  const { url, expiresEpochMillis, warnings, mailedTo, mailProblem } = props.invitation;
   // This browser's address is known to work, whereas the server may not know its external one.
   const link = `${window.location.origin}/invite${new URL(url).hash}`;
   const local = LOOPBACK.test(window.location.hostname)
@@ -55,9 +63,19 @@ function LinkDialog(props: { title: string; invitation: NewInvitation; onClose: 
     : [];
   return (
     <FormDialog title={props.title} onClose={props.onClose}>
+      {mailedTo && (
+        <p role="status">
+          <span className="tag ok">sent</span> The invitation was emailed to {mailedTo}.
+        </p>
+      )}
+      {mailProblem && (
+        <p role="status">
+          <span className="tag warn">not sent</span> {mailProblem}
+        </p>
+      )}
       <p className="t2">
-        Send this link privately: anyone who opens it first can sign in as the user. It is shown only now, and
-        expires on {dateTime(expiresEpochMillis)}.
+        {mailedTo ? 'You can also pass this link on' : 'Send this link'} privately: anyone who opens it first
+        can sign in as the user. It is shown only now, and expires on {dateTime(expiresEpochMillis)}.
       </p>
       <SecretField label="Invitation link" value={link} />
       <Warnings warnings={[...warnings, ...local]} />

@@ -48,7 +48,10 @@ export function UserDialog({ user, onClose }: { user: User | null; onClose: () =
           onChange={(event) => set({ displayName: event.target.value })}
         />
       </Field>
-      <Field label="Email" hint="Optional. Reports that the user subscribes to are sent to this address.">
+      <Field
+        label="Email"
+        hint="Optional. Invitations, sign-in links and subscribed reports are sent to this address."
+      >
         <input
           className="field tall"
           type="email"

@@ -14,6 +14,7 @@ import { InvitationDialog } from './InvitationDialog.tsx';
 import { rolePath, useUsers, useViewAs } from './queries.ts';
 import { RevokedIssuers } from './RevokedIssuers.tsx';
 import { UserDialog } from './UserDialog.tsx';
+import { useRequestedDialog } from './useRequestedDialog.ts';
 import { confirmationsFor, statusOf } from './users.ts';
 
 /** The number of rows that are rendered. The search covers all users. */
@@ -30,6 +31,7 @@ export function UsersPage() {
   const viewAs = useViewAs();
   const [search, setSearch] = useState('');
   const [open, setOpen] = useState<Open | null>(null);
+  useRequestedDialog(setOpen);
   const close = () => setOpen(null);
   const wanted = search.trim().toLowerCase();
   const found = (users.data ?? []).filter((user) =>

@@ -22,15 +22,15 @@ interface CatalogPageProps {
 
 /** The catalog browser: the table tree on the left, the selected table on the right. */
 export function CatalogPage({ namespace, table, tab }: CatalogPageProps) {
-  const [file, setFile] = useState<File | null>(null);
+  const [files, setFiles] = useState<File[] | null>(null);
   const session = useSession();
   useEffect(() => {
-    if (!file) document.title = `${table ?? 'Catalog'} · Weir`;
-  }, [table, file]);
-  if (file) {
+    if (!files) document.title = `${table ?? 'Catalog'} · Weir`;
+  }, [table, files]);
+  if (files) {
     return (
       <Suspense fallback={<Loading />}>
-        <UploadPage file={file} namespace={namespace} table={table} onClose={() => setFile(null)} />
+        <UploadPage files={files} namespace={namespace} table={table} onClose={() => setFiles(null)} />
       </Suspense>
     );
   }
@@ -57,7 +57,7 @@ export function CatalogPage({ namespace, table, tab }: CatalogPageProps) {
             Connections
           </Link>
         )}
-        <ChooseFile onFile={setFile} />
+        <ChooseFile onFiles={setFiles} />
         {namespace && table && <TableModels namespace={namespace} table={table} />}
         {namespace && table && (
           <Link className="btn" href={`/explore?table=${encodeURIComponent(tableName(namespace, table))}`}>
@@ -80,7 +80,7 @@ export function CatalogPage({ namespace, table, tab }: CatalogPageProps) {
         {namespace && table ? (
           <TablePage key={`${namespace}.${table}`} namespace={namespace} table={table} tab={tab} />
         ) : (
-          <p className="page-body mut">Choose a table, or drop a file here to load it.</p>
+          <p className="page-body mut">Choose a table, or drop files here to load them.</p>
         )}
       </div>
     </>

@@ -5,6 +5,7 @@ import { loadCatalog } from '../../api/index.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Eye, Table } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
+import { CertifiedMark } from '../certification/CertifiedMark.tsx';
 
 /** A searchable list of namespaces with their tables and views. */
 export function CatalogTree({
@@ -57,6 +58,7 @@ export function CatalogTree({
                 <Table size={14} aria-label="Table" />
               )}
               <span className="ell">{t.name}</span>
+              <CertifiedMark kind="table" slug={`${ns.name}.${t.name}`} />
             </Link>
           ))}
         </section>

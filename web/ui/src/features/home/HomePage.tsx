@@ -1,11 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
+import { useSearch } from 'wouter';
 import { loadHome } from '../../api/index.ts';
 import type { Home } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
 import { useSession } from '../session/session.ts';
 import { AttentionCard, ItemsCard, ReportsCard } from './cards.tsx';
+import { DataOffers } from './DataOffers.tsx';
+import { SampleDataNote } from './SampleDataNote.tsx';
 import { StartActions } from './StartActions.tsx';
 import { Welcome } from './Welcome.tsx';
 import './home.css';
@@ -38,32 +41,41 @@ export function HomePage() {
 }
 
 function HomeView({ home }: { home: Home }) {
+  const admin = useSession().data?.admin;
+  const hasTables = home.tables > 0;
+  const offersData = new URLSearchParams(useSearch()).has('start') || !hasTables;
+  // Without tables, the hints of empty cards would only distract from the first step.
+  const hint = (text: string) => (hasTables ? text : undefined);
   return (
     <div className="home">
-      {(home.firstVisit || home.tables === 0) && <Welcome tables={home.tables} />}
-      <StartActions hasTables={home.tables > 0} />
+      {offersData ? <DataOffers /> : home.firstVisit && <Welcome tables={home.tables} />}
+      {hasTables && <StartActions />}
+      {admin && <SampleDataNote />}
       {home.attention.length > 0 && <AttentionCard items={home.attention} />}
       <div className="home-columns">
         <div>
           <ItemsCard
             title="Recent"
             items={home.recent.slice(0, ROWS)}
-            empty="Dashboards, notebooks and tables that you open or create appear here."
+            empty={hint('Dashboards, notebooks and tables that you open or create appear here.')}
           />
-          <ItemsCard
-            title="Popular"
-            items={home.popular.slice(0, ROWS)}
-            empty="The most used dashboards, notebooks and tables appear here."
-          />
+          <ItemsCard title="Popular" items={home.popular.slice(0, ROWS)} />
         </div>
         <div>
           <ItemsCard
             title="Shared with me"
             items={home.shared.slice(0, ROWS)}
-            empty="Content that others share with you or your roles appears here."
+            empty={hint('Content that others share with you or your roles appears here.')}
           />
-          <ItemsCard title="Favorites" items={home.favourites} empty="Star a dashboard to list it here." />
-          <ReportsCard reports={home.reports} />
+          <ItemsCard
+            title="Favorites"
+            items={home.favourites}
+            empty={hint('Star a dashboard to list it here.')}
+          />
+          <ReportsCard
+            reports={home.reports}
+            empty={hint('Choose Subscribe on a dashboard to receive it on a schedule.')}
+          />
         </div>
       </div>
     </div>

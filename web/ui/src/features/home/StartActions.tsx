@@ -5,7 +5,7 @@ import { ChartColumn, LayoutDashboard, NotebookPen, Terminal, Upload } from '../
 import { objectPath } from '../shell/sections.ts';
 import { canUpload, useUploadTargets } from '../upload/targets.ts';
 
-function Tile({ icon: Icon, title, text }: { icon: typeof Upload; title: string; text: string }) {
+export function Tile({ icon: Icon, title, text }: { icon: typeof Upload; title: string; text: string }) {
   return (
     <>
       <Icon size={16} aria-hidden="true" />
@@ -15,8 +15,8 @@ function Tile({ icon: Icon, title, text }: { icon: typeof Upload; title: string;
   );
 }
 
-/** The ways to create something. Those that the user has no privilege or no table for are left out. */
-export function StartActions({ hasTables }: { hasTables: boolean }) {
+/** The ways to create something. Those that the user has no privilege for are left out. */
+export function StartActions() {
   const targets = useUploadTargets();
   const client = useQueryClient();
   const [, navigate] = useLocation();
@@ -30,19 +30,15 @@ export function StartActions({ hasTables }: { hasTables: boolean }) {
   return (
     <>
       <nav className="home-actions" aria-label="Create">
-        {hasTables && (
-          <>
-            <Link href="/explore">
-              <Tile icon={ChartColumn} title="New chart" text="Explore a table without SQL" />
-            </Link>
-            <Link href="/new">
-              <Tile icon={LayoutDashboard} title="New dashboard" text="Arrange charts and filters" />
-            </Link>
-            <button type="button" disabled={notebook.isPending} onClick={() => notebook.mutate()}>
-              <Tile icon={NotebookPen} title="New notebook" text="Combine queries and text" />
-            </button>
-          </>
-        )}
+        <Link href="/explore">
+          <Tile icon={ChartColumn} title="New chart" text="Explore a table without SQL" />
+        </Link>
+        <Link href="/new">
+          <Tile icon={LayoutDashboard} title="New dashboard" text="Arrange charts and filters" />
+        </Link>
+        <button type="button" disabled={notebook.isPending} onClick={() => notebook.mutate()}>
+          <Tile icon={NotebookPen} title="New notebook" text="Combine queries and text" />
+        </button>
         <Link href="/sql/new">
           <Tile icon={Terminal} title="New query" text="Write SQL in the console" />
         </Link>

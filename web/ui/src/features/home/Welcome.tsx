@@ -2,7 +2,7 @@ import { Link } from 'wouter';
 import { useSession } from '../session/session.ts';
 import { canUpload, useUploadTargets } from '../upload/targets.ts';
 
-/** The first steps, for a user who has not opened anything yet or has no tables. */
+/** The first steps, for a user who has not opened anything yet. */
 export function Welcome({ tables }: { tables: number }) {
   const session = useSession().data;
   const targets = useUploadTargets().data;
@@ -14,23 +14,16 @@ export function Welcome({ tables }: { tables: number }) {
         <li>
           <b>Find data</b>
           <p className="t2">
-            {tables > 0 ? (
-              <>
-                Browse{' '}
-                <Link href="/catalog">
-                  {tables} {tables === 1 ? 'table' : 'tables'}
-                </Link>{' '}
-                in the catalog.{' '}
-              </>
-            ) : (
-              'There are no tables that you can read yet. '
-            )}
+            Browse{' '}
+            <Link href="/catalog">
+              {tables} {tables === 1 ? 'table' : 'tables'}
+            </Link>{' '}
+            in the catalog.{' '}
             {mayUpload && (
               <>
-                To add your own data, <Link href="/upload">load a file</Link>.
+                To add your own data, <Link href="/upload">load files</Link>.
               </>
             )}
-            {targets && !mayUpload && tables === 0 && 'Ask an administrator to add you to a role.'}
           </p>
         </li>
         <li>

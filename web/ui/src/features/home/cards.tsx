@@ -3,10 +3,18 @@ import { Link } from 'wouter';
 import type { ContentItem, Home } from '../../api/types.ts';
 import { ago, dateTime } from '../../ui/format.ts';
 import { Mail, TriangleAlert } from '../../ui/icons.ts';
+import { CertifiedMark } from '../certification/CertifiedMark.tsx';
 import { KINDS } from '../shell/kinds.ts';
 import { objectPath } from '../shell/sections.ts';
 
-function Card({ title, empty, children }: { title: string; empty?: string; children: ReactNode[] }) {
+interface CardProps {
+  title: string;
+  /** The text of a card without rows. Without it, such a card is left out. */
+  empty?: string | undefined;
+}
+
+function Card({ title, empty, children }: CardProps & { children: ReactNode[] }) {
+  if (children.length === 0 && !empty) return null;
   return (
     <section className="card" aria-label={title}>
       <div className="card-head">
@@ -18,7 +26,7 @@ function Card({ title, empty, children }: { title: string; empty?: string; child
 }
 
 /** A list of dashboards, notebooks and tables. Only a failure is marked. */
-export function ItemsCard({ title, items, empty }: { title: string; items: ContentItem[]; empty: string }) {
+export function ItemsCard({ title, items, empty }: CardProps & { items: ContentItem[] }) {
   return (
     <Card title={title} empty={empty}>
       {items.map((item) => {
@@ -27,7 +35,9 @@ export function ItemsCard({ title, items, empty }: { title: string; items: Conte
           <li key={`${item.kind}/${item.slug}`}>
             <Link href={objectPath(item.kind, item.slug)} className="home-item">
               <Icon size={16} className="mut" role="img" aria-label={label} />
-              <span className="ell grow">{item.title}</span>
+              <span className="ell">{item.title}</span>
+              <CertifiedMark kind={item.kind} slug={item.slug} />
+              <span className="grow" />
               {item.state === 'FAILING' && <Failure text="failing" />}
               <span className="sm mut ell home-owner">{item.owner}</span>
               <When at={item.visitedEpochMillis ?? item.updatedEpochMillis} />
@@ -57,9 +67,9 @@ export function AttentionCard({ items }: { items: Home['attention'] }) {
 }
 
 /** The user's reports with the outcome of their last run. */
-export function ReportsCard({ reports }: { reports: Home['reports'] }) {
+export function ReportsCard({ reports, empty }: Pick<CardProps, 'empty'> & { reports: Home['reports'] }) {
   return (
-    <Card title="Reports" empty="Choose Subscribe on a dashboard to receive it on a schedule.">
+    <Card title="Reports" empty={empty}>
       {reports.map(({ slug, title, suspended, lastRun }) => (
         <li key={slug}>
           <Link href={objectPath('report', slug)} className="home-item">

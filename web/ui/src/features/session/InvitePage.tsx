@@ -1,5 +1,5 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
-import { useEffect, useSyncExternalStore } from 'react';
+import { useEffect } from 'react';
 import { Link } from 'wouter';
 import { acceptInvitation, type NewToken, previewInvitation } from '../../api/admin.ts';
 import { signIn } from '../../api/index.ts';
@@ -10,17 +10,14 @@ import { Logo } from '../../ui/Logo.tsx';
 import { SecretField } from '../../ui/SecretField.tsx';
 import { saveFile } from '../../ui/saveFile.ts';
 import { Warnings } from '../../ui/Warnings.tsx';
+import { useSignInLinkSettings } from './session.ts';
+import { useLinkSecret } from './useLinkSecret.ts';
 import { reloadAllTabs } from './viewAs.ts';
 import './login.css';
 
-function onHashChange(listener: () => void) {
-  window.addEventListener('hashchange', listener);
-  return () => window.removeEventListener('hashchange', listener);
-}
-
 /** The page of an invitation link, whose secret is the URL's fragment. */
 export function InvitePage() {
-  const secret = useSyncExternalStore(onHashChange, () => window.location.hash.slice(1));
+  const secret = useLinkSecret();
   useEffect(() => {
     document.title = 'Invitation · Weir';
   }, []);
@@ -75,6 +72,7 @@ function PersonalToken({ token }: { token: NewToken }) {
     // Other tabs may hold the data of the user who was signed in before.
     onSuccess: () => reloadAllTabs('/'),
   });
+  const mailed = useSignInLinkSettings()?.enabled;
   const note = `Weir: ${window.location.origin}/login\nUser: ${token.user}\nToken: ${token.token}\n`;
   return (
     <form
@@ -97,7 +95,10 @@ function PersonalToken({ token }: { token: NewToken }) {
       <button type="submit" className="btn primary" disabled={enter.isPending}>
         Continue to Weir
       </button>
-      <p className="sm mut">If you lose the token, an administrator can send you a new link.</p>
+      <p className="sm mut">
+        If you lose the token, an administrator can send you a new link.
+        {mailed && ' If Weir has your email address, you can also request a link on the sign-in page.'}
+      </p>
       {enter.error && <ErrorNote error={enter.error} />}
     </form>
   );

@@ -5,16 +5,18 @@ import { WeirError } from '../../api/client.ts';
 import { loadOidcStatus, oidcStartUrl, signIn } from '../../api/index.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Logo } from '../../ui/Logo.tsx';
-import { nextOf, SESSION_KEY, tokenOf } from './session.ts';
+import { SignInLinkForm } from './SignInLinkForm.tsx';
+import { nextOf, SESSION_KEY, tokenOf, useSignInLinkSettings } from './session.ts';
 import './login.css';
 
-/** Signs in through the identity provider, with the token of a sign-in link, or with a pasted token. */
+/** Signs in through the identity provider, by email, with the token of a sign-in link, or with a pasted token. */
 export function LoginPage() {
   const client = useQueryClient();
   const [, navigate] = useLocation();
   const [token, setToken] = useState('');
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState<unknown>(null);
+  const mailed = useSignInLinkSettings()?.enabled;
   const started = useRef(false);
   // The server reports a failed sign-in only once, so a refetch would hide it.
   const { data: oidc } = useQuery({
@@ -51,13 +53,15 @@ export function LoginPage() {
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
+    const mailedLink = /\/(sign-in|invite)#\S+$/.exec(token.trim())?.[0];
+    if (mailedLink) return navigate(mailedLink);
     const secret = tokenOf(token.slice(token.indexOf('#') + 1)) ?? token.trim();
     if (secret) void signInWith(secret);
   };
 
   return (
     <main className="login">
-      <form onSubmit={submit}>
+      <div>
         <Logo size={28} />
         <h1>Sign in to Weir</h1>
         {oidc?.enabled && (
@@ -67,6 +71,9 @@ export function LoginPage() {
         )}
         {oidc?.failure && error === null && <ErrorNote error={new WeirError(401, oidc.failure)} />}
         {oidc?.enabled && <p className="or sm mut">or</p>}
+      </div>
+      <SignInLinkForm primary={!oidc?.enabled} />
+      <form onSubmit={submit}>
         <label htmlFor="token">Token or sign-in link</label>
         <input
           id="token"
@@ -78,7 +85,7 @@ export function LoginPage() {
           required
           aria-describedby="token-hint"
         />
-        <button className={oidc?.enabled ? 'btn' : 'btn primary'} type="submit" disabled={busy}>
+        <button className={oidc?.enabled || mailed ? 'btn' : 'btn primary'} type="submit" disabled={busy}>
           {busy ? 'Signing in' : 'Sign in'}
         </button>
         <p id="token-hint" className="sm mut">

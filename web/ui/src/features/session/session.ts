@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { loadSession } from '../../api/index.ts';
+import { loadSession, loadSignInLinkSettings } from '../../api/index.ts';
 
 export const SESSION_KEY = ['session'];
 
@@ -10,6 +10,10 @@ export const useSession = () =>
 /** Returns the session if the page has loaded one, which the page of a guest never does. */
 export const useLoadedSession = () =>
   useQuery({ queryKey: SESSION_KEY, queryFn: loadSession, enabled: false }).data;
+
+/** Loads whether the warehouse can mail links. */
+export const useSignInLinkSettings = () =>
+  useQuery({ queryKey: ['sign-in-links'], queryFn: loadSignInLinkSettings }).data;
 
 /** Extracts the token from a sign-in link's fragment, which browsers never send to a server. */
 export const tokenOf = (hash: string): string | null =>

@@ -2,15 +2,17 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useDeferredValue, useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import { search } from '../../api/index.ts';
+import type { ObjectName } from '../../api/library.ts';
 import type { SearchHit, TextPart } from '../../api/types.ts';
+import { loadUploadTargets } from '../../api/uploads.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import {
   ChartLine,
+  ChevronRight,
   Hash,
   Keyboard,
   LayoutDashboard,
   NotebookPen,
-  Plus,
   Search,
   Sun,
   Table,
@@ -18,6 +20,9 @@ import {
   Waypoints,
 } from '../../ui/icons.ts';
 import { chooseTheme, useTheme } from '../../ui/theme.ts';
+import { CertifiedMark } from '../certification/CertifiedMark.tsx';
+import { useSession } from '../session/session.ts';
+import { ACTIONS, matchesCommand } from './actions.ts';
 import { objectPath, SECTIONS } from './sections.ts';
 
 interface Entry {
@@ -28,6 +33,9 @@ interface Entry {
   detail?: ReactNode;
   icon: typeof Table;
   keys?: string;
+  words?: string;
+  /** The object whose certified mark is shown. */
+  object?: ObjectName;
   run: () => void;
 }
 
@@ -43,9 +51,23 @@ const HIT_ICONS: Record<SearchHit['kind'], typeof Table> = {
   query: Terminal,
 };
 const SHOWN = 12;
+/** The number of rows that content cannot take from matching commands. */
+const COMMAND_ROWS = 3;
+/** From this length of the search text, a command that starts with it precedes content. */
+const LEADING_LENGTH_MIN = 4;
 
 function useCommands(navigate: (path: string) => void, onKeys: () => void): Entry[] {
   const theme = useTheme();
+  const admin = useSession().data?.admin;
+  const targets = useQuery({
+    queryKey: ['catalog', 'upload-targets'],
+    queryFn: loadUploadTargets,
+    enabled: !admin,
+  }).data;
+  const allowed = {
+    admin,
+    upload: admin || (targets && targets.namespaces.length + targets.tables.length > 0),
+  };
   return [
     ...SECTIONS.map((section) => ({
       id: section.path,
@@ -54,7 +76,6 @@ function useCommands(navigate: (path: string) => void, onKeys: () => void): Entr
       keys: `g ${section.letter}`,
       run: () => navigate(section.path),
     })),
-    { id: 'new', title: 'New query', icon: Plus, run: () => navigate('/sql/new') },
     {
       id: 'theme',
       title: theme === 'dark' ? 'Use the light theme' : 'Use the dark theme',
@@ -62,6 +83,13 @@ function useCommands(navigate: (path: string) => void, onKeys: () => void): Entr
       run: () => chooseTheme(theme === 'dark' ? 'light' : 'dark'),
     },
     { id: 'keys', title: 'Keyboard shortcuts', icon: Keyboard, keys: '?', run: onKeys },
+    ...ACTIONS.filter(({ needs }) => !needs || allowed[needs]).map(({ title, words, path }) => ({
+      id: title,
+      title,
+      words,
+      icon: ChevronRight,
+      run: () => navigate(path),
+    })),
   ];
 }
 
@@ -90,6 +118,9 @@ const hitEntry = (hit: SearchHit, navigate: (path: string) => void): Entry => ({
     </>
   ),
   icon: HIT_ICONS[hit.kind],
+  ...(hit.kind !== 'chart' &&
+    hit.kind !== 'cell' &&
+    hit.kind !== 'person' && { object: { kind: hit.kind, slug: hit.slug } }),
   run: () => openHit(hit, navigate),
 });
 
@@ -105,13 +136,19 @@ export function CommandPalette({ onClose, onKeys }: { onClose: () => void; onKey
     enabled: searchText !== '',
     placeholderData: keepPreviousData,
   });
-  const commands = useCommands(navigate, onKeys).filter((c) =>
-    c.title.toLowerCase().includes(text.trim().toLowerCase()),
+  const commands = useCommands(navigate, onKeys).filter((command) => matchesCommand(command, text.trim()));
+  const typed = text.trim().toLowerCase();
+  const leading = commands.filter(
+    ({ title }) => typed.length >= LEADING_LENGTH_MIN && title.toLowerCase().startsWith(typed),
   );
   const found = searchText === '' ? [] : (hits.data ?? []).map((hit) => hitEntry(hit, navigate));
   /** Returns the user name of a user entry. Selecting one searches for that user's content. */
   const userOf = (entry: Entry) => /^person\/(.+)\/$/.exec(entry.id)?.[1];
-  const entries = [...found, ...commands].slice(0, SHOWN);
+  const entries = [
+    ...leading,
+    ...found.slice(0, SHOWN - Math.min(commands.length, COMMAND_ROWS)),
+    ...commands.filter((command) => !leading.includes(command)),
+  ].slice(0, SHOWN);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: reset the selection when the text changes.
   useEffect(() => setAt(0), [text]);
@@ -163,6 +200,7 @@ export function CommandPalette({ onClose, onKeys }: { onClose: () => void; onKey
           >
             <entry.icon size={16} aria-hidden="true" />
             <span className="ell">{entry.marked ?? entry.title}</span>
+            {entry.object && <CertifiedMark {...entry.object} />}
             <span className="grow mut sm ell">{entry.detail}</span>
             {entry.keys?.split(' ').map((key) => (
               <kbd key={key}>{key}</kbd>

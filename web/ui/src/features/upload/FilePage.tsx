@@ -5,15 +5,17 @@ import { FilePicker } from './ChooseFile.tsx';
 import { canUpload, useUploadTargets } from './targets.ts';
 import { UploadPage } from './UploadPage.tsx';
 
-/** Asks for the file to load, or explains why the user cannot load one. */
+/** Asks for the files to load, or explains why the user cannot load one. */
 export function FilePage() {
-  const [file, setFile] = useState<File | null>(null);
+  const [files, setFiles] = useState<File[] | null>(null);
   const targets = useUploadTargets();
   useEffect(() => {
-    if (!file) document.title = 'Upload · Weir';
-  }, [file]);
-  if (file)
-    return <UploadPage file={file} namespace={undefined} table={undefined} onClose={() => setFile(null)} />;
+    if (!files) document.title = 'Upload · Weir';
+  }, [files]);
+  if (files)
+    return (
+      <UploadPage files={files} namespace={undefined} table={undefined} onClose={() => setFiles(null)} />
+    );
   return (
     <>
       <header className="page-head">
@@ -27,12 +29,12 @@ export function FilePage() {
         {targets.data &&
           (canUpload(targets.data) ? (
             <section className="card file-page">
-              <h2>Load a file into a table</h2>
+              <h2>Load files into tables</h2>
               <p className="t2">
-                Choose a CSV, Excel, JSON or Parquet file, or drop it anywhere on this page. You can check its
-                columns before anything is stored.
+                Choose CSV, Excel, JSON or Parquet files, or drop them anywhere on this page. Each becomes a
+                table, and you can check its columns before anything is stored.
               </p>
-              <FilePicker onFile={setFile} label="Choose a file" primary />
+              <FilePicker onFiles={setFiles} label="Choose files" primary />
             </section>
           ) : (
             <section className="card file-page">

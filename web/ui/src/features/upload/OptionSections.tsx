@@ -8,15 +8,19 @@ interface OptionSectionsProps extends Omit<OptionFieldsProps, 'fields'> {
   loading: FileOption[];
   /** The options of the file's format. */
   reading: FileOption[];
+  /** Further options to show, which a message elsewhere on the page refers to. */
+  relevant?: string[];
 }
 
 /** Shows the common options, those that are set or that a message refers to, and the rest on request. */
-export function OptionSections({ loading, reading, ...state }: OptionSectionsProps) {
+export function OptionSections({ loading, reading, relevant = [], ...state }: OptionSectionsProps) {
   const [expanded, setExpanded] = useState(false);
   // An option stays once it has been shown, so that it does not vanish while it has the focus.
   const [revealed, setRevealed] = useState<string[]>([]);
   const mentioned = [...state.notes, ...state.failures].flatMap(({ option }) => option ?? []);
-  const added = [...Object.keys(state.explicit), ...mentioned].filter((name) => !revealed.includes(name));
+  const added = [...Object.keys(state.explicit), ...mentioned, ...relevant].filter(
+    (name) => !revealed.includes(name),
+  );
   if (added.length > 0) setRevealed([...revealed, ...added]);
 
   const isShown = ({ name, common }: FileOption) => expanded || common || revealed.includes(name);

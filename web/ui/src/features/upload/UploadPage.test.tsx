@@ -58,7 +58,12 @@ it('should create the table as configured, load the file and open the table', as
   const onClose = vi.fn();
   render(
     <QueryClientProvider client={new QueryClient()}>
-      <UploadPage file={file as unknown as File} namespace={undefined} table={undefined} onClose={onClose} />
+      <UploadPage
+        files={[file as unknown as File]}
+        namespace={undefined}
+        table={undefined}
+        onClose={onClose}
+      />
     </QueryClientProvider>,
   );
   const name = await screen.findByRole('textbox', { name: 'Name of name' });

@@ -72,7 +72,16 @@ export const FORMAT_OPTIONS: FileOption[] = [
     example: '%d.%m.%Y',
   },
   { name: 'timestampFormat', label: 'Timestamp format', example: '%d.%m.%Y %H:%M' },
-  { name: 'null', label: 'Null value', choices: [['', 'empty string']], example: 'n/a' },
+  {
+    name: 'null',
+    label: 'Null value',
+    choices: [
+      ['', 'empty string'],
+      ['NULL', 'NULL'],
+      ['\\N', '\\N'],
+    ],
+    example: 'n/a',
+  },
   {
     name: 'quote',
     label: 'Quote',

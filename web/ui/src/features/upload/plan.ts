@@ -10,6 +10,9 @@ export interface Target {
   columns: string[] | null;
 }
 
+export const tablePath = ({ namespace, name }: Target) =>
+  `/catalog/${encodeURIComponent(namespace)}/${encodeURIComponent(name)}`;
+
 /** The user's choices in the upload form. Anything not chosen is taken from the file. */
 export interface Choices {
   target: Target;
@@ -19,6 +22,8 @@ export interface Choices {
   types: Record<string, string>;
   /** The file columns that form the primary key of a new table; if empty, row numbers are generated. */
   key: string[] | undefined;
+  /** Whether text such as NULL is loaded as a string, although it was detected as the null value. */
+  keepNullText?: boolean;
 }
 
 /** A file column and the table column that it becomes. */
@@ -39,15 +44,32 @@ export function nameForTable(fileName: string): string {
   return /^\p{N}/u.test(name) ? `t_${name}` : name || 'upload';
 }
 
+/** Derives a different table name for each file. */
+export function namesForTables(fileNames: string[]): string[] {
+  const names: string[] = [];
+  for (const base of fileNames.map(nameForTable)) {
+    let name = base;
+    for (let number = 2; names.includes(name); number++) name = `${base}_${number}`;
+    names.push(name);
+  }
+  return names;
+}
+
 /** Returns the first option that a message mentions as `name=value`. */
 export const optionIn = (message: string, known: string[]): string | undefined =>
   [...message.matchAll(/\b([a-zA-Z0-9]+)=/g)]
     .map((match) => match[1] ?? '')
     .find((name) => known.includes(name));
 
-/** Suggests the column `id` as the key if it is unique and not null in the preview. */
-function guessKey({ columns, rows }: FilePreview): string[] {
-  const at = columns.findIndex((column) => column.name.toLowerCase() === 'id');
+const letters = (name: string) => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
+
+/** Suggests `id`, or else `order_id` for the table `orders`, if it is unique and not null in the preview. */
+function guessKey({ columns, rows }: FilePreview, table: string): string[] {
+  const plural = letters(table);
+  const singulars = [plural.replace(/ies$/, 'y'), plural.replace(/s$/, ''), plural.replace(/es$/, '')];
+  const id = columns.findIndex((column) => column.name.toLowerCase() === 'id');
+  const at =
+    id >= 0 ? id : columns.findIndex(({ name }) => singulars.some((noun) => letters(name) === `${noun}id`));
   const values = rows.map((row) => row[at]);
   const unique = at >= 0 && !values.includes(null) && new Set(values).size === values.length;
   return unique ? [columns[at]?.name ?? ''] : [];
@@ -59,7 +81,7 @@ export function plannedColumns(preview: FilePreview | null, choices: Choices): P
   // Without a preview, only the key columns that the user entered are known.
   if (!preview) return (key ?? []).map((name) => ({ from: name, name, type: '', key: true }));
   const unnamed = preview.options.header === 'false';
-  const keys = key ?? guessKey(preview);
+  const keys = key ?? guessKey(preview, target.name);
   return preview.columns.map(({ name, type, tableColumn }, at) => ({
     from: name,
     name: names[name] ?? (target.columns ? (tableColumn ?? (unnamed ? target.columns[at] : '') ?? '') : name),

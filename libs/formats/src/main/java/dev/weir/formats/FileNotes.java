@@ -23,6 +23,11 @@ final class FileNotes {
     return new FileNote(message, option.name(FileOption.Tool.REST), true);
   }
 
+  /** Returns the error for a row that cannot be read, with the text of that row. */
+  static FileNote unreadableRow(String message, String text) {
+    return new FileNote(message, FileOption.ON_ERROR.name(FileOption.Tool.REST), true, null, text);
+  }
+
   /**
    * Returns the "line …, column …: " prefix of a message.
    *

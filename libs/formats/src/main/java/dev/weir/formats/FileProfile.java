@@ -21,6 +21,7 @@ record FileProfile(
     List<ColumnProfile> columns,
     LocaleEvidence evidence,
     SuspectRows suspectRows,
+    NullText nullText,
     long rowCount,
     long end,
     @Nullable String skippedTotals) {
@@ -38,6 +39,7 @@ record FileProfile(
     header.names().forEach(name -> columns.add(new ColumnProfile(options.pattern())));
     SuspectRows doubts = new SuspectRows(options, columns.size());
     long end = end(origin, header, options);
+    NullText nullText = new NullText();
     long count = 0;
     try (DataRows rows = new DataRows(origin, header, options, end)) {
       while (rows.next()) {
@@ -54,12 +56,21 @@ record FileProfile(
           String value = rows.strippedValue(i);
           if (!value.isEmpty() && !options.missing().contains(value)) {
             columns.get(i).add(rows.row().line(), value, stored(origin, rows.row(), i));
+            if (!origin.isTyped()) {
+              nullText.add(rows.row(), i, header.names().get(i), value);
+            }
           }
         }
       }
       doubts.finish();
       return new FileProfile(
-          columns, LocaleEvidence.of(columns), doubts, count, end, rows.describeSkippedTotals());
+          columns,
+          LocaleEvidence.of(columns),
+          doubts,
+          nullText,
+          count,
+          end,
+          rows.describeSkippedTotals());
     }
   }
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -204,7 +205,17 @@ public final class RowFile {
     }
     notes.addAll(formatNotes);
     notes.addAll(rowNotes);
+    // A preview always has the note, because its client may apply the value.
+    if (profile != null
+        && (faults == FaultPolicy.REPORT || notes.stream().noneMatch(RowFile::isAboutNull))) {
+      profile.nullText().findNote(options.tool()).ifPresent(notes::add);
+    }
     return notes;
+  }
+
+  private static boolean isAboutNull(FileNote note) {
+    return FileOption.NULL.name(FileOption.Tool.REST).equals(note.option())
+        || FileOption.NULL_VALUES.name(FileOption.Tool.REST).equals(note.option());
   }
 
   /**
@@ -303,12 +314,16 @@ public final class RowFile {
     RowConverter converter = new RowConverter(names(), formats(types, false), options);
     List<List<@Nullable String>> first = new ArrayList<>();
     List<FileNote> notes = new ArrayList<>();
+    long unreadable = 0;
     try (DataRows rows = rows()) {
-      while (notes.size() < FAULTS_MAX && rows.next()) {
+      while (rows.next()) {
         Fault fault = converter.convert(rows);
         if (fault != null) {
           String place = FileNotes.positionPrefix(rows.row().line(), fault.column());
-          notes.add(FileNotes.error(place + fault.reason(), FileOption.ON_ERROR));
+          if (++unreadable <= FAULTS_MAX) {
+            notes.add(
+                FileNotes.unreadableRow(place + fault.reason(), rows.row().row(ROW_SHOWN_MAX)));
+          }
           if (options.rejectRows()) {
             profile().suspectRows().reject(rows.row().line());
           }
@@ -318,6 +333,13 @@ public final class RowFile {
       }
     } catch (IOException failure) {
       throw origin.toReadError(failure);
+    }
+    if (unreadable > 1) {
+      String listed = unreadable > FAULTS_MAX ? " The first " + FAULTS_MAX + " are listed." : "";
+      notes.addFirst(
+          FileNotes.error(
+              String.format(Locale.ROOT, "%,d rows cannot be read.%s", unreadable, listed),
+              FileOption.ON_ERROR));
     }
     notes.addAll(converter.losses());
     rowNotes = notes;

@@ -237,7 +237,43 @@ class RowFileTest {
     assertThat(file.preview(Collections.nCopies(2, null), 10))
         .containsExactly(List.of("1", "2"), List.of("5", "6"));
     assertThat(file.notes())
-        .containsExactly(new FileNote("line 3: there is 1 value for 2 columns", "onError", true));
+        .containsExactly(
+            new FileNote("line 3: there is 1 value for 2 columns", "onError", true, null, "3"));
+  }
+
+  @Test
+  void shouldCountAllFaultsOfAPreviewAndListTheFirst() throws IOException {
+    RowFile file =
+        openPreview("id,street\n" + "1,High Street\n2,Low Street\n3,Quay, 12\n".repeat(30));
+
+    assertThat(file.preview(Collections.nCopies(2, null), 100)).hasSize(60);
+    assertThat(file.notes()).hasSize(21);
+    assertThat(file.notes().getFirst().message())
+        .isEqualTo("30 rows cannot be read. The first 20 are listed.");
+    assertThat(file.notes().get(1).text()).isEqualTo("3,Quay, 12");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {"NULL|NULL|NULL", "\\N|\\N|\\N", "NULL|\"NULL\"|", "NULL|null|"})
+  void shouldProposeTheTextOfNullUnlessItIsDoubtful(
+      String first, String second, @Nullable String proposed) throws IOException {
+    RowFile file = openPreview("id,region\n1,North\n2,%s\n3,%s\n4,Null\n".formatted(first, second));
+
+    assertThat(file.preview(Collections.nCopies(2, null), 10).get(1)).containsExactly("2", first);
+    assertThat(file.notes()).extracting(FileNote::value).containsExactly(proposed);
+    assertThat(file.notes().getFirst().message())
+        .startsWith("line 3, column region: '" + first + "' is read as text");
+  }
+
+  private RowFile openPreview(String text) throws IOException {
+    return RowFile.open(
+        Files.writeString(folder.resolve("preview.csv"), text),
+        TextOptions.of(Map.of(), FileOption.Tool.REST),
+        Set.of(),
+        RowFile.FaultPolicy.REPORT);
   }
 
   @Test

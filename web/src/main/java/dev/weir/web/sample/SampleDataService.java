@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  */
 public final class SampleDataService {
   private static final String OPERATION = "manage the sample data";
-  private static final String NAMESPACE_COMMENT = "Generated sample data. The sales are not real.";
+  private static final String COMMENT = "Generated sample data. The sales are not real.";
   private static final String CONTENT_NAME = "sample-sales";
   private static final OptionalLong ONLY_NEW = OptionalLong.of(0);
 
@@ -86,6 +86,7 @@ public final class SampleDataService {
         if (!existing.tables().contains(namespace + "." + table)) {
           run(caller, SampleFiles.createTable(namespace, table));
           register(caller, ContentKind.TABLE, namespace + "." + table);
+          run(caller, "COMMENT ON TABLE " + namespace + "." + table + " IS '" + COMMENT + "'");
           boolean unused = lock.renew();
         }
       }
@@ -130,8 +131,7 @@ public final class SampleDataService {
                 .toList();
         generated.forEach(
             table -> run(caller, "DROP TABLE " + SqlText.table(namespace.name(), table.name())));
-        if (NAMESPACE_COMMENT.equals(namespace.doc())
-            && generated.size() == namespace.tables().size()) {
+        if (COMMENT.equals(namespace.doc()) && generated.size() == namespace.tables().size()) {
           run(caller, "DROP SCHEMA " + SqlText.name(namespace.name()));
         }
       }
@@ -174,7 +174,7 @@ public final class SampleDataService {
               .orElse(null);
       if (found == null) {
         run(caller, "CREATE SCHEMA " + name);
-        run(caller, "COMMENT ON SCHEMA " + name + " IS '" + NAMESPACE_COMMENT + "'");
+        run(caller, "COMMENT ON SCHEMA " + name + " IS '" + COMMENT + "'");
         return name;
       }
       List<String> held =
@@ -182,8 +182,7 @@ public final class SampleDataService {
               .filter(table -> SampleFiles.TABLES.contains(table.name().toLowerCase(Locale.ROOT)))
               .map(table -> name + "." + table.name())
               .toList();
-      if (generated.containsAll(held)
-          && (!held.isEmpty() || NAMESPACE_COMMENT.equals(found.doc()))) {
+      if (generated.containsAll(held) && (!held.isEmpty() || COMMENT.equals(found.doc()))) {
         return name;
       }
     }
