@@ -28,6 +28,7 @@ export {
   FileText,
   Folder,
   Funnel,
+  Gauge,
   Globe,
   Grid3x3,
   GripVertical,

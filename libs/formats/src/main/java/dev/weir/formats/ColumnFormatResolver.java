@@ -183,6 +183,9 @@ final class ColumnFormatResolver {
   }
 
   private FileNote placeholderWarning(String problem, ColumnProfile column) {
+    if (column.placeholders().isEmpty()) {
+      return FileNotes.warning(problem.strip(), null);
+    }
     Set<String> markers = new TreeSet<>(options.missing());
     markers.addAll(column.placeholders());
     FileOption option = markers.size() > 1 ? FileOption.NULL_VALUES : FileOption.NULL;

@@ -2,6 +2,8 @@ package dev.weir.server.component;
 
 import dev.weir.config.ServerConfig;
 import dev.weir.config.ServerSettings;
+import dev.weir.content.dashboard.SourceResolver;
+import dev.weir.content.notebook.CellCompiler;
 import dev.weir.content.report.ReportReaders;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.query.QueryGateway;
@@ -34,6 +36,7 @@ public final class WorkerComponent {
     ServerConfig config = settings.config();
     MetadataDatabase database = adapters.metadata().database();
     QueryGateway gateway = adapters.gateway();
+    WarehouseSettingsCache warehouse = new WarehouseSettingsCache(adapters.meta());
     return WorkerNode.start(
         config.pod().orElse("process-" + ProcessHandle.current().pid()),
         config.jobsMax(),
@@ -45,11 +48,11 @@ public final class WorkerComponent {
             adapters::store,
             () -> adapters.catalog().open(),
             new ReportRunner.Dependencies(
-                ReportReaders.create(
-                    gateway, database, new WarehouseSettingsCache(adapters.meta())),
+                ReportReaders.create(gateway, database, warehouse),
                 new DocumentWriter(adapters.cache()),
                 delivery(settings, httpPort)),
-            adapters.cache()),
+            adapters.cache(),
+            new CellCompiler(SourceResolver.ofDatabase(database, warehouse::load))),
         metrics);
   }
 
