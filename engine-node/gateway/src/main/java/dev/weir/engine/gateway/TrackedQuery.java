@@ -3,6 +3,7 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.FilterFinding;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryState;
@@ -49,6 +50,7 @@ final class TrackedQuery implements QueryHandle {
   private final CountDownLatch end = new CountDownLatch(1);
   private final List<Consumer<QueryStatus>> listeners = new CopyOnWriteArrayList<>();
   private final CopyOnWriteArrayList<String> warnings = new CopyOnWriteArrayList<>();
+  private volatile List<FilterFinding> filterFindings = List.of();
   private final QueryCanceller canceller;
   private final Consumer<QueryStatus> onFinished;
 
@@ -232,6 +234,10 @@ final class TrackedQuery implements QueryHandle {
     columns = resultColumns;
   }
 
+  void filterFindings(List<FilterFinding> findings) {
+    filterFindings = findings;
+  }
+
   /** Adds a warning, unless an earlier attempt of the statement has added it. */
   void warn(String warning) {
     warnings.addIfAbsent(
@@ -324,7 +330,8 @@ final class TrackedQuery implements QueryHandle {
         error,
         context.submitted().toEpochMilli(),
         now == QueryState.SUCCEEDED ? warnings : waitNotice(now),
-        access);
+        access,
+        filterFindings);
   }
 
   private List<String> waitNotice(QueryState now) {
