@@ -49,6 +49,11 @@ export interface CacheUsage {
   hotTables: number;
 }
 
+export interface CalendarResponse {
+  calendar: EffectiveCalendar;
+  managed: boolean;
+}
+
 export interface CalendarSettings {
   timeZone?: string | null;
   weekStart?: WeekStart | null;
@@ -158,6 +163,8 @@ export interface ChartValuesRequest {
   chart?: string | null;
   filters?: Record<string, string> | null;
   timeZone?: string | null;
+  calendar?: ReportCalendar | null;
+  grain?: PeriodGrain | null;
 }
 
 export interface ClosedTableEntry {
@@ -242,6 +249,7 @@ export interface CompiledChart {
   formats: ColumnFormats;
   titles: Record<string, string>;
   notices: string[];
+  additive: string[];
   problem?: string | null;
 }
 
@@ -481,6 +489,9 @@ export interface DashboardSpec {
       y?: string[];
     };
     filterJoins?: {
+      effect?: "Matches" | "None" | "Rows";
+      filter?: string;
+      roles?: string[];
       table: string;
     }[];
     format?: {
@@ -961,6 +972,11 @@ export interface LineageStep {
   sql?: string | null;
 }
 
+export interface LinkRequest {
+  view?: ChartDataRequest | null;
+  mark?: Mark | null;
+}
+
 export interface ListItem {
   kind: ContentKind;
   slug: string;
@@ -1356,7 +1372,7 @@ export interface NotebookSpec {
         limit?: number;
         measures?: {
           aggregate?: "Average" | "Count" | "CountDistinct" | "Max" | "Median" | "Min" | "P25" | "P75" | "P90" | "Sum";
-          calculation?: "Change" | "PercentChange" | "PreviousPeriod" | "RunningTotal" | "Share";
+          calculation?: "Change" | "MovingAverage" | "PercentChange" | "PreviousPeriod" | "RunningTotal" | "Share";
           field?: string;
           measure?: string;
           name?: string;
@@ -1618,6 +1634,8 @@ export interface Report {
   kind: "Report";
 }
 
+export type ReportCalendar = "Dashboard" | "Schedule";
+
 export type ReportFormat = "Png" | "Pdf" | "Csv" | "Excel" | "Html";
 
 export interface ReportResponse {
@@ -1719,6 +1737,13 @@ export interface ResolveRequest {
   resolved: boolean;
 }
 
+export interface ResolvedLink {
+  title: string;
+  path?: string | null;
+  omitted: string[];
+  problem?: string | null;
+}
+
 export interface ResourceList {
   items: ResourceSummary[];
 }
@@ -1790,6 +1815,9 @@ export interface RowsResponse {
   freshness: Freshness;
   ignoredFilters?: string[] | null;
   ignoredCrossFilters?: string[] | null;
+  notices?: string[] | null;
+  ambiguousTables?: string[] | null;
+  joinFilters?: string[] | null;
 }
 
 export interface SampleData {
@@ -2519,6 +2547,12 @@ export interface Operations {
     body: undefined;
     response: undefined;
   };
+  'GET /calendar': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: CalendarResponse;
+  };
   'GET /catalog': {
     path: undefined;
     query: undefined;
@@ -3059,6 +3093,12 @@ export interface Operations {
     body: ChartDataRequest;
     response: undefined;
   };
+  'POST /dashboards/{slug}/charts/{chart}/links': {
+    path: { chart: string; slug: string };
+    query: undefined;
+    body: LinkRequest;
+    response: ResolvedLink[];
+  };
   'POST /dashboards/{slug}/charts/{chart}/preview': {
     path: { chart: string; slug: string };
     query: undefined;
@@ -3352,6 +3392,12 @@ export interface Operations {
     query: undefined;
     body: InvitationRequest;
     response: NewInvitationResponse;
+  };
+  'PUT /calendar': {
+    path: undefined;
+    query: undefined;
+    body: CalendarSettings;
+    response: CalendarResponse;
   };
   'PUT /certifications/{kind}/{slug}': {
     path: { kind: ContentKind; slug: string };

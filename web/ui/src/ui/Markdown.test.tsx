@@ -35,7 +35,7 @@ describe('Markdown', () => {
   ])('should not link %s', async (text) => {
     const root = await rendered(text);
     expect(root.querySelector('a')).toBeNull();
-    expect(root.textContent).toBe('x');
+    expect(root.textContent).toMatch(/^x \(not linked: use an https:/);
   });
 
   it('should link web, mail and app URLs, and load no image', async () => {

@@ -7,7 +7,14 @@ import { GFM_OPTIONS } from './markdownOptions.ts';
 const SAFE_URL = /^(https?:\/\/|mailto:|\/(?![/\\])|#)/i;
 
 function SafeLink({ href, id, children }: { href?: string; id?: string; children: ReactNode }) {
-  if (!href) return children;
+  if (!href) {
+    return (
+      <>
+        {children}{' '}
+        <small className="warn">(not linked: use an https:, http: or mailto: URL, or a path in Weir)</small>
+      </>
+    );
+  }
   return (
     <a href={href} id={id} rel="noreferrer noopener">
       {children}

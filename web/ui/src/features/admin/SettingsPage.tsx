@@ -6,6 +6,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime } from '../../ui/format.ts';
 import { Plus } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
+import { WarehouseCalendar } from '../calendar/WarehouseCalendar.tsx';
 import { useSession } from '../session/session.ts';
 import { AdminTable } from './AdminTable.tsx';
 import { type Confirmation, ConfirmDialog } from './ConfirmDialog.tsx';
@@ -24,7 +25,7 @@ const revocationOf = (token: Token): Confirmation => ({
   run: () => revokeToken(token.id),
 });
 
-/** The current user's account and tokens. With `?user=`, an administrator manages another user's tokens. */
+/** The current user's account and tokens, and the warehouse's calendar. With `?user=`, an administrator manages another user's tokens. */
 export function SettingsPage() {
   const session = useSession().data;
   const requested = new URLSearchParams(useSearch()).get('user');
@@ -63,6 +64,8 @@ export function SettingsPage() {
               <dt>Roles</dt>
               <dd>{[...(session.admin ? ['administrator'] : []), ...session.roles].join(', ') || 'none'}</dd>
             </dl>
+            <h2>Calendar</h2>
+            <WarehouseCalendar admin={session.admin && !session.viewAs} />
             <h2>Tokens</h2>
           </>
         )}

@@ -1,6 +1,7 @@
 import DatePicker from 'antd/es/date-picker';
 import dayjs from 'dayjs';
 import { AntTheme } from '../../ui/AntTheme.tsx';
+import { locale, zone } from '../../ui/format.ts';
 
 interface AsOfPickerProps {
   /** An ISO 8601 timestamp; null for the current data. */
@@ -14,13 +15,13 @@ export function AsOfPicker({ value, onChange }: AsOfPickerProps) {
     <AntTheme>
       <div className="range-filter">
         <div className="range-part">
-          <span className="sm t2">Read all tables as of</span>
+          <span className="sm t2">Read all tables as of ({zone()})</span>
           <DatePicker
             showTime
             aria-label="As of"
             value={value ? dayjs(value) : null}
             maxDate={dayjs()}
-            format="D MMM YYYY, HH:mm:ss"
+            format={locale() === 'en-US' ? 'MMM D, YYYY, HH:mm:ss' : 'D MMM YYYY, HH:mm:ss'}
             onChange={(time) => onChange(time ? time.toISOString() : null)}
           />
         </div>

@@ -1,4 +1,5 @@
 import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { Link } from 'wouter';
 import type { ChartData, ChartSpec, FilterChoice } from '../../api/types.ts';
 import { LOADING_DELAY_MILLIS, useAfter } from '../../ui/Delayed.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
@@ -6,6 +7,7 @@ import { ChartLine, Download, Ellipsis, Mail, Maximize, Table, Timer } from '../
 import { Menu } from '../../ui/Menu.tsx';
 import { usesECharts } from '../charts/build.ts';
 import { ChartView } from '../charts/ChartView.tsx';
+import type { RenderSpec } from '../charts/data.ts';
 import type { SelectedMark } from '../charts/mark.ts';
 import { filterTitle } from '../filters/choice.ts';
 import { mayLackAccess } from './AccessNotice.tsx';
@@ -13,6 +15,7 @@ import { CardBadge } from './CardBadge.tsx';
 import { ChartCardBody } from './ChartCardBody.tsx';
 import type { ChartContext, ChartResult } from './chartQuery.ts';
 import { IgnoredFilters, ignoredFilters } from './IgnoredFilters.tsx';
+import { OwnFilters } from './OwnFilters.tsx';
 import { rowsOfMark } from './selection.ts';
 import { hasUnfiltered, loadRowsFile, useChartData, useUnfiltered } from './useChartData.ts';
 import { useDownload } from './useDownload.tsx';
@@ -44,7 +47,7 @@ export interface CardStatus {
 }
 
 interface ChartCardProps {
-  chart: ChartSpec;
+  chart: RenderSpec;
   context: ChartContext;
   /** The snapshot time that the dashboard's header shows, in epoch milliseconds. */
   pageSnapshot: number | null;
@@ -57,6 +60,8 @@ interface ChartCardProps {
   crossFilterLabels: Record<string, string>;
   /** Whether the page reports missing access once, instead of each card. */
   summarizesAccess: boolean;
+  /** Opens the chart in the editor; undefined if the user may not edit it. */
+  editPath: string | undefined;
   open: boolean;
   /** Opens the details panel; undefined where details are unavailable, as in embeds. */
   onDetails: ((chart: string) => void) | undefined;
@@ -73,10 +78,14 @@ interface ChartCardProps {
  * every response of every chart.
  */
 export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
-  const { chart, context, selected, open, onDetails, onStatus, onMark, onSubscribe } = props;
-  const query = useChartData(chart, context);
+  const { context, selected, open, onDetails, onStatus, onMark, onSubscribe } = props;
+  const query = useChartData(props.chart, context);
+  // The previous rows remain while those of another grain are loading, and so must their labels.
+  const loaded = useRef(props.chart);
+  if (query.data && !query.isPlaceholderData) loaded.current = props.chart;
+  const chart = useNotices(loaded.current, query.data?.data);
   const [compared, setCompared] = useState(false);
-  const unfiltered = useUnfiltered(chart, context, compared || chart.type === 'BigNumber');
+  const unfiltered = useUnfiltered(props.chart, context, compared || chart.type === 'BigNumber');
   const [asTable, setAsTable] = useState(false);
   const download = useDownload();
   const [large, setLarge] = useState(false);
@@ -137,10 +146,20 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
       <div className="card-head">
         <h2 title={title}>{title}</h2>
         {chart.type !== 'BigNumber' && chart.subtitle && <span className="sub">{chart.subtitle}</span>}
+        <OwnFilters chart={chart} />
         <span className="grow" />
         {stale && <span className="tag warn">stale</span>}
         {result && (
           <IgnoredFilters ignored={ignoredFilters(chart, context, result.data, props.crossFilterLabels)} />
+        )}
+        {props.editPath && (result?.data.ambiguousTables?.length ?? 0) > 0 && (
+          <Link
+            className="btn small"
+            href={props.editPath}
+            title="Choose how filters apply to this chart’s joins"
+          >
+            Choose…
+          </Link>
         )}
         {isSource && clicked && onDetails && (
           <button
@@ -246,6 +265,15 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
     </section>
   );
 });
+
+/** Adds the notices of a result, which depend on the dashboard's filters. */
+function useNotices(chart: RenderSpec, data: ChartData | undefined): RenderSpec {
+  const notices = data?.notices;
+  return useMemo(
+    () => (notices ? { ...chart, notices: [...(chart.notices ?? []), ...notices] } : chart),
+    [chart, notices],
+  );
+}
 
 /** Shows a thin progress bar over the previous result if a refresh is slow. */
 function Busy({ on }: { on: boolean }) {

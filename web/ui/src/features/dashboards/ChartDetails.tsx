@@ -28,10 +28,19 @@ export function ChartDetails({ dashboard, chart, applied, request, status, onClo
     enabled: structured,
   });
   const written = sqlOfChart(resource.spec, chart);
+  // A filter that applies after a join cannot be written by shadowing its table.
+  const afterJoin = (filter: FilterSpec) => status?.result?.data.joinFilters?.includes(filter.name) === true;
   const sql = structured
     ? (compiled.data?.sql ?? '')
-    : filteredSql(written, applied.filters, applied.choices, resource.spec.namespace);
-  const unwritten = applied.filters.filter((filter) => !isWritable(filter, written, resource.spec.namespace));
+    : filteredSql(
+        written,
+        applied.filters.filter((filter) => !afterJoin(filter)),
+        applied.choices,
+        resource.spec.namespace,
+      );
+  const unwritten = applied.filters.filter(
+    (filter) => afterJoin(filter) || !isWritable(filter, written, resource.spec.namespace),
+  );
   const omitted = (
     structured
       ? (compiled.data?.omittedFilters ?? [])

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
+import type { ChartSpec, DashboardSpec, LayoutItem } from '../../api/types.ts';
 import { Markdown } from '../../ui/Markdown.tsx';
-import { layoutOn, narrowWidth } from '../dashboard-model/layout.ts';
+import { layoutOn, narrowWidths } from '../dashboard-model/layout.ts';
 
 function TextCard({ chart }: { chart: ChartSpec }) {
   return (
@@ -20,9 +20,22 @@ interface DashboardGridProps {
 }
 
 export function DashboardGrid({ spec, tab, children }: DashboardGridProps) {
+  const items = layoutOn(spec, tab);
+  const narrow = narrowWidths(items);
+  const isNumber = (item: LayoutItem | undefined) =>
+    spec.charts.some(({ name, type }) => name === item?.chart && type === 'BigNumber');
+  /** Whether two numbers touch in one row, and therefore form a strip. */
+  const joins = (left: LayoutItem | undefined, right: LayoutItem | undefined) =>
+    left &&
+    right &&
+    left.y === right.y &&
+    left.h === right.h &&
+    left.x + left.w === right.x &&
+    isNumber(left) &&
+    isNumber(right);
   return (
     <div className="dashboard-grid">
-      {layoutOn(spec, tab).map((item) => {
+      {items.map((item, i) => {
         const chart = spec.charts.find((c) => c.name === item.chart);
         if (!chart) return null;
         const position = {
@@ -30,10 +43,14 @@ export function DashboardGrid({ spec, tab, children }: DashboardGridProps) {
           '--y': item.y + 1,
           '--w': item.w,
           '--h': item.h,
-          '--narrow': narrowWidth(item.w),
+          '--narrow': narrow[i],
         } as React.CSSProperties;
         return (
-          <div key={item.chart} className="dashboard-item" style={position}>
+          <div
+            key={item.chart}
+            className={`dashboard-item${joins(items[i - 1], item) ? ' after-number' : ''}${joins(item, items[i + 1]) ? ' before-number' : ''}`}
+            style={position}
+          >
             {chart.type === 'Text' ? <TextCard chart={chart} /> : children(chart)}
           </div>
         );

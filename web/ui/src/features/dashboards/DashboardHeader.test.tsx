@@ -36,7 +36,8 @@ describe('DashboardHeader', () => {
     });
     let favourites = '[]';
     let requested = 0;
-    vi.stubGlobal('fetch', async (_url: string, init: RequestInit) => {
+    vi.stubGlobal('fetch', async (url: string, init: RequestInit) => {
+      if (init.method !== 'PUT' && !url.includes('/home')) return new Response('[]');
       if (init.method === 'PUT') {
         favourites = '[{"title":"Flights"}]';
         return new Response(null, { status: 204 });

@@ -9,6 +9,7 @@ import { ChevronDown, Clock, Info, RefreshCw, Star } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { Markdown } from '../../ui/Markdown.tsx';
 import { Popover } from '../../ui/Popover.tsx';
+import { CertifiedBadge } from '../certification/CertifiedBadge.tsx';
 import { DashboardMenu } from './DashboardMenu.tsx';
 
 const AsOfPicker = lazy(() => import('./AsOfPicker.tsx').then((m) => ({ default: m.AsOfPicker })));
@@ -36,7 +37,7 @@ export function DashboardHeader({
   const { spec } = dashboard.resource;
   const folders = (spec.folder ?? '').split('/').filter(Boolean);
   return (
-    <header className="page-head">
+    <header className="page-head dashboard-head">
       <nav className="crumb" aria-label="Breadcrumb">
         <Link href="/d">Dashboards</Link>
         {folders.map((folder) => (
@@ -48,6 +49,7 @@ export function DashboardHeader({
         <span className="sep">/</span>
         <h1>{spec.title}</h1>
       </nav>
+      <CertifiedBadge kind="dashboard" slug={slug} />
       <FavoriteButton slug={slug} favourite={favourite} />
       {spec.description && (
         <Popover
@@ -65,13 +67,13 @@ export function DashboardHeader({
         </Popover>
       )}
       <span className="grow" />
-      {children}
+      <span className="head-note">{children}</span>
       <Popover
         title="View at an earlier time"
         hint="View at an earlier time"
         align="right"
         width={280}
-        buttonClass={asOf ? 'chip on' : 'btn ghost'}
+        buttonClass={asOf ? 'chip on' : 'btn ghost as-of-now'}
         button={
           <>
             <Clock size={14} aria-hidden="true" />
@@ -94,14 +96,14 @@ export function DashboardHeader({
       </Popover>
       <button
         type="button"
-        className="btn ghost icon"
+        className="btn ghost icon not-on-phone"
         aria-label="Refresh (r)"
         title="Refresh (r)"
         onClick={onRefresh}
       >
         <RefreshCw size={16} aria-hidden="true" />
       </button>
-      <DashboardMenu dashboard={dashboard} onSubscribe={onSubscribe} />
+      <DashboardMenu dashboard={dashboard} onSubscribe={onSubscribe} onRefresh={onRefresh} />
     </header>
   );
 }

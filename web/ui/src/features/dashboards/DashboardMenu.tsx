@@ -2,6 +2,7 @@ import { lazy, Suspense, useState } from 'react';
 import { Link, useLocation, useSearchParams } from 'wouter';
 import { loadDashboardPdf } from '../../api/index.ts';
 import type { DashboardResponse } from '../../api/types.ts';
+import { locale } from '../../ui/format.ts';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import {
   Copy,
@@ -13,16 +14,19 @@ import {
   Maximize,
   Pencil,
   Printer,
+  RefreshCw,
   Trash2,
   Users,
 } from '../../ui/icons.ts';
 import { Menu } from '../../ui/Menu.tsx';
 import { saveFile } from '../../ui/saveFile.ts';
+import { useLibraryActions } from '../library/useLibraryActions.tsx';
 import { useCanShare } from '../sharing/roles.ts';
 import { ShareButton } from '../sharing/ShareButton.tsx';
+import { useModelAccess } from '../sharing/useModelAccess.ts';
 import { useMoveToTrash } from '../trash/useMoveToTrash.ts';
 import { choicesFor } from './urlState.ts';
-import { useDownload } from './useDownload.tsx';
+import { FailureDialog, useDownload } from './useDownload.tsx';
 import { readView } from './view.ts';
 
 const YamlDialog = lazy(() => import('../resources/YamlDialog.tsx').then((m) => ({ default: m.YamlDialog })));
@@ -35,21 +39,28 @@ const DashboardVersions = lazy(() =>
 export function DashboardMenu({
   dashboard,
   onSubscribe,
+  onRefresh,
 }: {
   dashboard: DashboardResponse;
   onSubscribe: () => void;
+  onRefresh: () => void;
 }) {
   const { slug, resource, editable } = dashboard;
-  const [open, setOpen] = useState<'yaml' | 'versions' | 'share' | null>(null);
+  const [open, setOpen] = useState<'yaml' | 'versions' | 'share' | 'noCopy' | null>(null);
   const [, navigate] = useLocation();
   const trash = useMoveToTrash();
   const isOwner = useCanShare(dashboard.owner);
   const [search] = useSearchParams();
   const download = useDownload();
+  const noCopy = useModelAccess(dashboard);
+  const library = useLibraryActions({ kind: 'dashboard', slug });
   const savePdf = async () => {
-    const { choices, crossFilters, asOf } = readView(dashboard, search);
+    const view = readView(dashboard, search);
+    const { choices, crossFilters, asOf, grain } = view;
     const file = await loadDashboardPdf(slug, {
-      filters: choicesFor(choices, []),
+      filters: choicesFor(choices, [], view),
+      ...{ locale: locale() },
+      ...(grain && { grain }),
       ...(crossFilters.length > 0 && { crossFilters }),
       ...(asOf && { asOf }),
     });
@@ -62,33 +73,47 @@ export function DashboardMenu({
     {
       keys: 'e',
       description: editable === false ? 'Save a copy' : 'Edit',
-      run: () => navigate(editable === false ? copy : `/d/${path}/edit`),
+      run: () =>
+        editable === false && noCopy
+          ? setOpen('noCopy')
+          : navigate(editable === false ? copy : `/d/${path}/edit`),
     },
   ]);
   return (
     <>
-      <button type="button" className="btn" onClick={onSubscribe}>
-        <Mail size={14} aria-hidden="true" />
-        Subscribe
-      </button>
-      <ShareButton spec={resource.spec} onClick={() => setOpen('share')} />
+      <span className="wide-only">
+        <button type="button" className="btn" onClick={onSubscribe}>
+          <Mail size={14} aria-hidden="true" />
+          Subscribe
+        </button>
+        <ShareButton spec={resource.spec} onClick={() => setOpen('share')} />
+      </span>
       {editable === false ? (
         <>
           {managed && (
             <span
-              className="tag"
+              className="tag not-on-phone"
               title="This dashboard is managed by a file, Git or kubectl. Edit it there, or save a copy."
             >
               managed externally
             </span>
           )}
-          <Link className="btn" href={copy} title="Save your own copy (e)">
+          <Link
+            className="btn edit-link"
+            href={copy}
+            title={noCopy ?? 'Save your own copy (e)'}
+            onClick={(event) => {
+              if (!noCopy) return;
+              event.preventDefault();
+              setOpen('noCopy');
+            }}
+          >
             <Copy size={14} aria-hidden="true" />
             Save a copy
           </Link>
         </>
       ) : (
-        <Link className="btn" href={`/d/${path}/edit`} title="Edit (e)">
+        <Link className="btn edit-link" href={`/d/${path}/edit`} title="Edit (e)">
           <Pencil size={14} aria-hidden="true" />
           Edit
         </Link>
@@ -103,12 +128,20 @@ export function DashboardMenu({
         button={<Ellipsis size={16} aria-hidden="true" />}
         buttonClass="btn ghost icon"
         items={[
+          { label: 'Refresh', icon: <RefreshCw size={14} aria-hidden="true" />, keys: 'r', run: onRefresh },
+          { label: 'Subscribe…', icon: <Mail size={14} aria-hidden="true" />, run: onSubscribe },
           {
             label: 'Share',
             icon: <Users size={14} aria-hidden="true" />,
             run: () => setOpen('share'),
           },
-          { label: 'Duplicate', icon: <Copy size={14} aria-hidden="true" />, run: () => navigate(copy) },
+          ...library.items,
+          {
+            label: 'Duplicate',
+            unavailable: noCopy,
+            icon: <Copy size={14} aria-hidden="true" />,
+            run: () => navigate(copy),
+          },
           {
             label: 'Copy link with these filters',
             icon: <Link2 size={14} aria-hidden="true" />,
@@ -147,6 +180,14 @@ export function DashboardMenu({
         </span>
       )}
       {download.failure}
+      {library.dialog}
+      {open === 'noCopy' && (
+        <FailureDialog
+          title="The dashboard cannot be copied"
+          error={new Error(noCopy)}
+          onClose={() => setOpen(null)}
+        />
+      )}
       {open === 'yaml' && (
         <Suspense fallback={null}>
           <YamlDialog resource={resource} onClose={() => setOpen(null)} />

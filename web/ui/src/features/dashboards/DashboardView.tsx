@@ -2,6 +2,7 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import type { ChartData, ChartSpec, DashboardResponse } from '../../api/types.ts';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { lazyComponent } from '../../ui/lazyComponent.tsx';
+import { hasZone } from '../../ui/periods.ts';
 import type { SelectedMark } from '../charts/mark.ts';
 import { SeriesColorScope } from '../charts/SeriesColorScope.tsx';
 import { chartsOn } from '../dashboard-model/layout.ts';
@@ -15,6 +16,7 @@ import { DashboardHeader } from './DashboardHeader.tsx';
 import { describeCrossFilter, FilterBar } from './FilterBar.tsx';
 import { summarizeFreshness } from './freshness.ts';
 import type { Selection } from './MarkExplorer.tsx';
+import { asShown } from './shown.ts';
 import { TabStrip, useTab } from './TabStrip.tsx';
 import { Updated } from './Updated.tsx';
 import { UrlWarning } from './UrlWarning.tsx';
@@ -39,10 +41,11 @@ interface DashboardViewProps {
 /** A loaded dashboard: its header, filters and cards. */
 export function DashboardView({ dashboard, embedded, admin }: DashboardViewProps) {
   const { slug } = dashboard;
-  const spec = useMemo(() => withFormats(dashboard), [dashboard]);
-  const tab = useTab(spec);
-  const { view, explicitAction, clearMarks, setChoice, setCrossFilter, setAsOf } =
+  const { view, explicitAction, clearMarks, setChoice, setCrossFilter, setAsOf, setGrain } =
     useDashboardView(dashboard);
+  const shown = useMemo(() => asShown(dashboard, view.grain), [dashboard, view.grain]);
+  const { spec } = shown.resource;
+  const tab = useTab(spec);
   useWarmCluster(slug, spec, tab, view, !embedded);
   const [refresh, setRefresh] = useState(0);
   const [details, setDetails] = useState<string | null>(null);
@@ -92,14 +95,15 @@ export function DashboardView({ dashboard, embedded, admin }: DashboardViewProps
   const highlighted = useMemo(
     () =>
       Object.fromEntries(
-        Object.entries(choicesFor(view.choices, [])).filter(([, choice]) => isSet(choice) && !choice.exclude),
+        Object.entries(choicesFor(view.choices, [], view)).filter(
+          ([, choice]) => isSet(choice) && !choice.exclude,
+        ),
       ),
     [view],
   );
   const crossFilterLabels = useMemo(
-    () =>
-      Object.fromEntries(view.crossFilters.map((one) => [one.chart, describeCrossFilter(dashboard, one)])),
-    [dashboard, view],
+    () => Object.fromEntries(view.crossFilters.map((one) => [one.chart, describeCrossFilter(shown, one)])),
+    [shown, view],
   );
   /** Describes the filters and the cross-filters that restrict a chart. */
   const appliedTo = (chart: ChartSpec) => {
@@ -116,7 +120,7 @@ export function DashboardView({ dashboard, embedded, admin }: DashboardViewProps
   };
   const filterNames = (chart: ChartSpec) => {
     const { filters, choices, crossFilters } = appliedTo(chart);
-    return [describeChoices(filters, choices), ...crossFilters].filter(Boolean).join(' and ');
+    return [describeChoices(filters, choices, view), ...crossFilters].filter(Boolean).join(' and ');
   };
   const results = charts.flatMap(({ name }) => statuses[name]?.result?.data ?? []);
   const freshness = summarizeFreshness(results);
@@ -149,8 +153,10 @@ export function DashboardView({ dashboard, embedded, admin }: DashboardViewProps
         </DashboardHeader>
       )}
       <FilterBar
-        dashboard={dashboard}
+        dashboard={shown}
         view={view}
+        hasTimes={results.some(({ columns }) => columns.some(({ type }) => hasZone(type)))}
+        onGrain={setGrain}
         onChange={setChoice}
         onClearCrossFilter={(chart) => setCrossFilter(chart, undefined)}
       />
@@ -175,6 +181,11 @@ export function DashboardView({ dashboard, embedded, admin }: DashboardViewProps
                   filterNames={filterNames(chart)}
                   crossFilterLabels={crossFilterLabels}
                   summarizesAccess={!admin}
+                  editPath={
+                    dashboard.editable && !embedded
+                      ? `/d/${encodeURIComponent(slug)}/edit?chart=${chart.name}`
+                      : undefined
+                  }
                   open={details === chart.name}
                   onDetails={embedded ? undefined : toggleDetails}
                   onSubscribe={embedded ? undefined : subscribeTo}
@@ -198,7 +209,7 @@ export function DashboardView({ dashboard, embedded, admin }: DashboardViewProps
       </div>
       {selection && (
         <MarkExplorer
-          dashboard={dashboard}
+          dashboard={shown}
           view={view}
           selection={selection}
           filterNames={filterNames(selection.chart)}
@@ -219,15 +230,6 @@ export function DashboardView({ dashboard, embedded, admin }: DashboardViewProps
       )}
     </>
   );
-}
-
-/** Returns the spec with the default formats of each structured chart's columns. */
-function withFormats({ resource: { spec }, compiled }: DashboardResponse) {
-  const charts = spec.charts.map((chart) => {
-    const formats = compiled?.[chart.name]?.formats;
-    return formats ? { ...chart, formats } : chart;
-  });
-  return { ...spec, charts };
 }
 
 /** Holds the mark whose menu is open. When the menu closes, the focus returns to the chart. */

@@ -8,6 +8,7 @@ import { ago, dateTime } from '../../ui/format.ts';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { CircleCheck, Plus, TriangleAlert } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
+import { CertifiedMark } from '../certification/CertifiedMark.tsx';
 import { FavoriteStar } from './FavoriteStar.tsx';
 import { ImportButton } from './ImportButton.tsx';
 import { Thumbnail } from './Thumbnail.tsx';
@@ -103,6 +104,7 @@ export function DashboardsPage() {
                         <Link href={`/d/${encodeURIComponent(d.slug)}`}>
                           <b>{d.title}</b>
                         </Link>
+                        <CertifiedMark kind="dashboard" slug={d.slug} />
                       </span>
                     </td>
                     <td className="t2">{d.folder}</td>

@@ -24,7 +24,15 @@ function renderWithCharts(...names: string[]) {
     },
   };
   const view = readView(dashboard, new URLSearchParams());
-  render(<FilterBar dashboard={dashboard} view={view} onChange={() => {}} onClearCrossFilter={() => {}} />);
+  render(
+    <FilterBar
+      dashboard={dashboard}
+      view={view}
+      onGrain={() => {}}
+      onChange={() => {}}
+      onClearCrossFilter={() => {}}
+    />,
+  );
 }
 
 describe('FilterBar without filters', () => {

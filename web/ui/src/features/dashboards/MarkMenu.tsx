@@ -73,7 +73,7 @@ export function MarkMenu({ title, position, items, onClose }: MarkMenuProps) {
           const note = unavailable ?? hint;
           return (
             <button
-              key={label}
+              key={i}
               type="button"
               role="menuitem"
               aria-disabled={unavailable !== undefined}

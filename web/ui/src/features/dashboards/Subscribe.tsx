@@ -17,7 +17,14 @@ export function Subscribe({ slug, chart, view, omitted, onClose }: SubscribeProp
   const filters = choicesToText(view.filters, view.choices);
   return (
     <SubscribeDialog
-      target={{ kind: 'dashboard', slug, ...(chart && { chart }), filters, omitted }}
+      target={{
+        kind: 'dashboard',
+        slug,
+        ...(chart && { chart }),
+        filters,
+        omitted,
+        grain: view.grain ?? undefined,
+      }}
       onClose={onClose}
     />
   );

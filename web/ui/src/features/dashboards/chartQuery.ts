@@ -17,6 +17,12 @@ export interface ChartResult {
   fetchMillis: number;
 }
 
+/** Returns the fields of a request for rows that are rendered. */
+export const renderOptions = (chart: ChartSpec) => ({
+  rowsMax: rowsToRender(chart),
+  ...(chart.structuredQuery && { markIncomplete: true }),
+});
+
 /** Returns the query options (cache key and fetch function) for the data of one chart. */
 export function chartQuery(chart: ChartSpec, context: ChartContext, refresh: () => boolean = () => false) {
   const request = requestOf(chart, context);
@@ -24,7 +30,7 @@ export function chartQuery(chart: ChartSpec, context: ChartContext, refresh: () 
     queryKey: ['chart', context.slug, chart.name, request, context.refresh],
     queryFn: async ({ signal }: { signal: AbortSignal }): Promise<ChartResult> => {
       const started = performance.now();
-      const body = { ...request, rowsMax: rowsToRender(chart), ...(refresh() && { refresh: true }) };
+      const body = { ...request, ...renderOptions(chart), ...(refresh() && { refresh: true }) };
       const data = await loadChartData(context.slug, chart.name, body, signal);
       return { data, fetchMillis: performance.now() - started };
     },

@@ -1,6 +1,7 @@
-import type { ChartSpec, FilterChoice, FilterSpec } from '../../api/types.ts';
-import { toNumber, toTime } from '../../ui/format.ts';
-import { columnAt, columnCells, grainOf, type ResultData, typeAt } from '../charts/data.ts';
+import type { FilterChoice, FilterSpec } from '../../api/types.ts';
+import { toNumber } from '../../ui/format.ts';
+import { addPeriods, asPeriod, localTime } from '../../ui/periods.ts';
+import { columnAt, columnCells, grainOf, type RenderSpec, type ResultData, typeAt } from '../charts/data.ts';
 import { binWidth } from '../charts/histogramOption.ts';
 import { valueText } from '../charts/values.ts';
 
@@ -9,11 +10,17 @@ const day = (millis: number) => new Date(millis).toISOString().slice(0, '2001-01
 const months = (millis: number) => new Date(millis).getUTCFullYear() * 12 + new Date(millis).getUTCMonth();
 
 /** Returns the last day of the period (day, week, month or year) that a mark at `start` represents. */
-function lastDay(start: number, data: ResultData, at: number): string {
+function lastDay(start: number, chart: RenderSpec, data: ResultData, at: number): string {
+  const dimension = chart.structuredQuery?.dimensions?.find(
+    ({ name, field }) => columnAt(data, name ?? field) === at,
+  );
+  const period = asPeriod(dimension?.grain);
+  if (period) return day(addPeriods(start, period, 1) - 1);
   const times = columnCells(data, at)
-    .map(toTime)
+    .map((cell) => localTime(cell, typeAt(data, at), chart.calendar))
     .filter((time) => time !== null);
-  const grain = grainOf(data, at);
+  const local = times.map((time) => [new Date(time).toISOString().slice(0, -1)]);
+  const grain = grainOf({ columns: [{ name: '', type: 'TIMESTAMP', nullable: false }], rows: local }, 0);
   if (grain === 'month' || grain === 'year') {
     const next = months(start) + binWidth(times.map(months));
     return day(Date.UTC(Math.floor(next / 12), next % 12, 1) - DAY);
@@ -25,7 +32,7 @@ function lastDay(start: number, data: ResultData, at: number): string {
 /** Returns the filter value for a click on a mark: its value, or the range that it represents. */
 export function choiceOfMark(
   filter: FilterSpec,
-  chart: ChartSpec,
+  chart: RenderSpec,
   data: ResultData,
   row: number,
 ): FilterChoice | undefined {
@@ -36,8 +43,8 @@ export function choiceOfMark(
   if (filter.type === 'Values') return { values: [value] };
   if (value === null) return undefined;
   if (filter.type === 'DateRange') {
-    const start = toTime(cell);
-    return start === null ? undefined : { min: day(start), max: lastDay(start, data, at) };
+    const start = localTime(cell, typeAt(data, at), chart.calendar);
+    return start === null ? undefined : { min: day(start), max: lastDay(start, chart, data, at) };
   }
   const start = toNumber(cell) ?? 0;
   if (chart.type !== 'Histogram') return { min: value, max: value };

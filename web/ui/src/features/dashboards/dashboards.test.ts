@@ -161,7 +161,7 @@ describe('relative dates', () => {
     ['year+1y', '2026-01-01'],
     ['2001-02-03', '2001-02-03'],
   ])('should know that %s is %s', (text, day) => {
-    expect(dayOf(text, now)).toBe(day);
+    expect(dayOf(text, { asOf: now.toISOString() })).toBe(day);
   });
 
   it('should distinguish dates from other strings', () => {

@@ -23,7 +23,10 @@ export const CROSS_FILTERS_MAX = 10;
 export const CROSS_FILTER_PREFIX = 'x.';
 
 /** Returns the result columns that identify a chart's marks; undefined if every column does. */
-export function markColumns(dashboard: DashboardResponse, chart: ChartSpec): MarkColumn[] | undefined {
+export function markColumns(
+  dashboard: Pick<DashboardResponse, 'marks'>,
+  chart: ChartSpec,
+): MarkColumn[] | undefined {
   const query = chart.structuredQuery;
   if (!query) return dashboard.marks?.[chart.name]?.columns ?? [];
   const dimensions = query.dimensions ?? [];

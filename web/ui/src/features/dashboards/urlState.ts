@@ -1,6 +1,6 @@
 import type { FilterChoice, FilterSpec } from '../../api/types.ts';
 import { type Choices, filterTitle, isSet } from '../filters/choice.ts';
-import { dayOf, isDay } from '../filters/relativeDates.ts';
+import { type DateContext, dayOf, isDay } from '../filters/relativeDates.ts';
 
 const PREFIX = 'f.';
 /** The suffix of the parameter that lists excluded values. */
@@ -134,8 +134,8 @@ export function resetChoice(search: URLSearchParams, filter: FilterSpec): URLSea
  * Returns the filter values that apply to a chart. Omits the filters named in `ignored` and resolves relative
  * dates.
  */
-export function choicesFor(choices: Choices, ignored: string[] | undefined): Choices {
-  const day = (text: string | null | undefined) => (text == null ? text : dayOf(text));
+export function choicesFor(choices: Choices, ignored: string[] | undefined, dates?: DateContext): Choices {
+  const day = (text: string | null | undefined) => (text == null ? text : dayOf(text, dates));
   return Object.fromEntries(
     Object.entries(choices)
       .filter(([name]) => !ignored?.includes(name))

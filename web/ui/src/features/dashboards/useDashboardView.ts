@@ -1,10 +1,12 @@
 import { useCallback, useMemo } from 'react';
 import { useSearchParams } from 'wouter';
 import type { ChartData, ChartSpec, DashboardResponse, FilterChoice, FilterSpec } from '../../api/types.ts';
+import { asPeriod, type Period } from '../../ui/periods.ts';
 import type { SelectedMark } from '../charts/mark.ts';
+import { grainOfChart } from '../dashboard-model/grainSwitch.ts';
 import { isSameChoice, isSet } from '../filters/choice.ts';
 import { choiceOfMark } from './crossFilter.ts';
-import { type Mark, writeCrossFilter } from './marks.ts';
+import { CROSS_FILTER_PREFIX, type Mark, markColumns, namesColumn, writeCrossFilter } from './marks.ts';
 import { resetChoice, writeChoice } from './urlState.ts';
 import { readView } from './view.ts';
 
@@ -56,6 +58,20 @@ export function useDashboardView(dashboard: DashboardResponse) {
       setSearch((old) => writeChoice(old, filter, choice)),
     setCrossFilter: (chart: string, mark: Mark | undefined) =>
       setSearch((old) => writeCrossFilter(old, chart, mark)),
+    /** A selected period would stand for another period at the new grain, so it is cleared. */
+    setGrain: (grain: Period | null) =>
+      setSearch((old) => {
+        const next = new URLSearchParams(old);
+        for (const { chart: name, mark } of view.crossFilters) {
+          const chart = dashboard.resource.spec.charts.find((one) => one.name === name);
+          const columns = chart && grainOfChart(chart) ? markColumns(dashboard, chart) : [];
+          if (columns?.some((column) => asPeriod(column.grain) && namesColumn(mark, column.name)))
+            next.delete(CROSS_FILTER_PREFIX + name);
+        }
+        if (grain) next.set('grain', grain.toLowerCase());
+        else next.delete('grain');
+        return next;
+      }),
     setAsOf: (time: string | null) =>
       setSearch((old) => {
         const next = new URLSearchParams(old);

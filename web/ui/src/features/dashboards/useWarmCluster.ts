@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
 import { warmDashboard } from '../../api/index.ts';
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
-import { rowsToRender } from '../charts/rowsToRender.ts';
 import { tabOf } from '../dashboard-model/layout.ts';
+import { renderOptions } from './chartQuery.ts';
 import { missingFilters, requestOf, type View } from './view.ts';
 
 /**
@@ -19,7 +19,7 @@ export function useWarmCluster(slug: string, spec: DashboardSpec, tab: string, v
     const hidden = charts.filter((chart) => !shown.includes(chart));
     const requests = (some: ChartSpec[]) =>
       Object.fromEntries(
-        some.map((chart) => [chart.name, { ...requestOf(chart, view), rowsMax: rowsToRender(chart) }]),
+        some.map((chart) => [chart.name, { ...requestOf(chart, view), ...renderOptions(chart) }]),
       );
     // After a failure, each chart fetches its data when it is shown.
     if (enabled && hidden.length > 0) warmDashboard(slug, requests(shown), requests(hidden)).catch(() => {});

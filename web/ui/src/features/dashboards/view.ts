@@ -1,4 +1,8 @@
+import type { EffectiveCalendar } from '../../api/calendar.ts';
 import type { ChartSpec, DashboardResponse, FilterSpec } from '../../api/types.ts';
+import { capitalized } from '../../ui/labels.ts';
+import { asPeriod, type Period } from '../../ui/periods.ts';
+import { grainOfChart, grainsOf } from '../dashboard-model/grainSwitch.ts';
 import { type Choices, isSet } from '../filters/choice.ts';
 import { CROSS_FILTER_PREFIX, CROSS_FILTERS_MAX, type CrossFilter, markColumns, parseMark } from './marks.ts';
 import { choicesFor, readUrlState, type UrlState } from './urlState.ts';
@@ -12,6 +16,9 @@ export interface View {
   filters?: FilterSpec[];
   sources?: UrlState['sources'];
   crossFilters?: CrossFilter[];
+  /** Replaces the calendar grain of the charts; null for their own. */
+  grain?: Period | null;
+  calendar?: EffectiveCalendar;
 }
 
 /** Reads the user's selections from the URL. Invalid parameters are ignored and reported. */
@@ -30,7 +37,13 @@ export function readView(dashboard: DashboardResponse, search: URLSearchParams):
       state.problems.push(`The selection in the chart “${chart?.title ?? name}” cannot be applied.`);
     }
   }
-  return { ...state, filters, crossFilters };
+  const asked = search.get('grain');
+  const grain = (asked && grainsOf(charts).length > 0 && asPeriod(capitalized(asked))) || null;
+  if (asked && !grain) {
+    state.invalidKeys.push('grain');
+    state.problems.push(`The charts cannot be grouped by “${asked}”.`);
+  }
+  return { ...state, filters, crossFilters, grain, calendar: dashboard.calendar };
 }
 
 /** Returns the filters that a chart does not ignore. */
@@ -47,13 +60,20 @@ export const missingFilters = (chart: ChartSpec, view: View) =>
 
 /** Returns the part of a request that selects a chart's rows. A chart is not filtered by its own marks. */
 export function requestOf(chart: ChartSpec, view: View) {
-  const filters = choicesFor(view.choices, chart.ignoreFilters);
+  const filters = choicesFor(view.choices, chart.ignoreFilters, view);
   for (const { name, required } of filtersOf(chart, view)) {
     if (view.sources?.[name] === chart.name && chart.crossFilter?.filter === name && !required)
       filters[name] = {};
   }
   const crossFilters = (view.crossFilters ?? []).filter((crossFilter) => crossFilter.chart !== chart.name);
-  return { filters, ...(crossFilters.length > 0 && { crossFilters }), ...(view.asOf && { asOf: view.asOf }) };
+  // The mark of a cross-filter stands for a period of the grain too.
+  const grain = (crossFilters.length > 0 || grainOfChart(chart)) && view.grain;
+  return {
+    filters,
+    ...(crossFilters.length > 0 && { crossFilters }),
+    ...(view.asOf && { asOf: view.asOf }),
+    ...(grain && { grain }),
+  };
 }
 
 export type ViewRequest = ReturnType<typeof requestOf>;

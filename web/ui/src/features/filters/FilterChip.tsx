@@ -6,6 +6,7 @@ import { Popover } from '../../ui/Popover.tsx';
 import { filterTitle, isSet } from './choice.ts';
 import { choiceText } from './filterLabels.ts';
 import type { OptionsSource } from './options.ts';
+import type { DateContext } from './relativeDates.ts';
 import { ValuesFilter } from './ValuesFilter.tsx';
 
 const RangeFilter = lazyComponent(
@@ -17,6 +18,8 @@ export interface FilterControlProps {
   filter: FilterSpec;
   choice: FilterChoice | undefined;
   loadOptions: OptionsSource;
+  /** Resolves relative dates; by default, in UTC. */
+  dates?: DateContext | undefined;
   onChange: (choice: FilterChoice | undefined) => void;
 }
 
@@ -40,7 +43,7 @@ export function FilterChip(props: FilterControlProps) {
         button={
           <>
             <span className="chip-name">{title}</span>
-            <span className="ell">{missing ? 'Required' : choiceText(filter, choice)}</span>
+            <span className="ell">{missing ? 'Required' : choiceText(filter, choice, props.dates)}</span>
             {!clearable && <ChevronDown size={14} aria-hidden="true" />}
           </>
         }

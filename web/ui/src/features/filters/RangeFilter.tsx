@@ -1,17 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
-import DatePicker from 'antd/es/date-picker';
-import dayjs from 'dayjs';
-import { AntTheme } from '../../ui/AntTheme.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { exact } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { filterTitle } from './choice.ts';
+import { DateField } from './DateField.tsx';
 import type { FilterControlProps } from './FilterChip.tsx';
 import { dayOf, PERIODS, periodOf } from './relativeDates.ts';
-
-const DAY = 'YYYY-MM-DD';
-/** The first format is used for display; all are accepted as input. */
-const DAY_FORMATS = ['D MMM YYYY', DAY, 'D.M.YYYY', 'D/M/YYYY', 'D MMMM YYYY'];
 
 /** Selects an inclusive range of numbers or dates. */
 export function RangeFilter(props: FilterControlProps) {
@@ -23,44 +17,35 @@ export function RangeFilter(props: FilterControlProps) {
   if (options.error) return <ErrorNote error={options.error} />;
   if (!options.data) return <Loading lines={2} />;
   const { min = null, max = null } = options.data;
-  return (
-    <AntTheme>
-      {filter.type === 'DateRange' ? (
-        <DateRange {...props} min={min} max={max} />
-      ) : (
-        <NumberRange {...props} min={Number(min)} max={Number(max)} />
-      )}
-    </AntTheme>
+  return filter.type === 'DateRange' ? (
+    <DateRange {...props} min={min} max={max} />
+  ) : (
+    <NumberRange {...props} min={Number(min)} max={Number(max)} />
   );
 }
 
 function DateRange({
   filter,
   choice,
+  dates,
   min,
   max,
   onChange,
 }: FilterControlProps & { min: string | null; max: string | null }) {
   const bound = (text: string | null | undefined) =>
-    text ? dayjs(dayOf(text).slice(0, DAY.length), DAY) : null;
+    text ? dayOf(text, dates).slice(0, 'YYYY-MM-DD'.length) : null;
   const title = filterTitle(filter);
   const day = (part: 'min' | 'max', label: string) => (
-    <div className="range-part">
-      <span className="sm t2">{label}</span>
-      <DatePicker
-        aria-label={`${title}: ${label.toLowerCase()}`}
-        value={bound(choice?.[part])}
-        defaultPickerValue={bound(part === 'min' ? min : max)}
-        minDate={bound(min) ?? undefined}
-        maxDate={bound(max) ?? undefined}
-        format={DAY_FORMATS}
-        placeholder={bound(part === 'min' ? min : max)?.format('D MMM YYYY') ?? ''}
-        onChange={(value) => {
-          const next = { ...choice, [part]: value ? value.format(DAY) : null };
-          onChange(next.min == null && next.max == null ? undefined : next);
-        }}
-      />
-    </div>
+    <DateField
+      label={label}
+      name={`${title}: ${label.toLowerCase()}`}
+      value={bound(choice?.[part])}
+      suggestion={bound(part === 'min' ? min : max)}
+      onChange={(value) => {
+        const next = { ...choice, [part]: value };
+        onChange(next.min == null && next.max == null ? undefined : next);
+      }}
+    />
   );
   const first = bound(choice?.min);
   const last = bound(choice?.max);
@@ -68,7 +53,7 @@ function DateRange({
     <div className="range-filter">
       {day('min', 'Start date')}
       {day('max', 'End date')}
-      {first && last && first.isAfter(last) && (
+      {first && last && first > last && (
         <p className="sm warn" role="status">
           The start date is after the end date, so no rows can match.
         </p>

@@ -1,4 +1,5 @@
 import type { FilterChoice, FilterSpec } from '../../api/types.ts';
+import { humanize } from '../../ui/labels.ts';
 
 /** Filter values by filter name. */
 export type Choices = Record<string, FilterChoice>;
@@ -14,4 +15,4 @@ const canonical = (choice: FilterChoice | null | undefined) =>
 export const isSameChoice = (a: FilterChoice | null | undefined, b: FilterChoice | null | undefined) =>
   canonical(a) === canonical(b);
 
-export const filterTitle = (filter: FilterSpec) => filter.title || filter.name;
+export const filterTitle = (filter: FilterSpec) => filter.title || humanize(filter.name.replaceAll('-', '_'));

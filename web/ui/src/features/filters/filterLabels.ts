@@ -1,7 +1,7 @@
 import type { FilterChoice, FilterSpec } from '../../api/types.ts';
 import { dataTime, exact, toTime } from '../../ui/format.ts';
 import { type Choices, filterTitle, isSet } from './choice.ts';
-import { dayOf, periodOf } from './relativeDates.ts';
+import { type DateContext, dayOf, periodOf } from './relativeDates.ts';
 
 const NAMES_SHOWN = 3;
 const MIDNIGHT = /^\d{4}-\d{2}-\d{2}[ T]00:00:00$/;
@@ -15,7 +15,11 @@ export function valueLabel(value: string | null): string {
 }
 
 /** Summarizes a filter's value for its button. */
-export function choiceText(filter: FilterSpec, choice: FilterChoice | undefined): string {
+export function choiceText(
+  filter: FilterSpec,
+  choice: FilterChoice | undefined,
+  dates?: DateContext,
+): string {
   if (!choice || !isSet(choice)) return 'Any';
   if (filter.type === 'Values') {
     const values = (choice.values ?? []).map(valueLabel);
@@ -23,10 +27,11 @@ export function choiceText(filter: FilterSpec, choice: FilterChoice | undefined)
     return choice.exclude ? `not ${text}` : text;
   }
   const period = periodOf(choice);
-  if (period) return period.title;
+  const fiscal = (dates?.calendar?.fiscalYearStartMonth ?? 1) !== 1;
+  if (period) return fiscal ? period.title.replace(/^This (?=year|quarter)/, 'This fiscal ') : period.title;
   const write = (bound: string) => {
     if (filter.type === 'Range') return Number.isNaN(Number(bound)) ? bound : exact(Number(bound));
-    const time = toTime(dayOf(bound));
+    const time = toTime(dayOf(bound, dates));
     return time === null ? bound : dataTime(time);
   };
   const { min, max } = choice;
@@ -36,12 +41,12 @@ export function choiceText(filter: FilterSpec, choice: FilterChoice | undefined)
 }
 
 /** Describes the active filters for the message of an empty card: `Origin ORD and Distance from 4,000`. */
-export function describeChoices(filters: FilterSpec[], choices: Choices): string {
+export function describeChoices(filters: FilterSpec[], choices: Choices, dates?: DateContext): string {
   return filters
     .filter((filter) => isSet(choices[filter.name]))
     .map((filter) => {
       const choice = choices[filter.name];
-      const text = choice?.values?.map(valueLabel).join(' or ') || choiceText(filter, choice);
+      const text = choice?.values?.map(valueLabel).join(' or ') || choiceText(filter, choice, dates);
       return `${filterTitle(filter)} ${choice?.exclude ? 'other than ' : ''}${text}`;
     })
     .join(' and ');

@@ -1,32 +1,43 @@
-/** Relative dates: `today`, `today-6d`, `month` (its first day), `month-1m`, `year`. */
-const RELATIVE = /^(today|week|month|year)(?:([+-])(\d{1,4})([dwmy]))?$/;
+import type { EffectiveCalendar } from '../../api/calendar.ts';
+import { localTime } from '../../ui/periods.ts';
+import { DEFAULT_CALENDAR, WEEKDAYS } from '../calendar/calendar.ts';
 
-const iso = (day: Date) => {
-  const two = (n: number) => String(n).padStart(2, '0');
-  return `${day.getFullYear()}-${two(day.getMonth() + 1)}-${two(day.getDate())}`;
-};
+/** Relative dates: `today`, `today-6d`, `month` (its first day), `month-1m`, `quarter`, `year`. */
+const RELATIVE = /^(today|week|month|quarter|year)(?:([+-])(\d{1,4})([dwmy]))?$/;
+const MONTHS: Record<string, number> = { month: 1, quarter: 3, year: 12 };
 
-/** Resolves a relative date to `YYYY-MM-DD`. Other strings are returned unchanged. */
-export function dayOf(text: string, now = new Date()): string {
+/** The calendar of relative dates, and the instant to which they are relative if that is not the present. */
+export interface DateContext {
+  calendar?: EffectiveCalendar | undefined;
+  asOf?: string | null | undefined;
+}
+
+/**
+ * Resolves a relative date to `YYYY-MM-DD`, like the server's `RelativeDay`. Other strings are returned
+ * unchanged.
+ */
+export function dayOf(text: string, { calendar = DEFAULT_CALENDAR, asOf }: DateContext = {}): string {
   const [, anchor, sign, count, unit] = RELATIVE.exec(text) ?? [];
   if (!anchor) return text;
-  const day = new Date(now.getFullYear(), now.getMonth(), now.getDate());
-  if (anchor === 'week') day.setDate(day.getDate() - ((day.getDay() + 6) % 7));
-  if (anchor === 'month' || anchor === 'year') day.setDate(1);
-  if (anchor === 'year') day.setMonth(0);
+  const day = new Date(localTime(asOf ?? Date.now(), 'TIMESTAMPTZ', calendar) ?? 0);
+  const addDays = (days: number) => day.setUTCDate(day.getUTCDate() + days);
+  if (anchor === 'week') addDays(-((day.getUTCDay() - WEEKDAYS.indexOf(calendar.weekStart) + 7) % 7));
+  const months = MONTHS[anchor];
+  if (months) {
+    const month = day.getUTCMonth();
+    day.setUTCMonth(month - ((month - calendar.fiscalYearStartMonth + 13) % months), 1);
+  }
   const steps = Number(count ?? 0) * (sign === '-' ? -1 : 1);
-  if (unit === 'd' || unit === 'w') day.setDate(day.getDate() + steps * (unit === 'w' ? 7 : 1));
+  if (unit === 'd' || unit === 'w') addDays(steps * (unit === 'w' ? 7 : 1));
   if (unit === 'm' || unit === 'y') addMonths(day, steps * (unit === 'y' ? 12 : 1));
-  return iso(day);
+  return day.toISOString().replace(/T.*/, '');
 }
 
 /** Adds months, clamping to the end of the month: one month before 31 March is 28 February. */
 function addMonths(day: Date, months: number) {
-  const wanted = day.getDate();
-  day.setDate(1);
-  day.setMonth(day.getMonth() + months);
-  const last = new Date(day.getFullYear(), day.getMonth() + 1, 0).getDate();
-  day.setDate(Math.min(wanted, last));
+  const wanted = day.getUTCDate();
+  day.setUTCMonth(day.getUTCMonth() + months + 1, 0);
+  day.setUTCDate(Math.min(wanted, day.getUTCDate()));
 }
 
 /** Whether a string is a date, a timestamp or a relative date. */
@@ -50,8 +61,10 @@ export const PERIODS: Period[] = [
   { title: 'Last 7 days', min: 'today-6d', max: 'today' },
   { title: 'Last 30 days', min: 'today-29d', max: 'today' },
   { title: 'Last 12 months', min: 'today-12m', max: 'today' },
+  { title: 'This week', min: 'week', max: 'today' },
   { title: 'This month', min: 'month', max: 'today' },
   { title: 'Last month', min: 'month-1m', max: 'month-1d' },
+  { title: 'This quarter', min: 'quarter', max: 'today' },
   { title: 'This year', min: 'year', max: 'today' },
 ];
 

@@ -2,6 +2,8 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { type ChartValueRange, loadChartValues, type ReportSpec } from '../../api/reports.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
+import { locale } from '../../ui/format.ts';
+import { asPeriod } from '../../ui/periods.ts';
 import { ChartOptions, SqlField } from './ContentFields.tsx';
 import type { Source } from './source.ts';
 import { type Condition, OPERATORS } from './spec.ts';
@@ -11,7 +13,7 @@ const QUERY = '$sql';
 
 const plain = (value: number) =>
   value.toLocaleString(
-    'en-GB',
+    locale(),
     Math.abs(value) < 1000 ? { maximumSignificantDigits: 4 } : { maximumFractionDigits: 0 },
   );
 
@@ -55,6 +57,8 @@ function Comparison({ spec, source, condition, onChange }: ConditionFieldsProps 
     chart,
     filters: spec.content.filters,
     timeZone: spec.schedule?.timeZone,
+    calendar: spec.content.calendar,
+    grain: asPeriod(spec.content.grain),
   };
   const values = useQuery({
     queryKey: ['chart-values', request],

@@ -15,7 +15,9 @@ export const describeValues = (source: Source | undefined, values: Values): stri
     const filter = source?.filters.find((each) => each.name === name);
     if (!filter) return `${name}: ${text || 'no value'}`;
     const choice = choiceOfText(filter, text);
-    return isSet(choice) ? describeChoices([filter], { [name]: choice }) : `${filterTitle(filter)}: any`;
+    return isSet(choice)
+      ? describeChoices([filter], { [name]: choice }, source)
+      : `${filterTitle(filter)}: any`;
   });
 
 interface FilterFieldsProps {
@@ -51,6 +53,7 @@ export function FilterFields({ source, values, onChange }: FilterFieldsProps) {
             key={filter.name}
             filter={filter}
             choice={text === undefined ? filter.default : choiceOfText(filter, text)}
+            dates={source}
             loadOptions={optionsOfDashboard(source.slug, filter)}
             onChange={(choice) =>
               set(

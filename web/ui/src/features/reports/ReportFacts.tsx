@@ -6,6 +6,7 @@ import { Database, Link2, Mail, Users } from '../../ui/icons.ts';
 import { Sql } from '../../ui/Sql.tsx';
 import { describeTriggers } from '../schedules/recurrence.ts';
 import { CostNote } from '../usage/CostNote.tsx';
+import { describeDates } from './DateFields.tsx';
 import { describeValues } from './FilterFields.tsx';
 import { chartTitle, pathOf, sourceRefOf, useSource } from './source.ts';
 import { FORMATS, mailList, OPERATORS, type Recipient } from './spec.ts';
@@ -34,6 +35,13 @@ export function ReportFacts({ report }: { report: ReportResponse }) {
         </dd>
         {ref && <dt>{ref.kind === 'notebook' ? 'Parameters' : 'Filters'}</dt>}
         {ref && <dd>{values.join(' · ') || `The ${ref.kind}’s defaults`}</dd>}
+        {content.dashboardRef && <dt>Dates</dt>}
+        {content.dashboardRef && (
+          <dd>
+            {describeDates(spec, source.data)}
+            {content.grain && `, by ${content.grain.toLowerCase()}`}
+          </dd>
+        )}
         <dt>Format</dt>
         <dd>{FORMATS[spec.format ?? 'Pdf'].label}</dd>
         <dt>Schedule</dt>

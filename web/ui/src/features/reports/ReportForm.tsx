@@ -8,6 +8,7 @@ import { FormDialog, FormSection } from '../schedules/FormDialog.tsx';
 import { ScheduleFields } from '../schedules/ScheduleFields.tsx';
 import { ConditionFields } from './ConditionFields.tsx';
 import { ChartOptions, contentOf, SourceSelect, SqlField } from './ContentFields.tsx';
+import { DateFields } from './DateFields.tsx';
 import { FilterFields } from './FilterFields.tsx';
 import { RecipientFields } from './RecipientFields.tsx';
 import { type SourceRef, sourceRefOf, useSource } from './source.ts';
@@ -109,6 +110,9 @@ export function ReportForm({ label, initial, stored, notes, onSaved, onClose }: 
             values={content.filters ?? {}}
             onChange={(filters) => change({ content: { ...content, filters } })}
           />
+        )}
+        {source.data?.kind === 'dashboard' && (
+          <DateFields spec={spec} source={source.data} onChange={(next) => change({ content: next })} />
         )}
         {content.sql !== undefined && (
           <SqlField

@@ -1,11 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { useId, useState } from 'react';
 import { Link } from 'wouter';
+import { loadCalendar } from '../../api/calendar.ts';
 import { listReports } from '../../api/index.ts';
 import { checkSubscribers, type ReportSpec } from '../../api/reports.ts';
 import type { ReportResponse } from '../../api/types.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
+import { locale } from '../../ui/format.ts';
+import type { Period } from '../../ui/periods.ts';
 import { warehouseName } from '../resources/create.ts';
 import { metadataOf } from '../resources/names.ts';
 import { describeTriggers } from '../schedules/recurrence.ts';
@@ -23,19 +26,25 @@ export interface SubscribeTarget extends SourceRef {
   filters: Record<string, string>;
   /** Descriptions of the selections in the current view that a report cannot store. */
   omitted?: string[];
+  grain?: Period | undefined;
 }
 
 /** Returns a daily report on the target, addressed to the user if the user can receive email. */
 async function draftOf(target: SubscribeTarget | undefined, user: string): Promise<ReportSpec> {
-  const [source, [own]] = await Promise.all([
+  const [source, [own], warehouse] = await Promise.all([
     target && loadSource(target),
     checkSubscribers({ users: [user] }),
+    target?.kind === 'notebook' ? loadCalendar() : undefined,
   ]);
   return {
     warehouseRef: { name: source?.warehouse ?? (await warehouseName()) },
     title: target?.chart ? chartTitle(source, target.chart) : (source?.title ?? ''),
-    content: target ? { ...contentOf(target), chart: target.chart, filters: target.filters } : {},
-    schedule: defaultSchedule(),
+    content: target
+      ? { ...contentOf(target), chart: target.chart, filters: target.filters, grain: target.grain }
+      : {},
+    locale: locale(),
+    // A notebook's report runs in the zone of its schedule, which should be that of its page.
+    schedule: { ...defaultSchedule(), ...(warehouse && { timeZone: warehouse.calendar.timeZone }) },
     recipients: own?.state === 'SUBSCRIBED' ? [{ mail: { users: [user] } }] : [],
   };
 }

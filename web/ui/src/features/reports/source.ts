@@ -1,7 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
+import type { EffectiveCalendar } from '../../api/calendar.ts';
 import { loadDashboard, loadNotebook } from '../../api/index.ts';
 import type { ReportSpec } from '../../api/reports.ts';
 import type { DashboardSpec, FilterSpec, NotebookSpec } from '../../api/types.ts';
+import type { Period } from '../../ui/periods.ts';
+import { grainsOf } from '../dashboard-model/grainSwitch.ts';
 
 /** Identifies the dashboard or notebook that a report sends. */
 export interface SourceRef {
@@ -17,6 +20,10 @@ export interface Source extends SourceRef {
   charts: { name: string; title: string }[];
   filters: FilterSpec[];
   notebook?: NotebookSpec;
+  /** The calendar of a dashboard's page. */
+  calendar?: EffectiveCalendar;
+  /** The grains that a dashboard's switch offers. */
+  grains?: Period[];
 }
 
 export const slugOf = (namespace: string, name: string) =>
@@ -35,6 +42,7 @@ export const pathOf = ({ kind, slug }: SourceRef) =>
 
 const partsOfDashboard = ({ charts, filters = [] }: DashboardSpec) => ({
   filters,
+  grains: grainsOf(charts),
   charts: charts
     .filter(({ type }) => type !== 'Text')
     .map(({ name, title }) => ({ name, title: title || name })),
@@ -53,9 +61,17 @@ const partsOfNotebook = (notebook: NotebookSpec) => ({
 });
 
 export async function loadSource(ref: SourceRef): Promise<Source> {
-  const { spec } = (await (ref.kind === 'dashboard' ? loadDashboard : loadNotebook)(ref.slug)).resource;
+  const loaded = await (ref.kind === 'dashboard' ? loadDashboard : loadNotebook)(ref.slug);
+  const { spec } = loaded.resource;
   const parts = 'cells' in spec ? partsOfNotebook(spec) : partsOfDashboard(spec);
-  return { kind: ref.kind, slug: ref.slug, title: spec.title, warehouse: spec.warehouseRef.name, ...parts };
+  return {
+    kind: ref.kind,
+    slug: ref.slug,
+    title: spec.title,
+    warehouse: spec.warehouseRef.name,
+    ...parts,
+    ...('calendar' in loaded && { calendar: loaded.calendar }),
+  };
 }
 
 /** Loads the stored version of a dashboard or notebook, which is the version that a report sends. */

@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { WeirError } from '../../api/client.ts';
 import { listNextRuns } from '../../api/reports.ts';
-import { zone } from '../../ui/format.ts';
+import { locale, zone } from '../../ui/format.ts';
 
 /** Formats times in a zone. Falls back to the browser's zone for an ID that only the server knows. */
 function describe(times: number[], timeZone: string): string {
@@ -13,7 +13,7 @@ function describe(times: number[], timeZone: string): string {
     minute: '2-digit',
   } as const;
   try {
-    const format = new Intl.DateTimeFormat('en-GB', { ...style, timeZone });
+    const format = new Intl.DateTimeFormat(locale(), { ...style, timeZone });
     return `${times.map((time) => format.format(time)).join(' · ')} (${timeZone})`;
   } catch {
     return describe(times, zone());

@@ -1,3 +1,4 @@
+import { locale } from '../../ui/format.ts';
 /** A schedule in the terms of the form. `time` is `HH:MM`, and weekdays count from Sunday (0). */
 export type Recurrence =
   | { kind: 'hourly'; minute: number }
@@ -80,7 +81,7 @@ function describeCron(cron: string): string {
   const days =
     recurrence.days.join() === '1,2,3,4,5'
       ? 'weekday'
-      : new Intl.ListFormat('en-GB').format(recurrence.days.map((day) => WEEKDAYS[day] ?? ''));
+      : new Intl.ListFormat(english()).format(recurrence.days.map((day) => WEEKDAYS[day] ?? ''));
   return `Every ${days} at ${recurrence.time}`;
 }
 
@@ -92,8 +93,11 @@ export interface Triggers {
 
 /** Describes the triggers in words: `Every Monday at 08:00 (Europe/Oslo), and when orders changes`. */
 export function describeTriggers({ schedule, after = [] }: Triggers): string {
-  const tables = `${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(after)} changes`;
+  const tables = `${new Intl.ListFormat(english(), { type: 'disjunction' }).format(after)} changes`;
   if (!schedule) return after.length > 0 ? `When ${tables}` : 'Not scheduled';
   const times = `${describeCron(schedule.cron)} (${schedule.timeZone ?? 'UTC'})`;
   return after.length > 0 ? `${times}, and when ${tables}` : times;
 }
+
+/** Returns the locale of a list within an English sentence. */
+const english = () => (locale().startsWith('en') ? locale() : 'en');

@@ -1,12 +1,16 @@
 package dev.weir.web;
 
+import dev.weir.content.dashboard.Calendars;
 import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.content.dependency.DependencyFinder;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.content.CalendarRepository;
 import dev.weir.report.thumbnail.ThumbnailRenderer;
 import dev.weir.web.catalog.CatalogService;
+import dev.weir.web.dashboard.CalendarService;
+import dev.weir.web.dashboard.ChartJoinService;
 import dev.weir.web.dashboard.DashboardDownloads;
 import dev.weir.web.dashboard.Dashboards;
 import dev.weir.web.dashboard.RenderJobs;
@@ -22,18 +26,24 @@ import dev.weir.web.report.Reports;
 public record ContentServices(
     ModelService models,
     StructuredQueryService structuredQueries,
+    ChartJoinService chartJoins,
     Dashboards dashboards,
     NotebookService notebooks,
     Reports reports,
     ThumbnailService thumbnails,
-    DashboardDownloads dashboardFiles) {
+    DashboardDownloads dashboardFiles,
+    CalendarService calendar) {
 
   static ContentServices create(WebConfig config, WebNode.Ports ports, SharedServices shared) {
     QueryGateway gateway = ports.gateway();
     MetadataDatabase database = ports.database();
     CatalogService catalog = shared.catalog();
     String url = config.publicUrl();
-    SourceResolver resolver = new SourceResolver(shared.models(), shared.settings()::load);
+    CalendarRepository storedCalendars = new CalendarRepository(database);
+    Calendars calendars =
+        new Calendars(shared.settings()::load, storedCalendars, config.contentRecheckMillis());
+    SourceResolver resolver =
+        new SourceResolver(shared.models(), shared.settings()::load, calendars);
     ModelService models =
         new ModelService(
             gateway,
@@ -47,7 +57,7 @@ public record ContentServices(
         Dashboards.create(gateway, catalog, url, shared.dashboards(), resolver, shared.content());
     NotebookService notebooks =
         Notebooks.create(
-            gateway,
+            new Notebooks.Sources(gateway, resolver),
             url,
             shared.notebooks(),
             shared.content(),
@@ -66,7 +76,7 @@ public record ContentServices(
                 ports.audit(),
                 ports.cache()),
             dashboards.reports(),
-            Notebooks.reports(gateway, shared.notebooks()),
+            Notebooks.reports(gateway, shared.notebooks(), resolver),
             shared.content(),
             shared.guard());
     RenderJobs jobs =
@@ -78,6 +88,7 @@ public record ContentServices(
     return new ContentServices(
         models,
         new StructuredQueryService(gateway, resolver, new FieldLister(gateway, catalog)),
+        new ChartJoinService(gateway, resolver),
         dashboards,
         notebooks,
         reports,
@@ -92,6 +103,7 @@ public record ContentServices(
             gateway,
             reports.reader(),
             reports.writer(),
-            jobs));
+            jobs),
+        new CalendarService(calendars, storedCalendars, ports.audit()));
   }
 }

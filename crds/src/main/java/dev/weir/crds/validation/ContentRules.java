@@ -16,6 +16,7 @@ import dev.weir.crds.notebook.Cell;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.notebook.NotebookSpec;
 import dev.weir.crds.report.Report;
+import dev.weir.crds.report.ReportSpec;
 import dev.weir.crds.schedule.CronSchedule;
 import dev.weir.crds.schedule.Schedule;
 import dev.weir.crds.stream.Stream;
@@ -46,7 +47,7 @@ public final class ContentRules {
     return switch (resource) {
       case Dashboard dashboard -> checkDashboard(dashboard.getSpec());
       case Notebook notebook -> checkNotebook(notebook.getSpec());
-      case Report report -> checkSchedule(report.getSpec().schedule());
+      case Report report -> checkReport(report.getSpec());
       case Warehouse warehouse ->
           CalendarRules.check("spec.calendar", warehouse.getSpec().calendar());
       case Backup backup -> checkSchedule(backup.getSpec().schedule());
@@ -57,6 +58,12 @@ public final class ContentRules {
     };
   }
 
+  private static List<Problem> checkReport(ReportSpec spec) {
+    List<Problem> problems = new ArrayList<>(checkSchedule(spec.schedule()));
+    problems.addAll(ReportRules.check(spec));
+    return problems;
+  }
+
   private static List<Problem> checkDashboard(DashboardSpec spec) {
     List<Problem> problems = new ArrayList<>(CalendarRules.check("spec.calendar", spec.calendar()));
     List<String> tabs = spec.tabs().stream().map(Tab::name).toList();
@@ -65,6 +72,7 @@ public final class ContentRules {
       String path = ResourcePaths.item("spec.charts", i);
       checkEncoding(path, chart.type(), chart.encoding(), problems);
       problems.addAll(DisplayRules.check(path, chart));
+      problems.addAll(LinkRules.check(path, chart, spec.filters()));
       if (chart.tab() != null && !tabs.contains(chart.tab())) {
         problems.add(
             Problem.of(

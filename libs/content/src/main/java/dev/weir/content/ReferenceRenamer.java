@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Updates the names in resources after an object was restored under another name. References
@@ -35,11 +36,12 @@ public final class ReferenceRenamer {
 
   /** Updates a restored object and its referrers, and returns the keys of those that changed. */
   public List<ContentKey> update(Caller caller, ContentKey restored) {
-    ContentKind kind =
-        restored.kind() == ContentKind.MODEL ? ContentKind.DASHBOARD : ContentKind.REPORT;
     List<ContentKey> keys = new ArrayList<>(List.of(restored));
     contents.find(restored).stream()
-        .flatMap(stored -> references.listReferrers(kind, stored.summary()).stream())
+        .flatMap(
+            stored ->
+                Stream.of(ContentKind.DASHBOARD, ContentKind.REPORT)
+                    .flatMap(kind -> references.listReferrers(kind, stored.summary()).stream()))
         .forEach(referrer -> keys.add(referrer.key()));
     List<ContentKey> changed = new ArrayList<>();
     for (ContentKey key : keys) {

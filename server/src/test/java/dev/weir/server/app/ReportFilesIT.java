@@ -155,7 +155,7 @@ class ReportFilesIT {
 
     assertThat(lines(download(guest, "/charts/list/csv", "{}"))).hasSize(25_001);
     assertThat(text(download(guest, "/pdf", EAST)))
-        .contains("depot: east")
+        .contains("Depot: east")
         .doesNotContainPattern("(?<!East/)west");
   }
 }

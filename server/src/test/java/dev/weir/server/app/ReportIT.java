@@ -14,7 +14,6 @@ import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import jakarta.mail.Message;
-import jakarta.mail.internet.MimeMultipart;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -217,8 +216,7 @@ class ReportIT {
     Message mail = mails.mailsTo("boss@example.com").getFirst();
     assertThat(new String(attachment(mail), StandardCharsets.UTF_8).lines().skip(1))
         .containsExactly("-1,both,-1");
-    assertThat(((MimeMultipart) mail.getContent()).getBodyPart(0).getContent().toString())
-        .contains("only rows that author can also read");
+    assertThat(TestingMailbox.text(mail)).contains("only rows that author can also read");
   }
 
   @Test
@@ -291,7 +289,7 @@ class ReportIT {
     Message mail = mails.mailsTo("pdf@example.com").getFirst();
     assertThat(new String(attachment(mail), 0, 5, StandardCharsets.US_ASCII)).isEqualTo("%PDF-");
     assertThat(GreenMailUtil.getBody(mail))
-        .contains("origin: JFK", "/d/delays?asof=", "&f.origin", "The link shows this data until ");
+        .contains("Origin: JFK", "/d/delays?asof=", "&f.origin", "The link shows this data until ");
     assertThat(admin.rows("SHOW TAGS FROM sent").toString()).contains("weir-report-");
     apply(
         admin,

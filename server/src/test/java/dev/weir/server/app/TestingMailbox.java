@@ -32,7 +32,19 @@ final class TestingMailbox implements AutoCloseable {
   }
 
   static String text(Message mail) throws MessagingException, IOException {
-    return ((MimeMultipart) mail.getContent()).getBodyPart(0).getContent().toString();
+    return body(mail, 0);
+  }
+
+  static String html(Message mail) throws MessagingException, IOException {
+    return body(mail, 1);
+  }
+
+  private static String body(Message mail, int alternative) throws MessagingException, IOException {
+    Object first = ((MimeMultipart) mail.getContent()).getBodyPart(0).getContent();
+    return (first instanceof MimeMultipart both
+            ? both.getBodyPart(alternative).getContent()
+            : first)
+        .toString();
   }
 
   static byte[] attachment(Message mail) throws MessagingException, IOException {

@@ -2,14 +2,13 @@ package dev.weir.web.dashboard;
 
 import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.ChartDataRequest;
-import dev.weir.content.dashboard.ChartMark;
 import dev.weir.content.dashboard.ChartQuery;
 import dev.weir.content.dashboard.DashboardChartSource;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.DrillRequest;
-import dev.weir.content.dashboard.FilterValue;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.PreparedChart;
+import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
@@ -19,6 +18,7 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.report.ReportFormat;
+import dev.weir.crds.validation.ReportRules;
 import dev.weir.queue.NewJob;
 import dev.weir.report.document.ChartFileRequest;
 import dev.weir.report.document.Document;
@@ -145,15 +145,27 @@ public final class DashboardDownloads {
    *     chart fails
    */
   public Document pdf(Caller caller, String slug, @Nullable DashboardPdfRequest request) {
-    Map<String, FilterValue> filters =
-        request == null || request.filters() == null ? Map.of() : request.filters();
-    Instant pinned = ChartQuery.asOf(request == null ? null : request.asOf());
-    ZonedDateTime asOf = Objects.requireNonNullElseGet(pinned, Instant::now).atZone(ZoneOffset.UTC);
-    List<ChartMark> marks =
-        request == null || request.crossFilters() == null ? List.of() : request.crossFilters();
+    DashboardPdfRequest view =
+        Objects.requireNonNullElse(request, new DashboardPdfRequest(null, null, null, null, null));
+    ReportRules.checkLocale("locale", view.locale())
+        .ifPresent(
+            problem -> {
+              throw new WeirException(
+                  ErrorCode.BAD_REQUEST, problem.path() + ": " + problem.message(), problem.hint());
+            });
+    ZonedDateTime asOf =
+        Objects.requireNonNullElseGet(ChartQuery.asOf(view.asOf()), Instant::now)
+            .atZone(ZoneOffset.UTC);
     ReportCharts charts =
         new DashboardChartSource(library, compiler)
-            .charts(caller, library.load(caller, slug).parsed(), filters, marks, asOf);
+            .charts(
+                caller,
+                library.load(caller, slug).parsed(),
+                Objects.requireNonNullElse(view.filters(), Map.of()),
+                Objects.requireNonNullElse(view.crossFilters(), List.of()),
+                view.grain(),
+                view.locale(),
+                asOf);
     try {
       return writer.write(reader.read(charts, asOf), ReportFormat.PDF);
     } catch (InterruptedException e) {

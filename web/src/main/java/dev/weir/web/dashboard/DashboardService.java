@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.Slug;
 import dev.weir.content.dashboard.ChartCompiler;
+import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -21,15 +22,21 @@ import dev.weir.web.content.ContentStore;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
 /** Lists, reads, stores and deletes dashboards. Thread-safe. */
 public final class DashboardService {
   private final ContentStore<Dashboard, LoadedDashboard> store;
+  private final DashboardLoader loader;
   private final ChartCompiler compiler;
 
-  public DashboardService(ContentStore<Dashboard, LoadedDashboard> store, ChartCompiler compiler) {
+  public DashboardService(
+      ContentStore<Dashboard, LoadedDashboard> store,
+      DashboardLoader loader,
+      ChartCompiler compiler) {
+    this.loader = loader;
     this.compiler = compiler;
     this.store = store;
   }
@@ -144,7 +151,9 @@ public final class DashboardService {
       try {
         CompiledChart compiled =
             CompiledChart.of(compiler.compile(dashboard, chart.structuredQuery()));
-        charts.put(chart.name(), caller.hasGuestName() ? compiled.withoutSql() : compiled);
+        charts.put(
+            chart.name(),
+            caller.hasGuestName() ? compiled.forGuest(chart.structuredQuery()) : compiled);
       } catch (WeirException e) {
         charts.put(chart.name(), CompiledChart.failed(e.getMessage()));
       }
@@ -152,18 +161,37 @@ public final class DashboardService {
     return charts;
   }
 
-  /** Removes SQL, grants and annotations, which guests of an embedded dashboard must not see. */
+  /**
+   * Removes SQL, links, grants and annotations, which guests of an embedded dashboard must not see.
+   */
   private static void hideStatements(ObjectNode document) {
     ((ObjectNode) document.path("metadata")).remove("annotations");
     ObjectNode spec = (ObjectNode) document.path("spec");
     spec.remove(List.of("queries", "visibility", "grants"));
-    spec.path("charts").forEach(chart -> ((ObjectNode) chart).remove(List.of("sql", "query")));
+    spec.path("charts")
+        .forEach(chart -> ((ObjectNode) chart).remove(List.of("sql", "query", "links")));
     spec.findValues("structuredQuery")
         .forEach(query -> ((ObjectNode) query).remove(List.of("table", "model", "filters")));
   }
 
+  /** Finds a chart that no longer matches its model. Runs no query. */
+  private Optional<String> findModelProblem(Caller caller, ContentSummary summary) {
+    if (summary.identity().references().isEmpty()) {
+      return Optional.empty();
+    }
+    return loader.find(caller.tenant(), summary.key().slug()).stream()
+        .flatMap(dashboard -> compile(caller, dashboard).entrySet().stream())
+        .filter(chart -> chart.getValue().problem() != null)
+        .map(chart -> chart.getKey() + ": " + chart.getValue().problem())
+        .findFirst();
+  }
+
   private DashboardSummary summary(Caller caller, ContentSummary summary, Set<String> favourites) {
-    String problem = store.findProblem(caller, summary.key()).orElse(null);
+    String problem =
+        store
+            .findProblem(caller, summary.key())
+            .or(() -> findModelProblem(caller, summary))
+            .orElse(null);
     return new DashboardSummary(
         summary.key().slug(),
         summary.title(),

@@ -21,15 +21,17 @@ import dev.weir.crds.validation.Problem;
 import dev.weir.web.api.model.SourceField;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.chart.QueryChecks;
+import dev.weir.web.content.ContentStore;
 import dev.weir.web.model.FieldLister;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Validates a dashboard, including its queries, and reports all problems. Thread-safe. */
-final class DashboardValidator {
+final class DashboardValidator implements ContentStore.Validator<Dashboard> {
   private final QueryGateway gateway;
   private final CatalogService catalog;
   private final ChartCompiler compiler;
@@ -49,7 +51,18 @@ final class DashboardValidator {
     this.publicUrl = publicUrl;
   }
 
-  ContentValidation validate(Caller caller, Slug slug, Dashboard dashboard) {
+  /** Includes the links whose target is missing, which do not prevent saving. */
+  @Override
+  public List<Problem> listQueryProblems(Caller caller, Slug slug, Dashboard dashboard) {
+    LinkChecks links = new LinkChecks(stored, caller, stored.loadDraft(caller, slug, dashboard));
+    return Stream.concat(
+            validate(caller, slug, dashboard).problems().stream(), links.listMissing().stream())
+        .distinct()
+        .toList();
+  }
+
+  @Override
+  public ContentValidation validate(Caller caller, Slug slug, Dashboard dashboard) {
     DashboardSpec spec = dashboard.getSpec();
     QueryChecks queries =
         new QueryChecks(
@@ -92,10 +105,11 @@ final class DashboardValidator {
     List<Problem> problems = new ArrayList<>();
     for (int i = 0; i < spec.charts().size(); i++) {
       Chart chart = spec.charts().get(i);
+      String path = "spec.charts[" + i + "]";
+      problems.addAll(FilterJoinChecks.check(path, spec, chart));
       if (chart.type() == ChartType.TEXT) {
         continue;
       }
-      String path = "spec.charts[" + i + "]";
       String owner = "chart \"" + chart.name() + "\"";
       Optional<StatementDescription> rows;
       if (chart.structuredQuery() != null) {
@@ -107,9 +121,15 @@ final class DashboardValidator {
       } else {
         rows = named.getOrDefault(chart.query(), Optional.empty());
       }
+      problems.addAll(
+          new LinkChecks(stored, caller, dashboard)
+              .check(path, chart, rows.map(StatementDescription::columns).orElse(List.of())));
       rows.ifPresent(
           description -> {
             problems.addAll(EncodingChecks.check(path, chart, description.columns()));
+            problems.addAll(
+                FilterJoinChecks.checkRoles(
+                    path, dashboard, chart, description, compiler.sources()));
             FilterChecks.checkCrossFilter(path, chart, spec.filters(), description.columns())
                 .ifPresent(problems::add);
           });

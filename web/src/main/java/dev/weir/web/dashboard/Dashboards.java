@@ -2,6 +2,7 @@ package dev.weir.web.dashboard;
 
 import dev.weir.content.ContentCache;
 import dev.weir.content.dashboard.ChartCompiler;
+import dev.weir.content.dashboard.ChartLinks;
 import dev.weir.content.dashboard.DashboardChartSource;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
@@ -24,6 +25,7 @@ import java.time.InstantSource;
  * @param warmer prepares the cluster of an opened dashboard
  * @param options serves filter options
  * @param drills serves drill-downs
+ * @param links resolves the links of marks
  * @param compiler turns charts into queries
  * @param reports loads charts for reports
  */
@@ -34,6 +36,7 @@ public record Dashboards(
     DashboardWarmer warmer,
     FilterOptionService options,
     DrillService drills,
+    ChartLinks links,
     ChartCompiler compiler,
     DashboardChartSource reports) {
 
@@ -54,15 +57,15 @@ public record Dashboards(
     DashboardValidator validator =
         new DashboardValidator(gateway, catalog, compiler, loader, publicUrl);
     ContentStore<Dashboard, LoadedDashboard> store =
-        new ContentStore<>(
-            ContentKind.DASHBOARD, Dashboard.class, validator::validate, cache, dependencies);
+        new ContentStore<>(ContentKind.DASHBOARD, Dashboard.class, validator, cache, dependencies);
     return new Dashboards(
-        new DashboardService(store, compiler),
+        new DashboardService(store, loader, compiler),
         loader,
         new ChartDataService(loader, compiler, gateway, dependencies.health()),
         new DashboardWarmer(loader, compiler, gateway),
         new FilterOptionService(loader, compiler, gateway),
         new DrillService(loader, compiler, gateway, new FieldLister(gateway, catalog)),
+        new ChartLinks(loader, compiler),
         compiler,
         new DashboardChartSource(loader, compiler));
   }

@@ -16,6 +16,9 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.crds.dashboard.Filter;
 import dev.weir.web.api.dashboard.FilterOption;
 import dev.weir.web.api.dashboard.FilterOptions;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -69,8 +72,8 @@ public final class FilterOptionService {
     JsonNode rows = run(reader, dashboard, found, query);
     return switch (found.type()) {
       case VALUES -> values(rows, limit);
-      case RANGE -> range("Range", rows);
-      case DATE_RANGE -> range("DateRange", rows);
+      case RANGE -> range(rows.path(0));
+      case DATE_RANGE -> dateRange(rows.path(0), compiler.calendar(dashboard).zone());
     };
   }
 
@@ -89,6 +92,7 @@ public final class FilterOptionService {
                     dashboard.spec().computeClusterRef() == null
                         ? null
                         : dashboard.spec().computeClusterRef().name())
+                .withTimeZone(compiler.calendar(dashboard).zone())
                 .withRowsMax(LIMIT_MAX + 1));
     return handle.readJsonRows(MAPPER, LIMIT_MAX + 1);
   }
@@ -103,9 +107,20 @@ public final class FilterOptionService {
     return new FilterOptions("Values", values, rows.size() > limit, null, null);
   }
 
-  private static FilterOptions range(String type, JsonNode rows) {
-    JsonNode row = rows.path(0);
-    return new FilterOptions(type, List.of(), false, text(row.path(0)), text(row.path(1)));
+  private static FilterOptions range(JsonNode row) {
+    return new FilterOptions("Range", List.of(), false, text(row.path(0)), text(row.path(1)));
+  }
+
+  private static FilterOptions dateRange(JsonNode row, ZoneId zone) {
+    return new FilterOptions(
+        "DateRange", List.of(), false, local(row.path(0), zone), local(row.path(1), zone));
+  }
+
+  /** Writes an instant with the offset of the zone, so that it starts with its local date. */
+  private static @Nullable String local(JsonNode value, ZoneId zone) {
+    return value.asText().matches("\\d{4}-.*T.*Z")
+        ? DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(Instant.parse(value.asText()).atZone(zone))
+        : text(value);
   }
 
   private static @Nullable String text(JsonNode value) {

@@ -16,6 +16,7 @@ import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
+import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.queue.Locks;
 import dev.weir.queue.NewJob;
@@ -150,8 +151,8 @@ public final class ThumbnailService implements AutoCloseable {
 
   /** Version numbers alone would also match later objects of the same names. */
   private CacheKey key(ContentCache.Entry<LoadedDashboard> dashboard) {
-    return CacheKey.of(
-        CacheKey.Kind.THUMBNAIL,
+    EffectiveCalendar calendar = sources.calendars().load(dashboard.stored().key().tenant());
+    Stream<Object> versions =
         Stream.concat(
                 Stream.of(dashboard.stored().summary()),
                 sources.listModels(dashboard.parsed()).stream())
@@ -162,9 +163,10 @@ public final class ThumbnailService implements AutoCloseable {
                         content.id(),
                         content.version(),
                         content.updatedEpochMillis(),
-                        content.authorship()))
-            .map(String::valueOf)
-            .toArray(String[]::new));
+                        content.authorship()));
+    return CacheKey.of(
+        CacheKey.Kind.THUMBNAIL,
+        Stream.concat(versions, Stream.of(calendar)).map(String::valueOf).toArray(String[]::new));
   }
 
   private @Nullable CachedValue<Thumbnail> loadNewest(

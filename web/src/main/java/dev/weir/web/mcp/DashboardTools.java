@@ -69,7 +69,9 @@ final class DashboardTools {
     LoadedDashboard dashboard = stored ? load(call) : parseDraft(call);
     ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
     ReportCharts charts =
-        dashboards.reports().charts(call.caller(), dashboard, filters(call), List.of(), now);
+        dashboards
+            .reports()
+            .charts(call.caller(), dashboard, filters(call), List.of(), null, null, now);
     String chart = call.findText("chart");
     if (chart != null) {
       charts = charts.only(chart);

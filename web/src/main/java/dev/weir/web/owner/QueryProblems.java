@@ -19,6 +19,7 @@ import dev.weir.web.catalog.CatalogDefinitions;
 import dev.weir.web.chart.QueryChecks;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -105,9 +106,27 @@ public final class QueryProblems {
     return CatalogDefinitions.digest(
         Stream.concat(
             Stream.of(definitions.loadDigest(admin)),
-            referenced
-                .flatMap(each -> contents.list(admin.tenant(), each).stream())
+            Stream.concat(
+                    referenced.flatMap(each -> contents.list(admin.tenant(), each).stream()),
+                    kind == ManagedKind.DASHBOARD ? listLinkTargets(admin) : Stream.empty())
                 .map(QueryProblems::version)));
+  }
+
+  /** Lists the dashboards that have the name or ID of a link's target. */
+  private Stream<ContentSummary> listLinkTargets(Caller admin) {
+    List<ContentSummary> all = contents.list(admin.tenant(), ContentKind.DASHBOARD);
+    Set<Object> targets = new HashSet<>();
+    for (ContentSummary dashboard : all) {
+      dashboard
+          .identity()
+          .references()
+          .forEach(
+              (name, id) -> {
+                targets.addAll(name.listKeys(dashboard.key()));
+                targets.add(id);
+              });
+    }
+    return all.stream().filter(one -> targets.contains(one.key()) || targets.contains(one.id()));
   }
 
   private static String version(ContentSummary content) {

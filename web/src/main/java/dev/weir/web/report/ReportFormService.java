@@ -16,6 +16,7 @@ import dev.weir.database.identity.ContentKind;
 import dev.weir.database.report.ReportSubscribers;
 import dev.weir.report.rows.ChartSource;
 import dev.weir.report.rows.ConditionRows;
+import dev.weir.report.rows.ReportView;
 import dev.weir.web.api.report.ChartValueRange;
 import dev.weir.web.api.report.ChartValuesRequest;
 import dev.weir.web.api.report.NextRuns;
@@ -142,9 +143,11 @@ public final class ReportFormService {
     ZonedDateTime now =
         ZonedDateTime.now(
             CronSchedule.zone(Objects.requireNonNullElse(request.timeZone(), "UTC")).normalized());
+    ReportView view =
+        new ReportView(ReportView.Output.ROWS, filters, request.calendar(), request.grain(), null);
     QueryRequest query =
         (request.dashboard() == null ? notebooks : dashboards)
-            .load(caller, Slug.parse(slug).text(), filters, now)
+            .load(caller, Slug.parse(slug).text(), view, now)
             .query(request.chart());
     ConditionRows result =
         ConditionRows.read(gateway.run(query.withRowsMax(ConditionRows.ROWS_MAX)));

@@ -14,9 +14,9 @@ final class ViewAsRequests {
           "/api/v1/(queries(/describe|/warm)?"
               + "|clusters/[^/]+/wake"
               + "|reporting/(subscribers/check|chart-values)"
-              + "|structured-queries/(data|compile|fields|values)"
+              + "|structured-queries/(data|compile|fields|values|drill|from-sql|csv|excel)"
               + "|dashboards/[^/]+/(pdf|warm|filters/[^/]+/options"
-              + "|charts/[^/]+/(data|csv|excel|preview|drill(/(data|csv|excel))?))"
+              + "|charts/[^/]+/(data|csv|excel|preview|links|drill(/(data|csv|excel))?))"
               + "|notebooks/[^/]+/(dependents|cells/[^/]+/(run|statement)))");
 
   /**

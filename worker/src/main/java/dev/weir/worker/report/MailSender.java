@@ -37,6 +37,9 @@ final class MailSender {
   /** Largest attachment that typical mail servers accept after MIME encoding. */
   private static final int FILE_BYTES_MAX = 18_000_000;
 
+  private static final String IMAGE_ID = "report@weir";
+  static final String IMAGE_URL = "cid:" + IMAGE_ID;
+
   static final String SECRET = "mail";
   private static final Pattern SIZE_LIMIT = Pattern.compile("[1-9]\\d{0,17}");
   private static final int SMTP = 587;
@@ -59,9 +62,21 @@ final class MailSender {
    * @param to the recipient's address
    * @param subject the subject line
    * @param text the plain text body
+   * @param html an alternative to the text, or null. It can show an attached image as {@link
+   *     #IMAGE_URL}
    * @param file the attachment, or null
    */
-  record Mail(String id, String to, String subject, String text, @Nullable Document file) {}
+  record Mail(
+      String id,
+      String to,
+      String subject,
+      String text,
+      @Nullable String html,
+      @Nullable Document file) {
+    Mail(String id, String to, String subject, String text, @Nullable Document file) {
+      this(id, to, subject, text, null, file);
+    }
+  }
 
   /**
    * Sends an email.
@@ -195,19 +210,37 @@ final class MailSender {
     message.setSentDate(Date.from(Instant.now()));
     // Suppresses automatic replies (RFC 3834).
     message.setHeader("Auto-Submitted", "auto-generated");
-    MimeBodyPart text = new MimeBodyPart();
-    text.setText(mail.text(), UTF_8);
-    MimeMultipart parts = new MimeMultipart(text);
-    Document file = mail.file();
-    if (file != null) {
-      MimeBodyPart part = new MimeBodyPart();
-      part.setDataHandler(new DataHandler(new ByteArrayDataSource(file.bytes(), file.type())));
-      part.setFileName(file.name());
-      part.setDisposition(file.type().startsWith("image/") ? Part.INLINE : Part.ATTACHMENT);
-      parts.addBodyPart(part);
-    }
-    message.setContent(parts);
+    message.setContent(parts(mail));
     message.saveChanges();
     return message;
+  }
+
+  private static MimeMultipart parts(Mail mail) throws MessagingException {
+    Document file = mail.file();
+    if (file == null) {
+      return new MimeMultipart(body(mail));
+    }
+    MimeBodyPart part = new MimeBodyPart();
+    part.setDataHandler(new DataHandler(new ByteArrayDataSource(file.bytes(), file.type())));
+    part.setFileName(file.name());
+    part.setDisposition(file.isImage() ? Part.INLINE : Part.ATTACHMENT);
+    if (!file.isImage() || mail.html() == null) {
+      return new MimeMultipart(body(mail), part);
+    }
+    part.setContentID("<" + IMAGE_ID + ">");
+    return new MimeMultipart("related", body(mail), part);
+  }
+
+  private static MimeBodyPart body(Mail mail) throws MessagingException {
+    MimeBodyPart text = new MimeBodyPart();
+    text.setText(mail.text(), UTF_8);
+    if (mail.html() == null) {
+      return text;
+    }
+    MimeBodyPart html = new MimeBodyPart();
+    html.setText(mail.html(), UTF_8, "html");
+    MimeBodyPart both = new MimeBodyPart();
+    both.setContent(new MimeMultipart("alternative", text, html));
+    return both;
   }
 }

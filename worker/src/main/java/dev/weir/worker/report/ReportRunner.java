@@ -168,13 +168,9 @@ public final class ReportRunner implements JobHandler {
                 .withDefaultNamespace(spec.namespace())
                 .withCluster(
                     spec.computeClusterRef() == null ? null : spec.computeClusterRef().name())
-                .withAsOf(asOf.toInstant());
-    QueryHandle result =
-        gateway.run(
-            query
-                .withOrigin(origin)
-                .withRowsMax(ConditionRows.ROWS_MAX)
-                .withTimeZone(asOf.getZone()));
+                .withAsOf(asOf.toInstant())
+                .withTimeZone(asOf.getZone());
+    QueryHandle result = gateway.run(query.withOrigin(origin).withRowsMax(ConditionRows.ROWS_MAX));
     attempt.alertAccess = result.status().access();
     return Alert.of(condition, ConditionRows.read(result));
   }

@@ -18,7 +18,6 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Delivers reports by email, by webhook or to a bucket. Thread-safe. */
 final class ReportSender {
@@ -65,14 +64,14 @@ final class ReportSender {
     if (mail != null) {
       String subject = mail.subject() == null ? rows.title() : mail.subject();
       String to = Objects.requireNonNull(delivery.address());
-      String text = text(envelope, rows, file);
+      ReportMail body =
+          new ReportMail(publicUrl, envelope, rows, file, delivery.subscriber() != null);
+      MailSender.Mail message =
+          new MailSender.Mail(id, to, subject, body.text(), body.html(), file);
       if (delivery.subscriber() == null) {
-        mails.send(new MailSender.Mail(id, to, subject, text, file));
+        mails.send(message);
       } else {
-        String footer = "To unsubscribe, open " + publicUrl + "/reports\n";
-        sendToUser(
-            new MailSender.Mail(id, to, subject, text + footer, file),
-            delivery.subscriber().name());
+        sendToUser(message, delivery.subscriber().name());
       }
     } else if (webhook != null) {
       String url =
@@ -83,7 +82,13 @@ final class ReportSender {
       webhooks.post(
           url,
           id,
-          WebhookMessage.of(webhook.type(), envelope.name(), rows, envelope.alert(), link, file));
+          WebhookMessage.of(
+              webhook.type(),
+              envelope.name(),
+              rows.withoutDisplayColumn(),
+              envelope.alert(),
+              link,
+              file));
     } else if (bucket != null) {
       String key =
           bucket.prefix().replaceAll("/$", "")
@@ -110,25 +115,6 @@ final class ReportSender {
               .replaceAll(Matcher.quoteReplacement(user));
       throw new WeirException(e.code(), message, e.hint(), e);
     }
-  }
-
-  private String text(Envelope envelope, ReportRows rows, Document file) {
-    ReportLink link = new ReportLink(publicUrl + rows.link(), envelope.linkNote());
-    String notices =
-        file.notices().stream().map(notice -> "\n- " + notice).collect(Collectors.joining());
-    return (envelope.alert().isEmpty() ? "" : envelope.alert() + "\n\n")
-        + rows.title()
-        + "\n"
-        + rows.note()
-        + (notices.isEmpty() ? "" : "\n\nNotes on the attached file:" + notices)
-        + "\n\nView in the browser"
-        + (rows.zone().equals(ZoneOffset.UTC) ? ": " : ", where queries run in UTC: ")
-        + (link.url() + "\n" + link.note()).strip()
-        + "\n\nSent by the report "
-        + envelope.name()
-        + ", owned by "
-        + envelope.owner()
-        + ".\n";
   }
 
   /** Sends an email that a report has failed. */

@@ -38,6 +38,9 @@ public record ChartDataRequest(
     this(filters, asOf, refresh, rowsMax, crossFilters, null, null);
   }
 
+  /** The request for the defaults. */
+  static final ChartDataRequest DEFAULTS = new ChartDataRequest(null, null, null, null, null);
+
   ChartDataRequest withFilters(Map<String, FilterValue> values) {
     return new ChartDataRequest(
         values, asOf, refresh, rowsMax, crossFilters, grain, markIncomplete);

@@ -3,8 +3,6 @@ package dev.weir.content.dashboard;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.content.query.QueryCalendar;
-import dev.weir.content.query.RelativeDay;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
@@ -13,17 +11,19 @@ import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Filter;
-import dev.weir.crds.dashboard.FilterType;
+import dev.weir.crds.query.Grain;
+import dev.weir.crds.report.ReportCalendar;
 import dev.weir.report.rows.ChartSource;
 import dev.weir.report.rows.ReportCharts;
-import java.time.LocalDate;
+import dev.weir.report.rows.ReportView;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,133 +44,179 @@ public final class DashboardChartSource implements ChartSource {
   @Override
   public ReportCharts load(
       Caller caller, String slug, Map<String, String> filters, ZonedDateTime asOf) {
-    return load(caller, slug, filters, asOf, DashboardView::chart);
+    return load(
+        caller, slug, new ReportView(ReportView.Output.ROWS, filters, null, null, null), asOf);
   }
 
   @Override
   public ReportCharts loadForFile(
       Caller caller, String slug, Map<String, String> filters, ZonedDateTime asOf) {
-    return load(caller, slug, filters, asOf, DashboardView::chartForFile);
+    return load(
+        caller, slug, new ReportView(ReportView.Output.FILE, filters, null, null, null), asOf);
   }
 
-  private ReportCharts load(
-      Caller caller,
-      String slug,
-      Map<String, String> filters,
-      ZonedDateTime asOf,
-      BiFunction<DashboardView, String, PreparedChart> prepare) {
+  @Override
+  public ReportCharts load(Caller caller, String slug, ReportView view, ZonedDateTime asOf) {
     LoadedDashboard dashboard = loader.load(caller, slug).parsed();
     Map<String, FilterValue> requested = new LinkedHashMap<>();
-    filters.forEach(
-        (name, text) ->
-            requested.put(
-                name, FilterText.parse(dashboard.filter(name, ErrorCode.BAD_REQUEST), text)));
-    return charts(caller, dashboard, requested, List.of(), asOf, prepare);
+    view.values()
+        .forEach(
+            (name, text) ->
+                requested.put(
+                    name, FilterText.parse(dashboard.filter(name, ErrorCode.BAD_REQUEST), text)));
+    return charts(caller, dashboard, requested, List.of(), view, asOf);
   }
 
   /**
-   * Returns the charts of a dashboard with the given filter values; other filters use their
-   * defaults. Relative dates such as {@code today} are resolved once, so that the queries, the
-   * report's filter summary and its link to the dashboard all use the same dates.
+   * Returns the charts of a dashboard as its page shows them. Filters without a value use their
+   * defaults.
+   *
+   * @param grain null for the grain of each chart
+   * @param locale a BCP 47 tag; null for the default
    */
   public ReportCharts charts(
       Caller caller,
       LoadedDashboard dashboard,
       Map<String, FilterValue> requested,
       List<ChartMark> crossFilters,
+      @Nullable Grain grain,
+      @Nullable String locale,
       ZonedDateTime asOf) {
-    return charts(caller, dashboard, requested, crossFilters, asOf, DashboardView::chart);
+    ReportView page =
+        new ReportView(
+            ReportView.Output.RENDERED, Map.of(), ReportCalendar.DASHBOARD, grain, locale);
+    return charts(caller, dashboard, requested, crossFilters, page, asOf);
   }
 
+  /**
+   * Relative dates such as {@code today} are resolved once, so that the queries, the report's
+   * filter summary and its link to the dashboard all use the same dates.
+   */
   private ReportCharts charts(
       Caller caller,
       LoadedDashboard dashboard,
       Map<String, FilterValue> requested,
       List<ChartMark> crossFilters,
-      ZonedDateTime asOf,
-      BiFunction<DashboardView, String, PreparedChart> prepare) {
-    requested.keySet().forEach(name -> dashboard.filter(name, ErrorCode.BAD_REQUEST));
-    String instant = asOf.toInstant().toString();
-    Map<String, FilterValue> values = new LinkedHashMap<>();
-    List<String> notes = new ArrayList<>();
-    StringBuilder link =
-        new StringBuilder(
-            "/d/"
-                + FilterText.urlEncode(dashboard.slug().text())
-                + "?asof="
-                + FilterText.urlEncode(instant));
-    for (Filter filter : dashboard.filters().values()) {
-      FilterValue chosen =
-          Objects.requireNonNullElse(requested.get(filter.name()), FilterValues.initial(filter));
-      FilterValue value = withFixedDates(filter, chosen, asOf.toLocalDate());
-      values.put(filter.name(), value);
-      if (value.restricts()) {
-        notes.add(FilterText.describe(filter, value));
-      }
-      if (value.restricts() || requested.containsKey(filter.name())) {
-        link.append(FilterText.urlParameters(filter, value));
-      }
-    }
+      ReportView report,
+      ZonedDateTime asOf) {
+    EffectiveCalendar page = compiler.calendar(dashboard);
+    EffectiveCalendar calendar =
+        report.calendar() == ReportCalendar.DASHBOARD
+            ? page
+            : EffectiveCalendar.iso(asOf.getZone());
+    ChartDataRequest request =
+        new ChartDataRequest(
+            requested,
+            asOf.toInstant().toString(),
+            null,
+            null,
+            crossFilters,
+            report.grain(),
+            report.output() == ReportView.Output.RENDERED);
+    DashboardView view = compiler.view(caller, dashboard, request, calendar);
     Map<String, QueryRequest> queries = new LinkedHashMap<>();
-    DashboardView view =
-        compiler.view(
-            caller,
-            dashboard,
-            new ChartDataRequest(values, instant, null, null, crossFilters),
-            EffectiveCalendar.iso(asOf.getZone()));
-    for (ChartMark selected : crossFilters) {
-      notes.add(selected.mark().describe());
-      link.append(FilterText.urlParameter(selected));
-    }
     ObjectNode spec = JSON.createObjectNode();
     ArrayNode charts = spec.putArray("charts");
     for (Chart chart : dashboard.spec().charts()) {
-      ObjectNode json = JSON.valueToTree(chart);
-      charts.add(json);
-      if (chart.type() != ChartType.TEXT) {
-        PreparedChart prepared = prepare.apply(view, chart.name());
-        queries.put(chart.name(), prepared.request().withRowsMax(ChartQuery.rowsToRender(chart)));
-        addExemptions(json, chart, dashboard, values);
-        if (prepared.structured() != null) {
-          json.set("formats", JSON.valueToTree(prepared.structured().compiled().formats()));
-        }
+      if (chart.type() == ChartType.TEXT) {
+        charts.add(JSON.<ObjectNode>valueToTree(chart));
+        continue;
       }
+      PreparedChart prepared =
+          report.output() == ReportView.Output.FILE
+              ? view.chartForFile(chart.name())
+              : view.chart(chart.name());
+      queries.put(chart.name(), prepared.request().withRowsMax(ChartQuery.rowsToRender(chart)));
+      ObjectNode json =
+          RenderedChart.toJson(
+              chart,
+              prepared.structured() == null ? null : prepared.structured().compiled(),
+              calendar);
+      RenderedFilters.add(json, prepared, dashboard);
+      addExemptions(json, chart, dashboard, view);
+      if (caller.hasGuestName()) {
+        // The page does not show guests a chart's own filters either.
+        json.findValues("structuredQuery").forEach(query -> ((ObjectNode) query).remove("filters"));
+      }
+      charts.add(json);
     }
     spec.set("layout", JSON.valueToTree(dashboard.spec().layout()));
     spec.set("tabs", JSON.valueToTree(dashboard.spec().tabs()));
+    spec.set("calendar", JSON.valueToTree(calendar));
+    spec.set("grain", JSON.valueToTree(report.grain()));
+    spec.put("locale", report.locale());
+    if (!page.zone().equals(calendar.zone())) {
+      spec.put("pageTimeZone", page.timeZone());
+    }
     return new ReportCharts(
-        dashboard.spec().title(), String.join(" · ", notes), link.toString(), spec, false, queries);
+        dashboard.spec().title(),
+        note(dashboard, view, request, report.locale()),
+        link(dashboard, view, request),
+        spec,
+        false,
+        queries);
+  }
+
+  private static String note(
+      LoadedDashboard dashboard,
+      DashboardView view,
+      ChartDataRequest request,
+      @Nullable String locale) {
+    List<String> notes = new ArrayList<>();
+    for (Filter filter : dashboard.filters().values()) {
+      if (view.valueOf(filter).restricts()) {
+        notes.add(
+            FilterText.describe(Labels.of(filter), filter.type(), view.valueOf(filter), locale));
+      }
+    }
+    for (ChartMark selected : Objects.requireNonNull(request.crossFilters())) {
+      List<SelectedValue> values = view.listValues(selected);
+      notes.add(
+          (selected.mark().other() != null && !selected.mark().other().isEmpty())
+                  || values.stream().anyMatch(one -> one.value() == null)
+              ? selected.mark().describe()
+              : values.stream()
+                  .map(one -> FilterText.describe(one.label(), one.type(), one.value(), locale))
+                  .collect(Collectors.joining(", ")));
+    }
+    if (request.grain() != null
+        && dashboard.spec().charts().stream()
+            .anyMatch(chart -> GrainSwitch.findGrain(chart.structuredQuery()).isPresent())) {
+      notes.add("by " + request.grain().name().toLowerCase(Locale.ROOT));
+    }
+    return String.join(" · ", notes);
+  }
+
+  private static String link(
+      LoadedDashboard dashboard, DashboardView view, ChartDataRequest request) {
+    StringBuilder link = new StringBuilder("/d/" + FilterText.urlEncode(dashboard.slug().text()));
+    link.append("?asof=").append(FilterText.urlEncode(Objects.requireNonNull(request.asOf())));
+    for (Filter filter : dashboard.filters().values()) {
+      FilterValue value = view.valueOf(filter);
+      if (value.restricts()
+          || Objects.requireNonNull(request.filters()).containsKey(filter.name())) {
+        link.append(FilterText.urlParameters(filter, value));
+      }
+    }
+    Objects.requireNonNull(request.crossFilters())
+        .forEach(selected -> link.append(FilterText.urlParameter(selected)));
+    return link + GrainSwitch.urlParameter(request.grain());
   }
 
   /** Names in a chart's subtitle the filters of the page's summary from which it is exempt. */
   private static void addExemptions(
-      ObjectNode json, Chart chart, LoadedDashboard dashboard, Map<String, FilterValue> values) {
+      ObjectNode json, Chart chart, LoadedDashboard dashboard, DashboardView view) {
     List<String> titles =
         dashboard.filters().values().stream()
             .filter(
                 filter ->
                     chart.ignoreFilters().contains(filter.name())
-                        && values.get(filter.name()).restricts())
-            .map(FilterValues::title)
+                        && view.valueOf(filter).restricts())
+            .map(Labels::of)
             .toList();
     if (!titles.isEmpty()) {
       String note = "ignores " + String.join(", ", titles);
       json.put("subtitle", chart.subtitle() == null ? note : note + " · " + chart.subtitle());
     }
-  }
-
-  private static FilterValue withFixedDates(Filter filter, FilterValue value, LocalDate today) {
-    return filter.type() == FilterType.DATE_RANGE
-        ? new FilterValue(
-            value.values(), fixed(value.min(), today), fixed(value.max(), today), value.exclude())
-        : value;
-  }
-
-  private static @Nullable Object fixed(@Nullable Object bound, LocalDate today) {
-    return bound instanceof String text
-        ? RelativeDay.parse(text.strip(), QueryCalendar.iso(today))
-            .map(LocalDate::toString)
-            .orElse(text)
-        : bound;
   }
 }

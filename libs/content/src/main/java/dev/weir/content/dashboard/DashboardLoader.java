@@ -5,6 +5,7 @@ import dev.weir.content.ContentWriter;
 import dev.weir.content.Slug;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.crds.dashboard.ChartLink;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.yaml.ResourceWriter;
 import dev.weir.database.content.ContentSummary;
@@ -42,6 +43,17 @@ public final class DashboardLoader {
     return LoadedDashboard.of(
         Referrer.ofDraft(caller, key(caller, slug.text()), ResourceWriter.toTree(draft), stored),
         draft.getSpec());
+  }
+
+  /** Finds a dashboard, without checking any user's access. */
+  public Optional<LoadedDashboard> find(String tenant, String slug) {
+    return cache.find(tenant, slug).map(ContentCache.Entry::parsed);
+  }
+
+  /** Finds the target of a link, without checking the caller's access. */
+  public Optional<ContentCache.Entry<LoadedDashboard>> findLinked(
+      LoadedDashboard dashboard, ChartLink link) {
+    return cache.findReferenced(dashboard.referrer(), link.dashboard());
   }
 
   /** Returns a guest who reads only what the dashboard's authors may read too. */

@@ -2,12 +2,15 @@ package dev.weir.content.dashboard;
 
 import dev.weir.content.query.CompiledQuery;
 import dev.weir.content.query.JsonRows;
+import dev.weir.content.query.Mark;
 import dev.weir.content.query.Marks;
 import dev.weir.content.query.QueryCalendar;
 import dev.weir.content.query.QueryCompiler;
 import dev.weir.content.query.QuerySource;
+import dev.weir.content.query.ResultOptions;
 import dev.weir.content.query.TableFilters;
 import dev.weir.content.query.TableName;
+import dev.weir.content.sqlchart.SqlChartQuery;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -16,11 +19,15 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.crds.dashboard.Chart;
+import dev.weir.crds.dashboard.Filter;
 import dev.weir.crds.query.StructuredQuery;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +42,7 @@ public final class DashboardView {
   private final QueryGateway gateway;
   private final Caller caller;
   private final LoadedDashboard dashboard;
-  private final @Nullable ChartDataRequest request;
+  private final ChartDataRequest request;
   private final ZoneId zone;
   private final QueryCalendar calendar;
   private final ModelDisclosure disclosure;
@@ -43,6 +50,9 @@ public final class DashboardView {
 
   private enum Output {
     CHART,
+    DRILL,
+    /** Rows that the server itself reads. */
+    LOOKUP,
     FILE,
     SELF_CONTAINED
   }
@@ -52,22 +62,88 @@ public final class DashboardView {
       QueryGateway gateway,
       Caller caller,
       LoadedDashboard dashboard,
-      @Nullable ChartDataRequest request,
+      @Nullable ChartDataRequest given,
       EffectiveCalendar effective) {
     this.sources = sources;
     this.gateway = gateway;
     this.caller = caller;
     this.dashboard = dashboard;
-    this.request = request;
+    ChartDataRequest requested = Objects.requireNonNullElse(given, ChartDataRequest.DEFAULTS);
+    GrainSwitch.require(requested.grain());
     this.zone = effective.zone();
-    Instant asOf = ChartQuery.asOf(request == null ? null : request.asOf());
+    Instant asOf = ChartQuery.asOf(requested.asOf());
     this.calendar = Calendars.at(effective, asOf == null ? Instant.now() : asOf);
+    this.request = requested.withFilters(filterValues(requested));
     this.disclosure = new ModelDisclosure(sources, caller, calendar);
-    List<ChartMark> marks =
-        request == null || request.crossFilters() == null ? List.of() : request.crossFilters();
+    List<ChartMark> marks = Objects.requireNonNullElse(request.crossFilters(), List.of());
     requireAtMost(marks, CROSS_FILTERS_MAX, "crossFilters");
     // Each mark is resolved under the marks before it, which is how the user saw its chart.
     marks.forEach(mark -> selections.add(select(mark)));
+  }
+
+  private Map<String, FilterValue> filterValues(ChartDataRequest requested) {
+    Map<String, FilterValue> given = Objects.requireNonNullElse(requested.filters(), Map.of());
+    given.keySet().forEach(name -> dashboard.filter(name, ErrorCode.BAD_REQUEST));
+    Map<String, FilterValue> values = new LinkedHashMap<>();
+    for (Filter filter : dashboard.filters().values()) {
+      FilterValue value =
+          Objects.requireNonNullElseGet(
+              given.get(filter.name()), () -> FilterValues.initial(filter));
+      values.put(filter.name(), FilterValues.withFixedDates(filter, value, calendar));
+    }
+    return values;
+  }
+
+  /** Returns the value of a filter, with its default applied and its relative dates resolved. */
+  FilterValue valueOf(Filter filter) {
+    return Objects.requireNonNull(request.filters()).get(filter.name());
+  }
+
+  /** Lists the values of a mark, and of the filters and cross-filters that apply to its chart. */
+  List<SelectedValue> listSelected(String name, Mark mark) {
+    Chart chart = dashboard.chart(name);
+    List<SelectedValue> selected =
+        new ArrayList<>(listValues(chart, mark, SelectedValue.Origin.MARK));
+    for (ChartMark other :
+        Objects.requireNonNullElse(request.crossFilters(), List.<ChartMark>of())) {
+      if (!other.chart().equals(name)) {
+        selected.addAll(listValues(other));
+      }
+    }
+    for (Filter filter : dashboard.filters().values()) {
+      if (!chart.ignoreFilters().contains(filter.name())) {
+        FilterValues.check(filter, valueOf(filter));
+        selected.add(
+            new SelectedValue(
+                SelectedValue.Origin.FILTER,
+                filter.name(),
+                Labels.of(filter),
+                SelectedValue.columnsOf(sources, dashboard, filter),
+                filter.type(),
+                valueOf(filter)));
+      }
+    }
+    return selected;
+  }
+
+  /** Lists the values of a cross-filter. */
+  List<SelectedValue> listValues(ChartMark crossFilter) {
+    return listValues(
+        dashboard.chart(crossFilter.chart()),
+        crossFilter.mark(),
+        SelectedValue.Origin.CROSS_FILTER);
+  }
+
+  private List<SelectedValue> listValues(Chart chart, Mark mark, SelectedValue.Origin origin) {
+    StructuredQuery query =
+        chart.structuredQuery() == null
+            ? SqlChartQuery.of(dashboard.statements().getOrDefault(chart.name(), "")).query()
+            : markedQuery(chart);
+    if (query == null) {
+      return MarkValues.untraced(chart, mark);
+    }
+    QuerySource source = markedSource(chart, query);
+    return new MarkValues(chart, query, source, marks(chart, source, query)).list(mark, origin);
   }
 
   /** Returns the query of a chart. */
@@ -96,7 +172,7 @@ public final class DashboardView {
    *     wherever possible
    */
   public PreparedChart drill(String name, DrillRequest drill, boolean selfContained) {
-    return drill(name, drill, selfContained ? Output.SELF_CONTAINED : Output.CHART);
+    return drill(name, drill, selfContained ? Output.SELF_CONTAINED : Output.DRILL);
   }
 
   private PreparedChart drill(String name, DrillRequest drill, Output output) {
@@ -108,17 +184,12 @@ public final class DashboardView {
     QuerySource source =
         disclosure.visiblePart(
             whole, filter(query, whole, conditions(chart, whole), output).query());
-    query = Drills.query(query, drill, marked -> marks(chart, source, marked));
+    query = Drills.query(query, source, drill, marked -> marks(chart, source, marked));
     PreparedChart prepared = prepare(chart, query, source, output);
-    boolean limited = request != null && request.rowsMax() != null;
+    boolean limited = request.rowsMax() != null;
     return limited
         ? prepared
-        : new PreparedChart(
-            prepared.request().withRowsMax(ChartQuery.ROWS_DEFAULT),
-            prepared.structured(),
-            prepared.filterTables(),
-            prepared.crossFilterTables(),
-            prepared.unusableCrossFilters());
+        : prepared.withRequest(prepared.request().withRowsMax(ChartQuery.ROWS_DEFAULT));
   }
 
   /** Returns the query of a drill-down, with labels in the cells of "Other". */
@@ -130,7 +201,14 @@ public final class DashboardView {
   private StructuredQuery markedQuery(Chart chart) {
     return chart.structuredQuery() == null
         ? SqlMarks.query(dashboard, chart)
-        : chart.structuredQuery();
+        : GrainSwitch.apply(chart.structuredQuery(), request.grain());
+  }
+
+  /** The mark of a chart with SQL needs no compilation, so it also works on a Trino cluster. */
+  private QuerySource markedSource(Chart chart, StructuredQuery query) {
+    return chart.structuredQuery() == null
+        ? QuerySource.ofTable(TableName.of(query.table(), dashboard.spec().namespace()))
+        : sources.load(dashboard, query);
   }
 
   private ChartConditions.Selection select(@Nullable ChartMark mark) {
@@ -140,11 +218,7 @@ public final class DashboardView {
     }
     Chart chart = dashboard.chart(mark.chart());
     StructuredQuery query = markedQuery(chart);
-    // The mark of a chart with SQL needs no compilation, so it also works on a Trino cluster.
-    QuerySource source =
-        chart.structuredQuery() == null
-            ? QuerySource.ofTable(TableName.of(query.table(), dashboard.spec().namespace()))
-            : wholeSource(mark.chart());
+    QuerySource source = markedSource(chart, query);
     return new ChartConditions.Selection(
         chart.name(), source, marks(chart, source, query).conditions(mark.mark()));
   }
@@ -152,9 +226,10 @@ public final class DashboardView {
   private Marks marks(Chart chart, QuerySource source, StructuredQuery query) {
     return new Marks(
         query,
+        zone,
         ranking -> {
           QueryRequest lookup =
-              prepare(chart, ranking, source, Output.CHART)
+              prepare(chart, ranking, source, Output.LOOKUP)
                   .request()
                   .withRowsMax(ChartQuery.ROWS_DEFAULT);
           List<@Nullable String> values = new ArrayList<>();
@@ -164,8 +239,8 @@ public final class DashboardView {
   }
 
   private PreparedChart prepare(Chart chart, Output output) {
-    StructuredQuery query = chart.structuredQuery();
-    if (query != null) {
+    if (chart.structuredQuery() != null) {
+      StructuredQuery query = markedQuery(chart);
       return prepare(chart, query, sources.load(dashboard, query), output);
     }
     String statement = dashboard.statements().get(chart.name());
@@ -187,12 +262,21 @@ public final class DashboardView {
         disclosure.compile(
             source,
             () ->
-                output == Output.FILE
-                    ? QueryCompiler.compileForFile(filtered.query(), source, calendar)
-                    : QueryCompiler.compile(filtered.query(), source, calendar));
+                QueryCompiler.compile(filtered.query(), source, calendar, options(chart, output)));
     return conditions.prepared(
         request(chart, compiled.sql(), filtered.filters()),
         new PreparedChart.Structured(filtered.query(), source, compiled));
+  }
+
+  private ResultOptions options(Chart chart, Output output) {
+    return switch (output) {
+      case FILE -> ResultOptions.FILE;
+      case LOOKUP, SELF_CONTAINED -> ResultOptions.PLAIN;
+      case CHART, DRILL ->
+          Boolean.TRUE.equals(request.markIncomplete())
+              ? ResultOptions.forDisplay(output == Output.CHART ? chart.type() : null)
+              : ResultOptions.PLAIN;
+    };
   }
 
   private TableFilters.Filtered filter(

@@ -6,8 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.dashboard.Filter;
 import dev.weir.crds.dashboard.FilterType;
+import dev.weir.report.rows.ReportDates;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -62,13 +65,29 @@ final class FilterText {
     }
   }
 
-  /** Describes a value that restricts rows, such as {@code Origin: not ORD,JFK}. */
-  static String describe(Filter filter, FilterValue value) {
+  /** Describes a value that restricts rows, such as {@code Origin: not ORD, JFK}. */
+  static String describe(
+      String label, FilterType type, FilterValue value, @Nullable String locale) {
     String text =
-        filter.type() == FilterType.VALUES
-            ? value.selected().stream().map(String::valueOf).collect(Collectors.joining(","))
-            : range(value);
-    return FilterValues.title(filter) + ": " + (value.excludes() ? NOT : "") + text;
+        type == FilterType.VALUES
+            ? value.selected().stream().map(String::valueOf).collect(Collectors.joining(", "))
+            : describeRange(bound(value.min(), locale), bound(value.max(), locale));
+    return label + ": " + (value.excludes() ? NOT : "") + text;
+  }
+
+  private static String describeRange(@Nullable String min, @Nullable String max) {
+    if (min == null || max == null) {
+      return min == null ? "up to " + max : "from " + min;
+    }
+    return min.equals(max) ? min : min + " – " + max;
+  }
+
+  private static @Nullable String bound(@Nullable Object bound, @Nullable String locale) {
+    try {
+      return bound == null ? null : ReportDates.day(LocalDate.parse(bound.toString()), locale);
+    } catch (DateTimeParseException notADay) {
+      return bound.toString();
+    }
   }
 
   /**

@@ -9,12 +9,12 @@ import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.query.TableFilter.Operator;
 import dev.weir.crds.dashboard.Filter;
 import dev.weir.crds.dashboard.FilterDefault;
+import dev.weir.crds.dashboard.FilterType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts dashboard filter values to table filters. Pure functions, except that relative dates use
- * the current date in UTC.
+ * Converts dashboard filter values to table filters. Pure functions. A value that is applied must
+ * have passed through {@link #withFixedDates}.
  */
 public final class FilterValues {
   /** Maximum number of values selected in one filter. */
@@ -46,6 +46,23 @@ public final class FilterValues {
         ? new FilterValue(null, null, null)
         : new FilterValue(
             List.copyOf(initial.values()), initial.min(), initial.max(), initial.exclude());
+  }
+
+  /** Returns the value with its relative dates resolved. */
+  static FilterValue withFixedDates(Filter filter, FilterValue value, QueryCalendar calendar) {
+    return filter.type() == FilterType.DATE_RANGE
+        ? new FilterValue(
+            value.values(),
+            fixed(value.min(), calendar),
+            fixed(value.max(), calendar),
+            value.exclude())
+        : value;
+  }
+
+  private static @Nullable Object fixed(@Nullable Object bound, QueryCalendar calendar) {
+    return bound instanceof String text
+        ? RelativeDay.parse(text.strip(), calendar).map(LocalDate::toString).orElse(text)
+        : bound;
   }
 
   /** Returns the filter's label. */
@@ -190,8 +207,8 @@ public final class FilterValues {
   /** Parses a bound as a LocalDate, LocalDateTime or OffsetDateTime. */
   private static Object time(Filter filter, Object value) {
     String text = value instanceof String given ? given.trim().replace(' ', 'T') : "";
-    Optional<LocalDate> relative =
-        RelativeDay.parse(text, QueryCalendar.iso(LocalDate.now(ZoneOffset.UTC)));
+    // Only a value that is being checked can still be relative, so any day will do.
+    Optional<LocalDate> relative = RelativeDay.parse(text, QueryCalendar.iso(LocalDate.EPOCH));
     if (relative.isPresent()) {
       return relative.get();
     }

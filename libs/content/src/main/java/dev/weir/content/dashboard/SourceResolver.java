@@ -35,11 +35,6 @@ public final class SourceResolver {
     this.settings = settings;
   }
 
-  /** Creates a resolver with the default calendar. */
-  public SourceResolver(ContentCache<QuerySource> models, Supplier<WarehouseSettings> settings) {
-    this(models, settings, Calendars.unset());
-  }
-
   public ContentCache<QuerySource> models() {
     return models;
   }

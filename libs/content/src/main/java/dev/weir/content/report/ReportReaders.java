@@ -35,11 +35,11 @@ public final class ReportReaders {
         new ContentCache<>(repository, ContentKind.DASHBOARD, LoadedDashboard::parse, clock, 0);
     ContentCache<StoredContent> notebooks =
         new ContentCache<>(repository, ContentKind.NOTEBOOK, stored -> stored, clock, 0);
+    SourceResolver sources = SourceResolver.ofDatabase(database, settings::load);
     return new ReportReader(
         gateway,
         new DashboardChartSource(
-            new DashboardLoader(dashboards),
-            new ChartCompiler(SourceResolver.ofDatabase(database, settings::load), gateway)),
-        new NotebookChartSource(gateway, notebooks));
+            new DashboardLoader(dashboards), new ChartCompiler(sources, gateway)),
+        new NotebookChartSource(gateway, notebooks, sources));
   }
 }

@@ -24,7 +24,8 @@ class FilterTextTest {
     FilterValue value = FilterText.parse(CITY, "not [\"Portland, OR\", null, \"\"]");
 
     assertThat(value.values()).containsExactly("Portland, OR", null, "");
-    assertThat(FilterText.describe(CITY, value)).isEqualTo("City: not Portland, OR,null,");
+    assertThat(FilterText.describe("City", CITY.type(), value, null))
+        .isEqualTo("City: not Portland, OR, null, ");
     assertThat(FilterText.urlParameters(CITY, value))
         .isEqualTo("&f.city.not=Portland%2C%20OR&f.city.not=%5CN&f.city.not=%5C0");
   }

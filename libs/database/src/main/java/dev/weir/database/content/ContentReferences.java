@@ -56,7 +56,7 @@ public final class ContentReferences {
       ContentName name,
       Function<ContentKey, Optional<T>> lookup,
       Function<T, ContentSummary> summary) {
-    String id = referrer.references().get(name);
+    String id = referrer.findId(name).orElse(null);
     return id == null
         ? Optional.empty()
         : contents
@@ -77,10 +77,26 @@ public final class ContentReferences {
           name,
           find(draft, name)
               .map(ContentSummary::id)
-              .or(() -> Optional.ofNullable(draft.references().get(name)))
+              .or(() -> draft.findId(name))
+              .or(() -> findLinkTarget(draft, name, resource))
               .orElseThrow(() -> unresolved(draft, name)));
     }
     return ids;
+  }
+
+  /**
+   * Dashboards can link to each other and to themselves, so the target of a link may not be stored
+   * yet. The dashboard's validation decides whether that is allowed.
+   */
+  private static Optional<String> findLinkTarget(
+      Referrer draft, ContentName name, JsonNode resource) {
+    if (name.kind() != draft.key().kind()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        name.listKeys(draft.key()).contains(draft.key())
+            ? resource.at("/metadata/uid").asText()
+            : Referrer.PENDING);
   }
 
   /** Lists the objects of a kind that refer to {@code target}. */

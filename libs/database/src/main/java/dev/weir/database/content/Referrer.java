@@ -21,6 +21,9 @@ public record Referrer(
     boolean declared,
     Map<ContentName, String> references,
     long savedEpochMillis) {
+  /** Stands for the ID of a link's target that did not exist when the link was saved. */
+  static final String PENDING = "";
+
   public static Referrer of(ContentSummary stored) {
     return new Referrer(
         stored.key(),
@@ -51,9 +54,14 @@ public record Referrer(
         Long.MAX_VALUE);
   }
 
+  /** Returns the ID to which a name is bound. */
+  public Optional<String> findId(ContentName name) {
+    return Optional.ofNullable(references.get(name)).filter(id -> !id.equals(PENDING));
+  }
+
   /** Returns whether {@code name} stands for the object that now has that name. */
   boolean accepts(ContentName name, ContentSummary holder) {
-    String bound = references.get(name);
+    String bound = findId(name).orElse(null);
     if (holder.id().equals(bound)) {
       return true;
     }

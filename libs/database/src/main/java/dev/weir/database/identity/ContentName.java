@@ -60,6 +60,9 @@ public record ContentName(ContentKind kind, String name) {
     fields.add(new Field(ContentKind.NOTEBOOK, spec.at("/content/notebookRef"), "name"));
     for (JsonNode chart : spec.path("charts")) {
       fields.add(new Field(ContentKind.MODEL, chart.path("structuredQuery"), "model"));
+      chart
+          .path("links")
+          .forEach(link -> fields.add(new Field(ContentKind.DASHBOARD, link, "dashboard")));
     }
     for (JsonNode filter : spec.path("filters")) {
       filter

@@ -11,4 +11,8 @@ import java.util.List;
  * @param notices sentences that describe data omitted from the file, for the accompanying message
  */
 @SuppressWarnings("ArrayRecordComponent") // instances are never compared
-public record Document(String name, String type, byte[] bytes, List<String> notices) {}
+public record Document(String name, String type, byte[] bytes, List<String> notices) {
+  public boolean isImage() {
+    return type.startsWith("image/");
+  }
+}

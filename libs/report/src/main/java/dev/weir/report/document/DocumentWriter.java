@@ -1,5 +1,6 @@
 package dev.weir.report.document;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -11,6 +12,7 @@ import dev.weir.report.image.Page;
 import dev.weir.report.rows.ChartRows;
 import dev.weir.report.rows.ReportRows;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -57,8 +59,8 @@ public final class DocumentWriter {
 
   private Document create(ReportRows report, ReportFormat format) {
     return switch (format) {
-      case CSV -> tabularWriter.csv(report, name(report, "csv"));
-      case EXCEL -> tabularWriter.excel(report, name(report, "xlsx"));
+      case CSV -> withChartNotices(report, tabularWriter.csv(report, name(report, "csv")));
+      case EXCEL -> withChartNotices(report, tabularWriter.excel(report, name(report, "xlsx")));
       case PNG -> {
         List<Page> pages = renderer.renderPages(renderInput(report, false));
         yield rendered(report, pages, "png", "image/png", renderer.png(pages.getFirst()));
@@ -74,6 +76,16 @@ public final class DocumentWriter {
         yield rendered(report, pages, "html", "text/html; charset=UTF-8", html);
       }
     };
+  }
+
+  /** Adds the caveats that a rendered format shows on the charts' cards. */
+  private static Document withChartNotices(ReportRows report, Document file) {
+    List<String> notices = new ArrayList<>(file.notices());
+    for (JsonNode chart : report.spec().path("charts")) {
+      String title = chart.path("title").asText(chart.path("name").asText());
+      chart.path("notices").forEach(notice -> notices.add(title + ": " + notice.asText()));
+    }
+    return new Document(file.name(), file.type(), file.bytes(), notices);
   }
 
   private static Document rendered(
@@ -117,6 +129,11 @@ public final class DocumentWriter {
     input.put("title", report.title());
     input.put("note", report.note());
     input.set("spec", report.spec());
+    for (String setting : List.of("calendar", "grain", "locale")) {
+      if (report.spec().hasNonNull(setting)) {
+        input.set(setting, report.spec().get(setting));
+      }
+    }
     input.put("flow", report.flow());
     input.put("paged", paged);
     ObjectNode results = input.putObject("answers");

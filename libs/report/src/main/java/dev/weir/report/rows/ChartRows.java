@@ -1,5 +1,9 @@
 package dev.weir.report.rows;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.weir.contracts.json.InternalJson;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.ResultColumn;
 import java.util.List;
@@ -29,6 +33,18 @@ public record ChartRows(
   /** Creates the result of a chart whose query failed. */
   public static ChartRows failed(String error) {
     return new ChartRows(List.of(), "[]", false, null, error, null);
+  }
+
+  /** Returns a copy without the last column, if it has this name. */
+  ChartRows withoutLastColumn(String name) {
+    int last = columns.size() - 1;
+    if (last < 0 || !columns.get(last).name().equals(name)) {
+      return this;
+    }
+    JsonNode cells = InternalJson.readTree(JsonMappers.STRICT, rows);
+    cells.forEach(row -> ((ArrayNode) row).remove(last));
+    return new ChartRows(
+        columns.subList(0, last), cells.toString(), truncated, totalRows, error, result);
   }
 
   /** Describes a truncated result, for example {@code first 10 of 1,200 rows}. */

@@ -21,6 +21,13 @@ public interface ChartSource {
    */
   ReportCharts load(Caller caller, String slug, Map<String, String> values, ZonedDateTime asOf);
 
+  /** Like the other overload, for a source that has a calendar or renders additional rows. */
+  default ReportCharts load(Caller caller, String slug, ReportView view, ZonedDateTime asOf) {
+    return view.output() == ReportView.Output.FILE
+        ? loadForFile(caller, slug, view.values(), asOf)
+        : load(caller, slug, view.values(), asOf);
+  }
+
   /** Like {@link #load}, for a CSV or Excel file, whose cells must label totals and "Other". */
   default ReportCharts loadForFile(
       Caller caller, String slug, Map<String, String> values, ZonedDateTime asOf) {

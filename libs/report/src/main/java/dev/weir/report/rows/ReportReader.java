@@ -1,5 +1,6 @@
 package dev.weir.report.rows;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorBody;
@@ -15,11 +16,11 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
-import dev.weir.contracts.query.TimeZones;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.report.Recipient;
 import dev.weir.crds.report.Report;
+import dev.weir.crds.report.ReportCalendar;
 import dev.weir.crds.report.ReportContent;
 import dev.weir.crds.report.ReportFormat;
 import dev.weir.crds.report.ReportSpec;
@@ -29,10 +30,8 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -71,9 +70,6 @@ public final class ReportReader {
           ErrorCode.CANCELLED.name(),
           ErrorCode.INTERNAL.name());
 
-  private static final DateTimeFormatter TIMESTAMP_FORMAT =
-      DateTimeFormatter.ofPattern("d MMM yyyy, HH:mm", Locale.UK);
-
   private final QueryGateway gateway;
   private final ChartSource dashboards;
   private final ChartSource notebooks;
@@ -94,7 +90,7 @@ public final class ReportReader {
   public ReportRows read(Report report, Caller caller, Instant asOf) throws InterruptedException {
     ReportSpec spec = report.getSpec();
     ZonedDateTime time = asOf.atZone(zone(spec));
-    ReportCharts charts = charts(report, caller, time);
+    ReportCharts charts = charts(report, caller, time).withLocale(spec.locale());
     if (!isFile(spec)) {
       return read(charts, time);
     }
@@ -154,7 +150,9 @@ public final class ReportReader {
   public ReportRows readWithoutWaking(Caller caller, String dashboard, Instant now)
       throws InterruptedException {
     ZonedDateTime time = now.atZone(ZoneOffset.UTC);
-    ReportCharts all = dashboards.load(caller, dashboard, Map.of(), time);
+    ReportView page =
+        new ReportView(ReportView.Output.RENDERED, Map.of(), ReportCalendar.DASHBOARD, null, null);
+    ReportCharts all = dashboards.load(caller, dashboard, page, time);
     Map<String, QueryRequest> queries = new LinkedHashMap<>(all.queries());
     // The dashboard page pins no time, and a query that does has another result cache key.
     queries.replaceAll((chart, query) -> query.withAsOf(null).withOnlyIfRunning(true));
@@ -184,6 +182,7 @@ public final class ReportReader {
     Map<String, ChartRows> rows = new LinkedHashMap<>();
     WeirException first = null;
     OutputAccess access = OutputAccess.PUBLIC;
+    JsonNode spec = charts.spec().deepCopy();
     try {
       charts.queries().forEach((name, query) -> queries.put(name, gateway.submit(query)));
       queries.values().forEach(query -> ClientDisconnect.onDisconnect(query::cancel));
@@ -198,6 +197,7 @@ public final class ReportReader {
         ErrorBody.Detail error = status.error();
         if (status.state() == QueryState.SUCCEEDED) {
           rows.put(query.getKey(), rowsOf.apply(request, query.getValue()));
+          FilterNotices.complete(spec, query.getKey(), status);
           status.stats().tables().forEach(table -> tables.add(table.name()));
           continue;
         }
@@ -216,19 +216,18 @@ public final class ReportReader {
       throw first;
     }
     String note = (charts.note().isEmpty() ? "" : charts.note() + " · ") + limits(charts);
+    ZonedDateTime local = asOf.withZoneSameInstant(charts.zone(asOf.getZone()));
     return new ReportRows(
         charts.title(),
         note
             + ReportRows.TIMESTAMP_PREFIX
-            + TIMESTAMP_FORMAT.format(asOf)
-            + " "
-            + TimeZones.engineName(asOf.getZone()),
+            + ReportDates.time(local, charts.spec().path("locale").textValue()),
         charts.link(),
-        charts.spec(),
+        spec,
         charts.flow(),
         rows,
         List.copyOf(tables),
-        asOf.getZone(),
+        local.getZone(),
         access);
   }
 
@@ -254,7 +253,7 @@ public final class ReportReader {
   private ReportCharts charts(Report report, Caller caller, ZonedDateTime asOf) {
     ReportSpec spec = report.getSpec();
     if (spec.content().sql() == null) {
-      ReportCharts all = load(report, caller, asOf);
+      ReportCharts all = load(report, caller, asOf, ReportView.Output.RENDERED);
       String chart = spec.content().chart();
       return attributed(report, chart == null ? all : all.only(chart));
     }
@@ -287,14 +286,18 @@ public final class ReportReader {
    * @throws WeirException see {@link ChartSource#load}
    */
   public ReportCharts load(Report report, Caller caller, ZonedDateTime asOf) {
+    return load(report, caller, asOf, ReportView.Output.ROWS);
+  }
+
+  private ReportCharts load(
+      Report report, Caller caller, ZonedDateTime asOf, ReportView.Output unlessFile) {
     ReportContent content = report.getSpec().content();
     ObjectRef dashboard = content.dashboardRef();
     ObjectRef shown = dashboard == null ? Objects.requireNonNull(content.notebookRef()) : dashboard;
     ChartSource source = dashboard == null ? notebooks : dashboards;
     String slug = slug(report, shown.name());
-    return isFile(report.getSpec())
-        ? source.loadForFile(caller, slug, content.filters(), asOf)
-        : source.load(caller, slug, content.filters(), asOf);
+    ReportView.Output output = isFile(report.getSpec()) ? ReportView.Output.FILE : unlessFile;
+    return source.load(caller, slug, ReportView.of(report.getSpec(), output), asOf);
   }
 
   /** Gives the charts the report's title, and attributes the cost of their queries to it. */

@@ -3,6 +3,7 @@ package dev.weir.report.rows;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.query.OutputAccess;
 import java.time.ZoneId;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -51,6 +52,13 @@ public record ReportRows(
     int start = note.lastIndexOf(TIMESTAMP_PREFIX);
     String rest = start < 0 ? note : note.substring(0, start);
     return new ReportRows(title, rest, link, spec, flow, charts, tables, zone, access);
+  }
+
+  /** Returns a copy without the column that marks incomplete periods for the chart script. */
+  public ReportRows withoutDisplayColumn() {
+    Map<String, ChartRows> plain = new LinkedHashMap<>(charts);
+    plain.replaceAll((name, chart) -> chart.withoutLastColumn("_incomplete"));
+    return new ReportRows(title, note, link, spec, flow, plain, tables, zone, access);
   }
 
   /** Returns one message per failed chart. */

@@ -1,6 +1,9 @@
 package dev.weir.web.server.dashboard;
 
+import dev.weir.content.dashboard.ChartLinks;
 import dev.weir.content.dashboard.DrillRequest;
+import dev.weir.content.dashboard.LinkRequest;
+import dev.weir.content.dashboard.ResolvedLink;
 import dev.weir.web.ContentServices;
 import dev.weir.web.api.dashboard.DrillResponse;
 import dev.weir.web.api.dashboard.RowsResponse;
@@ -22,6 +25,7 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -37,9 +41,26 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Dashboards")
 public class DrillEndpoint {
   private final DrillService drills;
+  private final ChartLinks links;
 
   public DrillEndpoint(ContentServices content) {
     this.drills = content.dashboards().drills();
+    this.links = content.dashboards().links();
+  }
+
+  /** Resolves the links of a mark. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Path("/{slug}/charts/{chart}/links")
+  @Operation(
+      operationId = "resolveLinks",
+      summary = "Returns the dashboards that a mark links to, with its values as their filters")
+  public List<ResolvedLink> links(
+      @Context ContainerRequestContext request,
+      @PathParam("slug") String slug,
+      @PathParam("chart") String chart,
+      @Nullable LinkRequest body) {
+    return links.resolve(Callers.of(request), slug, chart, body);
   }
 
   /** Lists the fields by which a chart can be broken down. */
