@@ -139,7 +139,7 @@ describe('chart options', () => {
     await card('shares').getByRole('img').focus();
     for (const key of ['ArrowRight', 'ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
     await card('shares')
-      .getByText(/^Jan 2001, Other, flights: [\d,]+$/)
+      .getByText(/^Jan 2001, Other, Flights: [\d,]+$/)
       .waitFor();
     await checkAccessibility(page, 'charts');
     assert.deepEqual(page.problems, []);
@@ -178,5 +178,27 @@ describe('chart options', () => {
       dashboard([{ ...CHARTS[1], type: 'Histogram' }]),
     );
     assert.match(refused.text, /display\.measures\[0\]\.mark: applies only to/);
+  });
+
+  test('the builder colors the cells of a table, and sets the target of a gauge', async () => {
+    const chart = { type: 'Table', structuredQuery: flights([{ field: 'origin' }], [count]) };
+    const page = await open(`/explore#chart=${encodeURIComponent(JSON.stringify(chart))}`, { height: 1100 });
+    const preview = page.locator('.builder-preview');
+    await preview.getByRole('cell', { name: 'ORD' }).first().waitFor();
+    const options = page.getByRole('group', { name: 'Appearance' });
+    await options.getByText('Conditional colors').click();
+    await options.getByRole('button', { name: 'Add rule for Flights' }).click();
+    await options.getByLabel('Flights, rule 1: value').fill('1');
+    await preview.getByText('Flights: green if at least 1.').waitFor();
+    assert.equal(await preview.locator('td[style*="background"]').count(), AIRPORTS.length);
+    await checkAccessibility(page, 'cell-colors');
+
+    await page.getByRole('button', { name: 'Gauge', exact: true }).click();
+    await preview.getByText('Set a target to show the progress.').waitFor();
+    await options.getByLabel('Target', { exact: true }).fill('200000');
+    await preview.getByText('Set a target').waitFor({ state: 'detached' });
+    await preview.locator('.chart[data-drawn="true"]').waitFor();
+    await checkAccessibility(page, 'gauge');
+    assert.deepEqual(page.problems, []);
   });
 });

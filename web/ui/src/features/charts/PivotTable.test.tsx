@@ -39,7 +39,7 @@ describe('PivotTable', () => {
       'Total|31|13|26',
     ]);
     expect(reportTexts(spec, sales).join('|')).toContain(
-      'state|TX|TX total|Other|Total|city|Austin|null|null|2023|20|22|40|31',
+      'State|TX|TX total|Other|Total|City|Austin|null|null|2023|20|22|40|31',
     );
   });
 
@@ -59,7 +59,7 @@ describe('PivotTable', () => {
       '2023||20|22|40|31',
     ]);
     fireEvent.click(screen.getByRole('button', { name: 'TX', expanded: true }));
-    expect(shown().slice(0, 3)).toEqual(['year|TX|Other|Total', 'null', '2023|22|40|31']);
+    expect(shown().slice(0, 3)).toEqual(['Year|TX|Other|Total', 'null', '2023|22|40|31']);
   });
 
   it('should report the values of a cell that is clicked or reached with the keyboard', () => {

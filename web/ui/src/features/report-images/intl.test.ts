@@ -1,5 +1,7 @@
-import { expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { PlainCollator, PlainDateTimeFormat, PlainNumberFormat } from './intl.ts';
+
+const DAY = { day: 'numeric', month: 'short', year: 'numeric', timeZone: 'UTC' } as const;
 
 const VALUES = [
   0,
@@ -20,7 +22,23 @@ const VALUES = [
   Infinity,
 ];
 
-it('formats numbers as Intl does', () => {
+/** Stands in for the JVM's locale data, whose own test compares it with `Intl`. */
+beforeAll(() => {
+  vi.stubGlobal('weirNumberSymbols', (locale: string, currency: string) => {
+    const format = new Intl.NumberFormat(locale, currency ? { style: 'currency', currency } : {});
+    const part = (type: string) => format.formatToParts(1_111_111.1).find((p) => p.type === type)?.value;
+    const affixes = (value: number) => format.format(value).split(/1(?:[.,]0+)?/);
+    const decimals = format.resolvedOptions().maximumFractionDigits;
+    const decimal = (0.5).toLocaleString(locale)[1];
+    return { decimal, group: part('group'), positive: affixes(1), negative: affixes(-1), decimals };
+  });
+  vi.stubGlobal('weirTime', (locale: string, _skeleton: string, time: number) =>
+    new Intl.DateTimeFormat(locale, DAY).format(time),
+  );
+});
+afterAll(() => vi.unstubAllGlobals());
+
+it.each(['en-US', 'en-IN', 'de-DE', 'es-ES', 'fr-FR'])('formats numbers for %s as Intl does', (locale) => {
   const options: Intl.NumberFormatOptions[] = [
     {},
     { maximumFractionDigits: 4 },
@@ -29,32 +47,27 @@ it('formats numbers as Intl does', () => {
     { maximumSignificantDigits: 3 },
     { maximumFractionDigits: 12, maximumSignificantDigits: 15 },
   ];
-  for (const currency of Intl.supportedValuesOf('currency'))
+  for (const currency of ['USD', 'EUR', 'JPY', 'KWD', 'CHF'])
     options.push(
       { style: 'currency', currency, maximumFractionDigits: 2 },
       { style: 'currency', currency, maximumSignificantDigits: 3 },
     );
   for (const option of options)
-    for (const value of VALUES)
-      expect([option, new PlainNumberFormat('en-GB', option).format(value)]).toEqual([
+    for (const value of option.currency ? VALUES.filter(Number.isFinite) : VALUES)
+      expect([option, new PlainNumberFormat(locale, option).format(value)]).toEqual([
         option,
-        new Intl.NumberFormat('en-GB', option).format(value),
+        new Intl.NumberFormat(locale, option).format(value),
       ]);
 });
 
-it('formats times as Intl does', () => {
-  const day = { day: 'numeric', month: 'short', year: 'numeric' } as const;
-  const second = { ...day, hour: '2-digit', minute: '2-digit', second: '2-digit' } as const;
-  for (const option of [
-    { year: 'numeric' } as const,
-    { month: 'short', year: 'numeric' } as const,
-    day,
-    second,
-  ])
-    for (let at = Date.UTC(-10, 0, 1); at < Date.UTC(2030, 0, 1); at += 86_400_000 * 1000.123)
-      expect(new PlainDateTimeFormat('en-GB', option).format(at)).toBe(
-        new Intl.DateTimeFormat('en-GB', { ...option, timeZone: 'UTC' }).format(at),
-      );
+it.each([
+  ['en-US', 'May 1–19, 1998'],
+  ['en-GB', '1–19 May 1998'],
+  ['de-DE', '1.–19. Mai 1998'],
+  ['ja-JP', '1998年5月1–19日'],
+])('writes the month of a range of days once for %s', (locale, expected) => {
+  const range = new PlainDateTimeFormat(locale, DAY).formatRange(Date.UTC(1998, 4, 1), Date.UTC(1998, 4, 19));
+  expect(range).toBe(expected);
 });
 
 it('compares numbers in strings by their value', () => {

@@ -14,7 +14,11 @@ final class ChartOptions {
       {"apiVersion": "weir.dev/v1alpha1", "kind": "Dashboard", "metadata": {"name": "state-map"},
        "spec": {"title": "States", "warehouseRef": {"name": "%s"},
          "charts": [{"name": "map", "type": "RegionMap", "encoding": {"x": "state", "value": "n"},
-           "sql": "SELECT 'Georgia' AS state, 1 AS n", "display": {"map": "%s"}}]}}
+           "sql": "SELECT 'Georgia' AS state, 1 AS n", "display": {"map": "%s"}},
+           {"name": "gauge", "type": "Gauge", "sql": "SELECT 1500 AS n", "encoding": {"value": "n"},
+            "display": {"gauge": {"target": 2000}}},
+           {"name": "rows", "type": "Table", "sql": "SELECT 1500 AS n", "display": {"cellColors": [
+             {"column": "n", "rules": [{"operator": "AtLeast", "value": 1, "color": "Green"}]}]}}]}}
       """;
 
   private ChartOptions() {}
@@ -29,6 +33,12 @@ final class ChartOptions {
 
     assertThat(admin.call("GET", PATH, null).at("/resource/spec/charts/0/display/map").asText())
         .isEqualTo("US");
+    assertThat(
+            admin
+                .call("GET", PATH, null)
+                .at("/resource/spec/charts/1/display/gauge/target")
+                .asInt())
+        .isEqualTo(2000);
     assertThat(admin.send("POST", PATH + "/pdf", "{}").body())
         .startsWith("%PDF-".getBytes(StandardCharsets.US_ASCII));
     assertThat(admin.send("DELETE", PATH, null).statusCode()).isEqualTo(204);

@@ -2,6 +2,7 @@ package dev.weir.content.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.crds.chart.ChartColumn;
 import dev.weir.crds.chart.ChartType;
@@ -9,6 +10,7 @@ import dev.weir.crds.chart.Encoding;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.CrossFilter;
 import dev.weir.crds.validation.Problem;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -135,6 +137,28 @@ class EncodingChecksTest {
                 + "specify a numeric column",
             "p.encoding.size: chart \"c\": column \"day\" has unsupported type DATE; "
                 + "specify a numeric column");
+  }
+
+  @Test
+  void shouldRejectColorsAndTargetsOfTheWrongType() throws IOException {
+    String json =
+        """
+        {"name": "c", "type": "Gauge", "encoding": {"value": "flights", "compare": "day"},
+         "display": {"cellColors": [
+           {"column": "late_share", "scale": "Sequential"},
+           {"column": "day", "rules": [{"operator": "AtLeast", "value": 1, "color": "Red"}]},
+           {"column": "flights", "rules": [{"operator": "Equal", "text": "a", "color": "Red"}]},
+           {"column": "gone", "scale": "Diverging"}]}}
+        """;
+    Chart chart = new ObjectMapper().readValue(json, Chart.class);
+
+    assertThat(EncodingChecks.check("p", chart, COLUMNS))
+        .extracting(Problem::path)
+        .containsExactly(
+            "p.encoding.compare",
+            "p.display.cellColors[1].column",
+            "p.display.cellColors[2].column",
+            "p.display.cellColors[3].column");
   }
 
   private static List<Problem> check(Encoding encoding) {

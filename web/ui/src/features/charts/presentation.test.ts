@@ -1,0 +1,274 @@
+import { describe, expect, it } from 'vitest';
+import type { StructuredQuery } from '../../api/structured.ts';
+import { setLocale } from '../../ui/format.ts';
+import { tokensOf } from '../../ui/theme.ts';
+import { documentOf } from '../report-images/document.ts';
+import { chart, draw, reportTexts, result } from '../report-images/testingCharts.ts';
+import { caption } from './bigNumberText.ts';
+import { cellPainter, RULE_COLORS } from './cellColors.ts';
+import { columnLabels } from './columnLabels.ts';
+import type { RenderSpec } from './data.ts';
+import { describeFilters } from './describeFilters.ts';
+import { viewOf, WORLD } from './mapView.ts';
+import { planChart } from './plan.ts';
+
+const USD = { kind: 'Money', unit: 'USD' } as const;
+const month = { field: 'order.orderDate', name: 'month', grain: 'Month' } as const;
+const revenue = { measure: 'revenue' };
+const previous = { ...revenue, name: 'previous_revenue', calculation: 'PreviousPeriod' } as const;
+const query = (more: Partial<StructuredQuery>) => ({
+  structuredQuery: { model: 'sales', dimensions: [month], measures: [revenue, previous], ...more },
+  formats: { revenue: USD, previous_revenue: USD },
+});
+const months = result(
+  { month: 'TIMESTAMP', revenue: 'DOUBLE', previous_revenue: 'DOUBLE', _incomplete: 'VARCHAR' },
+  [
+    ['1998-05-01T00:00:00', 75, 100, '1998-05-06'],
+    ['1998-04-01T00:00:00', 500, 400, null],
+    ['1998-03-01T00:00:00', 400, 300, null],
+  ],
+);
+const trend = { x: 'month', y: ['revenue'], compare: 'previous_revenue' };
+const ends = (data: { value: unknown }[]) => data.map(({ value }) => [value].flat().at(-1));
+
+describe('labels', () => {
+  it('should label columns by their definitions, unless the author has named them', () => {
+    const measures = [
+      previous,
+      { aggregate: 'Average', field: 'product.unitPrice', name: 'average_product_unitPrice' },
+      { aggregate: 'Sum', field: 'qty', name: 'units_sold' },
+    ] as const;
+    const spec = query({ dimensions: [{ ...month, grain: 'Week' }], measures: [...measures] });
+    expect(Object.values(columnLabels(spec, { revenue: 'Net sales' }))).toEqual([
+      'Week',
+      'Net sales, previous week',
+      'Average product unit price',
+      'Units sold',
+    ]);
+  });
+
+  it('should describe filters, on a report card too', () => {
+    const spec = query({
+      filters: [
+        { field: 'order.shipCountry', operator: 'NotIn', values: ['USA'], group: 'a' },
+        { field: 'qty', operator: 'Range', min: '10000', group: 'a' },
+        { field: 'order.orderDate', operator: 'DateRange', min: 'today-29d', max: 'today' },
+      ],
+    });
+    const texts = [
+      'Order ship country is not USA or qty is at least 10,000',
+      'Order date is in the last 30 days',
+    ];
+    expect(describeFilters(spec)).toEqual(texts);
+    const card = reportTexts(chart('Line', trend, { ...spec, notices: ['A caveat.'] }), months).join(' ');
+    expect(card).toContain(texts.join(' · '));
+    expect(card).toContain('A caveat.');
+  });
+
+  it("should show timestamps in the calendar's zone", () => {
+    const data = result({ at: 'TIMESTAMP WITH TIME ZONE' }, [['2026-01-31T20:15:00Z']]);
+    expect(reportTexts(chart('Table', {}, { calendar: { timeZone: 'Asia/Tokyo' } }), data)).toContain(
+      '1 Feb 2026, 05:15',
+    );
+  });
+});
+
+describe('an incomplete period', () => {
+  it('should be compared with the same days on a number card', () => {
+    setLocale('en-US');
+    const plan = planChart(chart('BigNumber', { ...trend, value: 'revenue' }, query({})), months);
+    expect(caption(plan)).toBe('May 1–6, 1998 · −25.0% vs the same days of Apr 1998 ($100.00)');
+  });
+
+  it('should be dashed in a line, and lighter as a bar', () => {
+    const line = draw(chart('Line', trend, query({})), months);
+    expect(line.series.map(({ name, data }) => [name, ends(data)])).toEqual([
+      ['Previous month', [300, 400, 100]],
+      ['Revenue', [400, 500, 75]],
+      ['Revenue', [400, 500, null]],
+      ['Revenue', [null, 500, 75]],
+    ]);
+    expect(line.series.at(-1)?.lineStyle.type).toBeDefined();
+    expect(line.notes).toEqual(['May 1998 is incomplete: through 6 May 1998.']);
+    const [bars] = draw(chart('Bar', { x: 'month', y: ['revenue'] }, query({})), months).series;
+    expect(bars?.data.map(({ itemStyle }) => itemStyle?.opacity)).toEqual([1, 1, 0.4]);
+  });
+
+  it.each(['Table', 'PivotTable'] as const)(
+    'should have an asterisk in a %s, without the marker column',
+    (type) => {
+      const texts = reportTexts(chart(type, { x: 'month', value: 'revenue' }, query({})), months);
+      expect(texts).toEqual(
+        expect.arrayContaining(['Apr 1998', 'May 1998*', '* May 1998 is incomplete: through 6 May 1998.']),
+      );
+      expect(texts.join()).not.toMatch(/Incomplete|1998-/);
+    },
+  );
+});
+
+describe('series', () => {
+  const sums = (days: string[]) =>
+    result(
+      { d: 'DATE', n: 'INTEGER' },
+      days.map((day) => [day, 1]),
+    );
+  const xy = { x: 'd', y: ['n'] };
+
+  it.each(['Bar', 'Line'] as const)('should leave the empty periods of a SQL %s chart empty', (type) => {
+    const values = (days: string[]) => ends(draw(chart(type, xy), sums(days)).series[0]?.data ?? []);
+    expect(values(['2025-02-01', '2025-03-01', '2025-06-01'])).toEqual([1, 1, null, null, 1]);
+    expect(values(['2025-01-06', '2025-01-13', '2025-01-27'])).toEqual([1, 1, null, 1]);
+    expect(values(['2025-01-06', '2025-01-09', '2025-01-27'])).toEqual([1, 1, 1]);
+  });
+
+  it('should say when the empty periods of a bar chart do not fit', () => {
+    const { notices } = draw(chart('Bar', xy), sums(['1925-01-01', '1925-01-02', '2025-01-01']));
+    expect(notices).toEqual(['Periods without rows are left out, because there is no room for them.']);
+  });
+
+  it('should draw a moving average as a line in the color of its bars', () => {
+    const average = {
+      ...revenue,
+      name: 'moving_average_revenue',
+      calculation: 'MovingAverage',
+      periods: 3,
+    } as const;
+    const data = result({ month: 'DATE', revenue: 'DOUBLE', [average.name]: 'DOUBLE' }, [
+      ['1998-04-01', 5, 4],
+    ]);
+    const spec = chart(
+      'Bar',
+      { x: 'month', y: ['revenue', average.name] },
+      query({ measures: [revenue, average] }),
+    );
+    expect(draw(spec, data).series.map((s) => [s.name, s.type, s.itemStyle.color])).toEqual([
+      ['Revenue', 'bar', '#2F55D4'],
+      ['3-month average', 'line', '#2F55D4'],
+    ]);
+  });
+
+  it('should shorten an Other that dwarfs a ranking, and cut no name', () => {
+    const data = result({ product: 'VARCHAR', n: 'INTEGER', _grouping: 'VARCHAR' }, [
+      ['Original Frankfurter grüne Soße', 10, 'v'],
+      [null, 900, 'o'],
+    ]);
+    const spec = chart('Bar', { x: 'product', y: ['n'] }, { horizontal: true });
+    expect(ends(draw(spec, data).series[0]?.data ?? [])).toEqual([10, 12]);
+    expect(reportTexts(spec, data)).toEqual(
+      expect.arrayContaining(['Original Frankfurter grüne Soße', '900', 'The bar of Other is shortened.']),
+    );
+  });
+
+  it('should center the world if the data is on several continents', () => {
+    const { west, east } = viewOf({ west: -141, south: -55, east: 31, north: 71 }, 570, 260);
+    expect((west + east) / 2).toBeCloseTo((WORLD.west + WORLD.east) / 2);
+  });
+});
+
+it('should show a filtered sum as a share, and a range against the range before', () => {
+  const one = (n: number) => result({ n: 'INTEGER' }, [[n]]);
+  const text = (more: Partial<RenderSpec>) =>
+    caption(planChart(chart('BigNumber', { value: 'n' }, more), one(11)), one(100));
+  expect([
+    text({ additive: ['n'] }),
+    text({ sql: 'SELECT count(*) AS n' }),
+    text({ sql: 'SELECT avg(x) AS n' }),
+  ]).toEqual(['11.0% of all (100)', '11.0% of all (100)', '−89.0% vs all (100)']);
+  const range = chart('BigNumber', { value: 'revenue', compare: previous.name }, query({ dimensions: [] }));
+  const data = result({ revenue: 'DOUBLE', previous_revenue: 'DOUBLE' }, [[110, 100]]);
+  expect(caption(planChart(range, data))).toBe('+10.0% vs the period before (US$100.00)');
+});
+
+describe('a gauge', () => {
+  const goals = (...rows: unknown[][]) => result({ team: 'VARCHAR', n: 'INTEGER', goal: 'INTEGER' }, rows);
+
+  it.each(['Arc', 'Bar'] as const)('should not round a missed target to 100%% as a %s', (shape) => {
+    const spec = chart('Gauge', { value: 'n' }, { display: { gauge: { target: 10_000, shape } } });
+    expect(reportTexts(spec, goals(['a', 9999, 0]))).toEqual(['c', '9,999', '99.9% of 10,000']);
+  });
+
+  it('should show a bar for each row, and report the targets that it cannot use', () => {
+    const spec = chart('Gauge', { x: 'team', value: 'n', compare: 'goal' });
+    const { series, notices } = draw(spec, goals(['a', 5, 10], ['b', 30, 20], ['c', 1, 0], ['d', 1, null]));
+    expect(ends(series[0]?.data ?? [])).toEqual([0.5, 1.5, 0, 0]);
+    expect(notices).toEqual(['No progress is shown for 2 targets of null, zero or less.']);
+  });
+});
+
+describe('conditional colors', () => {
+  const numbers = result({ n: 'INTEGER' }, [[-10], [0], [10], [null]]);
+  type Colors = Omit<NonNullable<NonNullable<RenderSpec['display']>['cellColors']>[number], 'column'>;
+  const table = (colors: Colors) =>
+    chart('Table', {}, { display: { cellColors: [{ column: 'n', ...colors }] } });
+
+  it('should apply the first matching rule, and explain the rules', () => {
+    const spec = table({
+      rules: [
+        { operator: 'LessThan', value: 0, color: 'Red' },
+        { operator: 'AtMost', value: 0, color: 'Amber' },
+      ],
+    });
+    const t = tokensOf('light');
+    expect(numbers.rows.map((row) => cellPainter(spec, numbers, t)(row, 0)?.color)).toEqual([
+      t.bad,
+      t.warn,
+      undefined,
+      undefined,
+    ]);
+    expect(reportTexts(spec, numbers)).toContain('N: red if less than 0; amber if at most 0.');
+  });
+
+  it.each(['light', 'dark'] as const)('should have a contrast of 4.5:1 in the %s theme', (theme) => {
+    const luminance = (hex: string) =>
+      [0.2126, 0.7152, 0.0722].reduce((sum, weight, i) => {
+        const channel = Number.parseInt(hex.slice(1 + 2 * i, 3 + 2 * i), 16) / 255;
+        return sum + weight * (channel <= 0.04045 ? channel / 12.92 : ((channel + 0.055) / 1.055) ** 2.4);
+      }, 0.05);
+    const all: Colors[] = [
+      { scale: 'Sequential' },
+      { scale: 'Diverging' },
+      ...RULE_COLORS.map((color): Colors => ({ rules: [{ operator: 'AtLeast', value: -10, color }] })),
+    ];
+    for (const colors of all)
+      for (const row of numbers.rows.slice(0, 3)) {
+        const { background = '', color = '' } =
+          cellPainter(table(colors), numbers, tokensOf(theme))(row, 0) ?? {};
+        const ratio = luminance(background) / luminance(color);
+        expect(Math.max(ratio, 1 / ratio), JSON.stringify(colors)).toBeGreaterThanOrEqual(4.5);
+      }
+  });
+});
+
+describe('a PDF', () => {
+  const pagesOf = (charts: RenderSpec[], data = months) =>
+    documentOf({
+      title: 'T',
+      note: '',
+      flow: false,
+      paged: true,
+      spec: { charts: charts.map((spec, i) => ({ ...spec, name: `c${i}` })), layout: [] },
+      answers: Object.fromEntries(charts.map((_, i) => [`c${i}`, data])),
+    });
+
+  it('should fit a row of numbers and four charts on one page, and list the numbers', () => {
+    const number = chart('BigNumber', { ...trend, value: 'revenue' }, query({}));
+    const pages = pagesOf([number, number, ...Array<RenderSpec>(4).fill(chart('Line', trend, query({})))]);
+    expect(pages.map(({ figures }) => figures.map(({ value }) => value))).toEqual([['US$75.00', 'US$75.00']]);
+  });
+
+  it('should number the pages of the appendix too', () => {
+    const pages = pagesOf([chart('Table', {})], result({ n: 'INTEGER' }, Array(40).fill([1])));
+    expect(pages.map(({ svg }) => />(\d \/ \d)</.exec(svg)?.[1])).toEqual(['1 / 3', '2 / 3', '3 / 3']);
+  });
+
+  it('should cut no total in a narrow card', () => {
+    const data = result({ k: 'VARCHAR', revenue: 'DOUBLE', _grouping: 'VARCHAR' }, [
+      ['a', 1_354_458.59, 'v'],
+      [null, 1_354_458.59, 't'],
+    ]);
+    const spec = chart('PivotTable', { x: 'k', value: 'revenue' }, { format: USD });
+    expect(
+      reportTexts(spec, data, { width: 120, height: 200 }).filter((text) => text?.startsWith('US$')),
+    ).toEqual(['US$1,354,458.59', 'US$1,354,458.59']);
+  });
+});
