@@ -138,6 +138,13 @@ export interface ChartDataRequest {
   markIncomplete?: boolean | null;
 }
 
+export interface ChartJoinsRequest {
+  sql?: string | null;
+  query?: StructuredQuery | null;
+  namespace?: string | null;
+  cluster?: string | null;
+}
+
 export interface ChartMark {
   chart: string;
   mark: Mark;
@@ -790,6 +797,8 @@ export interface FileNote {
   message: string;
   option?: string | null;
   refuses: boolean;
+  value?: string | null;
+  text?: string | null;
 }
 
 export interface FilePreview {
@@ -939,6 +948,14 @@ export interface JobResponse {
 }
 
 export type JobState = "QUEUED" | "RUNNING" | "SUCCEEDED" | "FAILED" | "CANCELLED";
+
+export interface JoinedTable {
+  table: string;
+  roles: string[];
+  hasEffect: boolean;
+  outerJoined: boolean;
+  notices: string[];
+}
 
 export type Kind = "DASHBOARD" | "NOTEBOOK" | "REPORT" | "CONSOLE" | "CLI" | "REST" | "FLIGHT_SQL" | "JOB" | "SYSTEM";
 
@@ -3032,6 +3049,12 @@ export interface Operations {
     query: undefined;
     body: UserChange;
     response: UserResponse;
+  };
+  'POST /chart-joins': {
+    path: undefined;
+    query: undefined;
+    body: ChartJoinsRequest;
+    response: JoinedTable[];
   };
   'POST /clusters/{name}/wake': {
     path: { name: string };

@@ -4,8 +4,12 @@ import static dev.weir.server.cluster.TestingWarehouse.select;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.query.FilterReach;
+import dev.weir.contracts.query.TableFilter;
+import dev.weir.server.testing.TestingQueryRunner;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +77,31 @@ class NativeAuthorizationIT extends AuthorizationContractTest {
     grant(select("logins").setRowFilter("user = 'a'"));
 
     assertThat(rows("SELECT user FROM logins")).isEqualTo("[['a']]");
+  }
+
+  @Test
+  void shouldFilterOnlyVisibleRowsAndValuesThroughAnOuterJoin() {
+    grant(select("people").setRowFilter("id <> 2").putColumnMasks("name", "left(name, 1)"));
+    String sql = "SELECT list(n ORDER BY n) FROM numbered LEFT JOIN people ON id = n";
+    warehouse.administer("CREATE TABLE numbered AS SELECT range AS n FROM range(1, 4)");
+    warehouse.putRole(user.principal() + "-numbered", user, select("numbered"));
+
+    // Excluding a hidden row or a stored value removes nothing, and so reveals nothing.
+    Map.of("b", "[[[1,2,3]]]", "ada", "[[[1,2,3]]]", "a", "[[[2,3]]]")
+        .forEach(
+            (name, rows) -> {
+              TableFilter filter =
+                  new TableFilter(
+                      "people",
+                      "name",
+                      TableFilter.Operator.NONE_OF,
+                      List.of(name),
+                      FilterReach.of("name"));
+              assertThat(
+                      TestingQueryRunner.json(
+                          warehouse.run(request(user, sql).withFilters(List.of(filter)))))
+                  .isEqualTo(rows);
+            });
   }
 
   private boolean isCachedWhenRepeated() {

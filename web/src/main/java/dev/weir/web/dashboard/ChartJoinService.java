@@ -49,6 +49,6 @@ public final class ChartJoinService {
         QueryRequest.of(caller, sql, Origin.of(Origin.Kind.DASHBOARD))
             .withDefaultNamespace(namespace)
             .withCluster(request.cluster());
-    return ChartJoins.list(gateway.describe(query).tableRoles(), source);
+    return ChartJoins.list(gateway.describe(query).tableRoles(), request.sql(), source);
   }
 }

@@ -91,7 +91,7 @@ final class FilterJoinChecks {
     DashboardSpec spec = dashboard.spec();
     QuerySource source =
         chart.structuredQuery() == null ? null : sources.load(dashboard, chart.structuredQuery());
-    List<JoinedTable> tables = ChartJoins.list(query.tableRoles(), source);
+    List<JoinedTable> tables = ChartJoins.list(query.tableRoles(), null, source);
     List<String> names = tables.stream().map(JoinedTable::table).toList();
     List<Problem> problems = new ArrayList<>();
     for (int i = 0; i < chart.filterJoins().size(); i++) {

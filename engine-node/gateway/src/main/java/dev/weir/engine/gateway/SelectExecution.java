@@ -42,6 +42,7 @@ final class SelectExecution {
   private final ResultCache cache;
   private final QueryWaits waits;
   private final ExplainThreads explainThreads;
+  private final FilterFindingCache filterFindings = new FilterFindingCache();
 
   SelectExecution(
       EngineConfig config,
@@ -70,6 +71,12 @@ final class SelectExecution {
     }
     if (query.limits().isTrino() && !runsInGateway(context, statement)) {
       int unused = clusters.trino().client().check(context, statement, resolution);
+    }
+    if (!context.request().filters().isEmpty()) {
+      query.filterFindings(
+          query.limits().isTrino()
+              ? clusters.trino().client().filterFindings(context, statement, resolution)
+              : filterFindings.of(context, statement, resolution));
     }
     long rowsMax = rowsMax(context, sink != null);
     ResultKey key =

@@ -11,6 +11,8 @@ import io.trino.grammar.sql.SqlBaseParser.SubqueryExpressionContext;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.tree.ParseTree;
 
 /**
@@ -29,6 +31,11 @@ final class OptionalMatches {
       }
     }
     return false;
+  }
+
+  static boolean isInCte(ParseTree table) {
+    return Stream.iterate(table, Objects::nonNull, ParseTree::getParent)
+        .anyMatch(NamedQueryContext.class::isInstance);
   }
 
   private static boolean hasOptional(ParseTree query) {

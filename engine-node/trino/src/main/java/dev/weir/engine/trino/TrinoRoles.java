@@ -23,11 +23,13 @@ import org.jspecify.annotations.Nullable;
 final class TrinoRoles {
   private final QueryContext context;
   private final Resolution resolution;
+  private final List<String> cteAliases;
   private final Map<RelationName, List<Table>> references = new LinkedHashMap<>();
 
   TrinoRoles(TrinoStatement statement, QueryContext context, Resolution resolution) {
     this.context = context;
     this.resolution = resolution;
+    this.cteAliases = statement.cteAliases();
     for (Table table : statement.tables()) {
       references.computeIfAbsent(name(table), unused -> new ArrayList<>()).add(table);
     }
@@ -64,7 +66,11 @@ final class TrinoRoles {
   private List<FilterFinding> findings(RelationName table, FilterReach reach) {
     List<Table> chosen = choose(table, reach);
     List<Topic> topics = new ArrayList<>();
-    if (reach.roles().isEmpty() && labels(chosen).size() > 1) {
+    // The aliases of a common table expression cannot be chosen, so any choice settles them.
+    boolean reused =
+        reach.effect() == null && !cteAliases.isEmpty() && chosen.stream().anyMatch(Table::inCte);
+    List<String> names = reused && labels(chosen).size() == 1 ? cteAliases : labels(chosen);
+    if (reach.roles().isEmpty() && names.size() > 1) {
       topics.add(Topic.SEVERAL_ROLES);
     }
     if (reach.effect() != FilterReach.Effect.MATCHES && chosen.stream().anyMatch(Table::optional)) {
@@ -74,7 +80,7 @@ final class TrinoRoles {
       topics.add(chosen.isEmpty() ? Topic.SKIPPED : Topic.REWRITTEN);
     }
     return topics.stream()
-        .map(topic -> new FilterFinding(reach.selection(), table.toString(), topic, labels(chosen)))
+        .map(topic -> new FilterFinding(reach.selection(), table.toString(), topic, names))
         .toList();
   }
 

@@ -49,6 +49,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.ParseTree;
@@ -86,6 +87,7 @@ final class TrinoScan {
   private final List<Table> tables = new ArrayList<>();
   private final List<Parameter> parameters = new ArrayList<>();
   private final List<SessionValue> sessionValues = new ArrayList<>();
+  private final Map<String, Set<String>> cteLabels = new LinkedHashMap<>();
   private boolean repeatable = true;
   private int numberedParameters;
 
@@ -122,6 +124,10 @@ final class TrinoScan {
         List.copyOf(tables),
         List.copyOf(parameters),
         List.copyOf(sessionValues),
+        cteLabels.values().stream()
+            .filter(labels -> labels.size() > 1)
+            .flatMap(Set::stream)
+            .toList(),
         positions.start(tokens.getFirst()),
         positions.end(tokens.getLast()));
   }
@@ -234,6 +240,10 @@ final class TrinoScan {
       Form form,
       @Nullable Scope scope) {
     List<String> path = name.identifier().stream().map(TrinoScan::name).toList();
+    String label =
+        form == Form.ALIASED
+            ? name(((AliasedRelationContext) node.getParent()).identifier())
+            : path.getLast();
     if (path.size() == 1 && isDefined(fold(path.getFirst()), scope)) {
       if (period != null) {
         throw unsupported(
@@ -241,6 +251,7 @@ final class TrinoScan {
             "a common table expression has no snapshots",
             "Move the FOR clause to the table.");
       }
+      cteLabels.computeIfAbsent(fold(path.getFirst()), unused -> new TreeSet<>()).add(label);
       return;
     }
     int start = positions.start(node.getStart());
@@ -253,10 +264,6 @@ final class TrinoScan {
             period == null ? null : periodLiteral(period),
             nameStart,
             positions.end(name.getStop()) - nameStart);
-    String label =
-        form == Form.ALIASED
-            ? name(((AliasedRelationContext) node.getParent()).identifier())
-            : path.getLast();
     tables.add(
         new Table(
             start,
@@ -264,6 +271,7 @@ final class TrinoScan {
             reference,
             form,
             label,
+            OptionalMatches.isInCte(node),
             OptionalMatches.isOptional(node)));
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
  * Ranges are indexes into {@code parsed().sql()}, with an exclusive end. Immutable.
  *
  * @param parsed the table references and properties of the query, without a DuckDB syntax tree
+ * @param cteAliases the aliases of the common table expressions that are read under several
  * @param start the start of the statement, after leading semicolons
  * @param end the end of the statement, before trailing semicolons and comments
  */
@@ -17,6 +18,7 @@ record TrinoStatement(
     List<Table> tables,
     List<Parameter> parameters,
     List<SessionValue> sessionValues,
+    List<String> cteAliases,
     int start,
     int end) {
 
@@ -34,10 +36,17 @@ record TrinoStatement(
    * A table name, including its {@code FOR … AS OF} clause.
    *
    * @param label its alias, or else its name
+   * @param inCte whether it is in a WITH clause
    * @param optional whether the query may retain rows that have no match in it
    */
   record Table(
-      int start, int end, TableReference reference, Form form, String label, boolean optional) {}
+      int start,
+      int end,
+      TableReference reference,
+      Form form,
+      String label,
+      boolean inCte,
+      boolean optional) {}
 
   /**
    * A {@code ?} or {@code $1} placeholder.

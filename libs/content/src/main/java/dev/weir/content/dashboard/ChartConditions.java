@@ -98,9 +98,8 @@ final class ChartConditions {
 
   PreparedChart prepared(QueryRequest request, PreparedChart.@Nullable Structured structured) {
     List<FilterFinding> all = new ArrayList<>(findings);
-    if (structured == null) {
-      all.addAll(ConvertedPeriods.findings(request));
-    } else {
+    all.addAll(CompiledPeriods.findings(request, structured == null));
+    if (structured != null) {
       tableFilters.forEach(
           filter ->
               all.addAll(

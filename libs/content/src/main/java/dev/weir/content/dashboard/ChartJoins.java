@@ -4,8 +4,10 @@ import dev.weir.content.query.ModelRoles;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableName;
 import dev.weir.contracts.query.FilterFinding;
+import dev.weir.contracts.query.FilterFindings;
 import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.TableRoles;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,23 +24,36 @@ public final class ChartJoins {
    * @param roles the names of its roles
    * @param hasEffect whether the effects Rows and Matches can be chosen; a model's own joins always
    *     restrict the rows
+   * @param outerJoined whether a filter on it restricts the rows of an outer join by default
    * @param notices what the chart says under a filter on the table, until its author chooses
    */
   public record JoinedTable(
-      String table, List<String> roles, boolean hasEffect, List<String> notices) {}
+      String table,
+      List<String> roles,
+      boolean hasEffect,
+      boolean outerJoined,
+      List<String> notices) {}
 
   /**
    * Lists the tables of a chart.
    *
    * @param described the gateway's description of the chart's statement
+   * @param sql the chart's own SQL; null for a structured query
    * @param source the source of a structured query; null for a chart with SQL
    */
-  public static List<JoinedTable> list(List<TableRoles> described, @Nullable QuerySource source) {
+  public static List<JoinedTable> list(
+      List<TableRoles> described, @Nullable String sql, @Nullable QuerySource source) {
     Map<String, JoinedTable> tables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     for (TableRoles table : described) {
+      List<FilterFinding> findings = new ArrayList<>(table.findings());
+      if (sql != null && CompiledPeriods.hasPeriods(sql)) {
+        findings.add(new FilterFinding("", table.table(), FilterFinding.Topic.FIXED_PERIODS));
+      }
+      boolean outerJoined =
+          new FilterFindings(findings).has("", table.table(), FilterFinding.Topic.REWRITTEN);
       tables.put(
           table.table(),
-          new JoinedTable(table.table(), table.roles(), true, notices(table.findings())));
+          new JoinedTable(table.table(), table.roles(), true, outerJoined, notices(findings)));
     }
     for (TableName table : source == null ? List.<TableName>of() : ModelRoles.listTables(source)) {
       ModelRoles roles = new ModelRoles(source, table);
@@ -48,6 +63,7 @@ public final class ChartJoins {
               table.text(),
               roles.names(),
               roles.isBehindView(),
+              false,
               notices(roles.choose(FilterReach.of("")).findings())));
     }
     return List.copyOf(tables.values());

@@ -1,12 +1,9 @@
 package dev.weir.content.dashboard;
 
-import dev.weir.contracts.query.FilterFinding;
 import dev.weir.contracts.query.FilterFindings;
 import dev.weir.contracts.query.QueryStatus;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -26,11 +23,7 @@ public record IgnoredFilters(List<String> filters, List<String> crossFilters) {
         && chart.unusableCrossFilters().isEmpty()) {
       return NONE;
     }
-    Set<String> read = status.relationsRead();
     FilterFindings findings = chart.findings(status);
-    BiPredicate<String, String> reaches =
-        (selection, table) ->
-            read.contains(table) && !findings.has(selection, table, FilterFinding.Topic.SKIPPED);
     Stream<String> unread =
         chart.crossFilterTables().entrySet().stream()
             .filter(
@@ -38,7 +31,8 @@ public record IgnoredFilters(List<String> filters, List<String> crossFilters) {
                     !entry.getValue().stream()
                         .allMatch(
                             table ->
-                                reaches.test(FilterChoices.markSelection(entry.getKey()), table)))
+                                findings.reached(
+                                    FilterChoices.markSelection(entry.getKey()), table, status)))
             .map(Map.Entry::getKey);
     return new IgnoredFilters(
         chart.filterTables().entrySet().stream()
@@ -47,7 +41,8 @@ public record IgnoredFilters(List<String> filters, List<String> crossFilters) {
                     entry.getValue().stream()
                         .noneMatch(
                             table ->
-                                reaches.test(FilterChoices.filterSelection(entry.getKey()), table)))
+                                findings.reached(
+                                    FilterChoices.filterSelection(entry.getKey()), table, status)))
             .map(Map.Entry::getKey)
             .toList(),
         Stream.concat(chart.unusableCrossFilters().stream(), unread).distinct().sorted().toList());

@@ -49,8 +49,14 @@ public record PreparedChart(
 
   /** Returns the chart's own findings and those of its finished query. */
   public FilterFindings findings(QueryStatus status) {
-    return new FilterFindings(
-        Stream.concat(findings.stream(), status.filterFindings().stream()).toList());
+    FilterFindings run = new FilterFindings(status.filterFindings());
+    Stream<FilterFinding> own =
+        findings.stream()
+            .filter(
+                finding ->
+                    finding.topic() != FilterFinding.Topic.FIXED_PERIODS
+                        || run.reached(finding.selection(), finding.table(), status));
+    return new FilterFindings(Stream.concat(own, run.all().stream()).toList());
   }
 
   /** A structured query, including the conditions that the dashboard added, with its SQL. */

@@ -14,7 +14,14 @@ final class RenderedFilters {
 
   static void add(ObjectNode json, PreparedChart chart, LoadedDashboard dashboard) {
     FilterFindings findings = new FilterFindings(chart.findings());
-    FilterNotices.add(json, findings.notices());
+    for (FilterFinding finding : chart.findings()) {
+      finding
+          .notice()
+          .ifPresent(
+              text ->
+                  FilterNotices.addIf(
+                      json, finding.selection(), List.of(finding.table()), true, text));
+    }
     chart
         .filterTables()
         .forEach(
@@ -50,7 +57,7 @@ final class RenderedFilters {
         tables.stream()
             .filter(table -> !findings.has(selection, table, FilterFinding.Topic.SKIPPED))
             .toList();
-    FilterNotices.expect(json, selection, open, otherwise);
+    FilterNotices.addIf(json, selection, open, false, otherwise);
   }
 
   private static String ignoresMark(LoadedDashboard dashboard, String chart) {

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param selection see {@link FilterReach#selection}
  * @param table the filtered table or view, as {@code namespace.table}
- * @param roles the restricted roles, if the topic is about roles; otherwise empty
+ * @param roles the roles that the topic is about; otherwise empty
  */
 public record FilterFinding(String selection, String table, Topic topic, List<String> roles) {
 
@@ -18,6 +18,8 @@ public record FilterFinding(String selection, String table, Topic topic, List<St
     SEVERAL_ROLES,
     /** The filter is on one role of a model, and the query's role is not recognized. */
     UNKNOWN_ROLE,
+    /** The query lacks some of the roles that the author chose, which the finding names. */
+    MISSING_ROLE,
     /** The filter cannot restrict the rows of an outer join or subquery, although it should. */
     UNSUPPORTED,
     /** The query selects rows without a match in the table. */
@@ -26,7 +28,7 @@ public record FilterFinding(String selection, String table, Topic topic, List<St
     UNMATCHED_RETAINED,
     /** Rows without a match were removed, and the author may want them retained. */
     UNMATCHED_REMOVED,
-    /** SQL from the chart builder derives periods from the filtered column. */
+    /** Compiled SQL derives its periods from rows that the filter removes. */
     FIXED_PERIODS,
     /** The query reads the table only in roles that the filter does not restrict. */
     SKIPPED,
@@ -42,15 +44,18 @@ public record FilterFinding(String selection, String table, Topic topic, List<St
   /** Returns the text that users must see with the result; empty if nothing is in doubt. */
   public Optional<String> notice() {
     String name = table.substring(table.lastIndexOf('.') + 1);
-    String restricted = String.join(" and ", roles);
+    String names = String.join(" and ", roles);
     return Optional.ofNullable(
         switch (topic) {
           case SEVERAL_ROLES ->
               "The query reads %s in several roles. The filter restricts %s."
-                  .formatted(name, restricted);
+                  .formatted(name, names);
           case UNKNOWN_ROLE ->
               "The filter is on one role of %s in a model. It restricts %s, which may be another."
-                  .formatted(name, restricted);
+                  .formatted(name, names);
+          case MISSING_ROLE ->
+              "The filter does not restrict %s, because the query does not read %s in that role."
+                  .formatted(names, name);
           case UNSUPPORTED ->
               "The filter restricts %s, but may retain the rows that are joined with it."
                   .formatted(name);
@@ -63,7 +68,7 @@ public record FilterFinding(String selection, String table, Topic topic, List<St
           case UNMATCHED_REMOVED ->
               "The filter also removes the rows that lose their match in %s.".formatted(name);
           case FIXED_PERIODS ->
-              "The SQL does not adapt its periods to the filter on %s, so comparisons and the first and last periods can be incomplete."
+              "The filter on %s also applies where the query reads other periods, so comparisons or empty periods can be missing."
                   .formatted(name);
           case SKIPPED, REWRITTEN -> null;
         });

@@ -19,6 +19,12 @@ public record FilterFindings(List<FilterFinding> all) {
         .toList();
   }
 
+  /** Returns whether a filter on a table restricted the query that has this status. */
+  public boolean reached(String selection, String table, QueryStatus status) {
+    return status.relationsRead().contains(table)
+        && !has(selection, table, FilterFinding.Topic.SKIPPED);
+  }
+
   /** Returns whether a filter on a table has a finding about a topic. */
   public boolean has(String selection, String table, FilterFinding.Topic topic) {
     return all.stream()

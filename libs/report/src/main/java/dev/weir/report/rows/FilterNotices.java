@@ -3,11 +3,12 @@ package dev.weir.report.rows;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.contracts.query.FilterFinding;
 import dev.weir.contracts.query.FilterFindings;
 import dev.weir.contracts.query.QueryStatus;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -16,7 +17,7 @@ import java.util.Set;
  */
 public final class FilterNotices {
   private static final String NOTICES = "notices";
-  private static final String EXPECTED = "expectedFilters";
+  private static final String PENDING = "pendingNotices";
 
   private FilterNotices() {}
 
@@ -27,33 +28,42 @@ public final class FilterNotices {
     added.forEach(notice -> chart.withArrayProperty(NOTICES).add(notice));
   }
 
-  /** Records a notice that {@link #complete} adds unless a filter reaches one of some tables. */
-  public static void expect(
-      ObjectNode chart, String selection, Collection<String> tables, String otherwise) {
-    ObjectNode expected = chart.withArrayProperty(EXPECTED).addObject();
+  /**
+   * Records a notice that {@link #complete} may add.
+   *
+   * @param reached whether it applies if the filter reaches one of the tables, or if it reaches
+   *     none
+   */
+  public static void addIf(
+      ObjectNode chart, String selection, Collection<String> tables, boolean reached, String text) {
+    ObjectNode pending = chart.withArrayProperty(PENDING).addObject();
     ArrayNode names =
-        expected.put("selection", selection).put("otherwise", otherwise).putArray("tables");
+        pending
+            .put("selection", selection)
+            .put("reached", reached)
+            .put("text", text)
+            .putArray("tables");
     tables.forEach(names::add);
   }
 
   /** Adds the notices that the status of a chart's query calls for. Modifies {@code spec}. */
   static void complete(JsonNode spec, String name, QueryStatus status) {
     FilterFindings findings = new FilterFindings(status.filterFindings());
-    Set<String> read = status.relationsRead();
     for (JsonNode chart : spec.path("charts")) {
       if (chart instanceof ObjectNode json && chart.path("name").asText().equals(name)) {
-        Set<String> notices = new LinkedHashSet<>(findings.notices());
-        for (JsonNode expected : chart.path(EXPECTED)) {
-          String selection = expected.path("selection").asText();
-          if (expected
-              .path("tables")
-              .valueStream()
-              .map(JsonNode::asText)
-              .filter(read::contains)
-              .allMatch(table -> findings.has(selection, table, FilterFinding.Topic.SKIPPED))) {
-            notices.add(expected.path("otherwise").asText());
+        List<String> notices = new ArrayList<>(findings.notices());
+        for (JsonNode pending : chart.path(PENDING)) {
+          String selection = pending.path("selection").asText();
+          boolean reached =
+              pending
+                  .path("tables")
+                  .valueStream()
+                  .anyMatch(table -> findings.reached(selection, table.asText(), status));
+          if (reached == pending.path("reached").asBoolean()) {
+            notices.add(pending.path("text").asText());
           }
         }
+        json.remove(PENDING);
         add(json, notices);
       }
     }

@@ -48,6 +48,7 @@ final class Roles {
   /**
    * The references that a filter restricts.
    *
+   * @param names the roles that the doubt is about
    * @param doubt null if the choice is certain
    */
   record Choice(List<Reference> references, List<String> names, @Nullable Topic doubt) {}
@@ -89,6 +90,11 @@ final class Roles {
       unknown.removeIf(use -> use.entries().stream().anyMatch(this::isMeeting));
     }
     List<Use> chosen = Stream.concat(matching.stream(), unknown.stream()).toList();
+    List<String> missing =
+        reach.roles().stream().filter(role -> !FromColumns.containsName(names(), role)).toList();
+    if (!missing.isEmpty() && matching.isEmpty() && !chosen.isEmpty()) {
+      return new Choice(chosen.stream().map(Use::reference).toList(), missing, Topic.MISSING_ROLE);
+    }
     Topic doubt = null;
     if (reach.roles().isEmpty() && !meetings(chosen).isEmpty()) {
       doubt = Topic.SEVERAL_ROLES;

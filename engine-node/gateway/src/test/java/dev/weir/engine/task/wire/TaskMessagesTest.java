@@ -7,6 +7,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
@@ -64,7 +65,16 @@ class TaskMessagesTest {
             parameters,
             List.of(
                 new TableFilter(
-                    "s.t", "c", TableFilter.Operator.IN, Arrays.asList("a", null, 2L, 0.5))),
+                    "s.t",
+                    "c",
+                    TableFilter.Operator.IN,
+                    Arrays.asList("a", null, 2L, 0.5),
+                    new FilterReach(
+                        "f",
+                        List.of("a"),
+                        FilterReach.Effect.ROWS,
+                        new FilterReach.ModelRole("origin", List.of("src")),
+                        List.of()))),
             "sales",
             Origin.of(Origin.Kind.CONSOLE),
             "big",
