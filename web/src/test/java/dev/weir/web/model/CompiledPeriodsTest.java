@@ -160,6 +160,21 @@ class CompiledPeriodsTest {
         .hasMessageContaining(QueryCompiler.GRID_TOO_LARGE);
   }
 
+  @ParameterizedTest
+  @CsvSource({"DATE", "TIMESTAMP_NS", "TIMESTAMPTZ"})
+  void shouldFillOnlyThePeriodsThatFiltersAllow(String type) {
+    zone = ZoneId.of("Asia/Kolkata");
+    database.execute(
+        "CREATE TABLE t AS SELECT d::%s AS d, 1 AS v FROM (VALUES ('2026-02-20'), ('2026-03-09'), ('2026-04-10')) t(d)"
+            .formatted(type));
+    String mondaysOfMarch =
+        """
+        , 'filters': [{'field': 'd', 'operator': 'DateRange', 'min': '2026-03-01', 'max': '2026-03-31'},
+                      {'field': 'd', 'grain': 'Weekday', 'operator': 'In', 'values': ['Monday']}]""";
+
+    assertThat(column(run(by("Day"), SUM, mondaysOfMarch, LINE), 1)).isEqualTo("0 1 0 0 0");
+  }
+
   private void createSeries(String first, String last, String step, String condition) {
     database.execute(
         "CREATE TABLE t AS SELECT d, 10 AS v FROM generate_series(TIMESTAMP '%s', TIMESTAMP '%s', INTERVAL '%s') t(d) WHERE %s"

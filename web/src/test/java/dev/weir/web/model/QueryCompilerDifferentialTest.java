@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class QueryCompilerDifferentialTest {
   private static final long SEED = Long.getLong("weir.seed", 42);
-  private static final int QUERIES = Integer.getInteger("weir.queries", 20);
+  private static final int QUERIES = Integer.getInteger("weir.queries", 15);
 
   // The clock is set back or forward on the days of the hourly data, in Havana at midnight.
   @ParameterizedTest

@@ -4,6 +4,7 @@ import dev.weir.crds.query.Calculation;
 import dev.weir.crds.query.QueryDimension;
 import dev.weir.crds.query.QueryMeasure;
 import dev.weir.crds.query.StructuredQuery;
+import java.time.Duration;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +105,16 @@ final class GridSql {
         || (options.fillPeriods() && query.limit() == null && !sortedByMeasure);
   }
 
+  /** Returns whether the date filter alone spans more periods than any grid can have. */
+  boolean exceedsLimit() {
+    TimeRange range = hasPeriods() && crosses() ? axis.range() : null;
+    return range != null
+        && range.start() != null
+        && range.end() != null
+        && Duration.between(range.start(), range.end()).dividedBy(axis.length())
+            > PeriodSql.GRID_MAX;
+  }
+
   boolean hasPeriods() {
     return axis != null && !axis.isRange();
   }
@@ -158,20 +169,21 @@ final class GridSql {
     List<String> added = new ArrayList<>();
     earlier.forEach(pass -> added.add(keysOf(all, pass)));
     if (crosses()) {
-      tables.put(
-          "_series",
-          series.isEmpty()
-              ? "SELECT 1"
-              : Stream.concat(Stream.of(ROWS), earlier.stream())
-                  .map(pass -> "SELECT DISTINCT " + keys(series) + " FROM " + pass)
-                  .collect(Collectors.joining("\nUNION ")));
+      if (!series.isEmpty()) {
+        tables.put(
+            "_series",
+            Stream.concat(Stream.of(ROWS), earlier.stream())
+                .map(pass -> "SELECT DISTINCT " + keys(series) + " FROM " + pass)
+                .collect(Collectors.joining("\nUNION ")));
+      }
       tables.put(
           "_periods",
           "SELECT DISTINCT %s FROM %s%s"
               .formatted(
                   keys(along), ROWS, generatesPeriods() ? "\nUNION " + generatedPeriods() : ""));
       // The window enforces the limit before the product is built.
-      added.add(keysOf(all, "_periods, (SELECT * FROM _series QUALIFY " + productFits() + ")"));
+      String periods = "(SELECT * FROM _periods QUALIFY " + productFits() + ")";
+      added.add(keysOf(all, series.isEmpty() ? periods : periods + ", _series"));
     }
     return keysOf(all, ROWS)
         + "\nUNION SELECT * FROM (\n"
@@ -181,8 +193,7 @@ final class GridSql {
   }
 
   private String generatedPeriods() {
-    String complete =
-        PeriodSql.fits(axis, "_low", "_limit", "(SELECT count(*) FROM _series)", filledMax());
+    String complete = PeriodSql.fits(axis, "_low", "_limit", seriesCount(), filledMax());
     String period = "_d" + axis.dimension();
     List<String> conditions = new ArrayList<>();
     conditions.add(PeriodSql.INSTANT + " BETWEEN (SELECT _low FROM _span) AND " + LIMIT);
@@ -207,8 +218,12 @@ final class GridSql {
             QueryTerms.clause("WHERE", "\n  AND ", conditions));
   }
 
+  private String seriesCount() {
+    return series.isEmpty() ? "1" : "(SELECT count(*) FROM _series)";
+  }
+
   private String productFits() {
-    String cells = "count(*) OVER () * (SELECT count(*) FROM _periods) <= ";
+    String cells = "count(*) OVER () * " + seriesCount() + " <= ";
     boolean stacked =
         options.fillPeriods()
             && !series.isEmpty()

@@ -197,12 +197,13 @@ public final class MeasureTraits {
   /** Terms of one format keep it. Money per order is money, but money per money is a number. */
   private Optional<ValueFormat> inferFormat(int index) {
     Optional<List<Integer>> terms = listTerms(index);
-    if (terms.isPresent()) {
+    TokenSpan tokens = TokenSpan.of(expression(index));
+    // A factor may change the unit, as in bytes / 1024.
+    if (terms.isPresent() && tokens.stream().noneMatch(token -> token.isSymbolIn("*/"))) {
       List<Optional<ValueFormat>> distinct =
           terms.get().stream().map(this::findFormat).distinct().toList();
       return distinct.size() == 1 ? distinct.getFirst() : Optional.empty();
     }
-    TokenSpan tokens = TokenSpan.of(expression(index));
     int divisor = tokens.size() == 3 ? 2 : tokens.size() == 8 && tokens.is(2, "nullif") ? 4 : -1;
     if (divisor < 0 || !tokens.is(1, "/")) {
       return Optional.empty();

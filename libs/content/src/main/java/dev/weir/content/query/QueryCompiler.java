@@ -74,7 +74,7 @@ public final class QueryCompiler {
         sql + (query.limit() == null ? "" : "\nLIMIT " + query.limit()),
         QueryPresentation.formats(query, source, fields.traits()),
         QueryPresentation.titles(query, source),
-        QueryNotices.list(query, terms, fields),
+        QueryNotices.list(query, terms, fields, options),
         QueryPresentation.additive(query, source),
         fields.usedJoins());
   }

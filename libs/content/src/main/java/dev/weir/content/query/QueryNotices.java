@@ -17,7 +17,8 @@ final class QueryNotices {
   private QueryNotices() {}
 
   /** Lists the notices of a query whose statement has been written. */
-  static List<String> list(StructuredQuery query, QueryTerms terms, SourceSql fields) {
+  static List<String> list(
+      StructuredQuery query, QueryTerms terms, SourceSql fields, ResultOptions options) {
     List<String> notices = new ArrayList<>();
     Stream.concat(
             query.measures().stream()
@@ -37,6 +38,10 @@ final class QueryNotices {
     }
     if (QueryRules.has(query, Calculation.RUNNING_TOTAL) && !terms.having().isEmpty()) {
       notices.add("The running total omits the groups that the filter on a measure removes.");
+    }
+    if (new GridSql(query, terms, fields, options).exceedsLimit()) {
+      notices.add(
+          "The date range has more than 100,000 periods, so empty ones may be omitted. Use a coarser time grain or a shorter range.");
     }
     return notices.stream().distinct().toList();
   }

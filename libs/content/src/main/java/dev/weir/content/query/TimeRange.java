@@ -89,8 +89,8 @@ record TimeRange(@Nullable LocalDateTime start, @Nullable LocalDateTime end) {
               .truncatedTo(ChronoUnit.SECONDS);
       LocalDateTime result =
           !after ? time : text.indexOf('T') < 0 ? time.plusDays(1) : time.plusSeconds(1);
-      // The first and last days of the calendar are conventional ways to say "no bound".
-      return result.getYear() <= 1 || result.getYear() >= 9999 ? null : result;
+      // Dates at the ends of the calendar are conventional ways to say "no bound".
+      return result.getYear() < 100 || result.getYear() > 9000 ? null : result;
     } catch (DateTimeException notADate) {
       return null;
     }

@@ -2,7 +2,9 @@ package dev.weir.content.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.time.Month;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +26,14 @@ class RelativeDayTest {
   })
   void shouldResolveRelativeDates(String text, LocalDate day) {
     assertThat(RelativeDay.parse(text, TODAY)).contains(day);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"week, 2025-03-30", "quarter, 2025-02-01", "year, 2024-05-01", "year-1y, 2023-05-01"})
+  void shouldFollowTheWeekStartAndTheFiscalYear(String text, LocalDate day) {
+    QueryCalendar fiscal = new QueryCalendar(TODAY.now(), DayOfWeek.SUNDAY, Month.MAY);
+
+    assertThat(RelativeDay.parse(text, fiscal)).contains(day);
   }
 
   @Test
