@@ -10,6 +10,7 @@ import {
   ChartPie,
   ChartScatter,
   Funnel,
+  Gauge,
   Globe,
   Grid3x3,
   Hash,
@@ -23,6 +24,7 @@ import { type ChartKind, KINDS } from './kinds.ts';
 
 const ICONS: Record<string, typeof Hash> = {
   Number: Hash,
+  Gauge,
   Line: ChartLine,
   Area: ChartArea,
   Bar: ChartColumn,

@@ -5,7 +5,7 @@ import { asPeriod } from '../../ui/periods.ts';
 import { measureLabel } from '../charts/columnLabels.ts';
 import { GRAIN_ADJECTIVES } from '../dashboard-model/grainTitle.ts';
 import { isLegacyTitle } from './legacyTitle.ts';
-import { GRAINS, isPeriod, TITLE_MAX, WINDOW_DEFAULT } from './outputs.ts';
+import { dimensionName, GRAINS, isPeriod, TITLE_MAX, WINDOW_DEFAULT } from './outputs.ts';
 import type { SourceFields } from './source.ts';
 
 type Names = Pick<SourceFields, 'fields' | 'titles'>;
@@ -82,7 +82,11 @@ function groupingOf({ field, grain, top }: QueryDimension, source: Names): strin
 
 function phraseOf(type: ChartSpec['type'], query: StructuredQuery, source: Names): string {
   const { measures = [], totals } = query;
-  const dimensions = query.ungrouped ? [] : (query.dimensions ?? []);
+  const isAcross = (dimension: QueryDimension) =>
+    Number(totals?.columns?.includes(dimensionName(dimension)) ?? false);
+  const dimensions = query.ungrouped
+    ? []
+    : [...(query.dimensions ?? [])].sort((a, b) => isAcross(a) - isAcross(b));
   const axis = dimensions.find(isPeriod);
   const period = asPeriod(axis?.grain);
   const unit = period?.toLowerCase() ?? 'period';

@@ -115,8 +115,8 @@ export function useBuilder(initial: () => Draft, context: QueryContext) {
     open: (next: Partial<ChartSpec>) =>
       switching.mutate(async () => {
         const fields = await loadSource(next.structuredQuery ?? {});
-        edit(({ chart: { name, tab, ignoreFilters } }) =>
-          completedDraft({ ...next, name, tab, ignoreFilters }, fields),
+        edit(({ chart: { name, tab, ignoreFilters, filterJoins } }) =>
+          completedDraft({ ...next, name, tab, ignoreFilters, filterJoins }, fields),
         );
       }),
     /** Moves the query to a model of the same table, and adds one of the model's measures. */

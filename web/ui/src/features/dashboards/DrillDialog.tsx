@@ -76,12 +76,22 @@ interface DrillDialogProps {
   steps: LabeledStep[];
   onSteps: (steps: LabeledStep[]) => void;
   onMark: (chart: RenderSpec, data: ChartData, mark: SelectedMark) => void;
+  /** The reason why the drill cannot be opened in the chart builder. */
+  noExplore: string | undefined;
   onExplore: () => void;
   onClose: () => void;
 }
 
 /** Shows the rows of a mark, or its breakdown by another field, in which the user can drill further. */
-export function DrillDialog({ source, steps, onSteps, onMark, onExplore, onClose }: DrillDialogProps) {
+export function DrillDialog({
+  source,
+  steps,
+  onSteps,
+  onMark,
+  noExplore,
+  onExplore,
+  onClose,
+}: DrillDialogProps) {
   const { target, chart } = source;
   const rows = !steps.at(-1)?.by;
   const path = pathOf(steps, rows);
@@ -171,9 +181,10 @@ export function DrillDialog({ source, steps, onSteps, onMark, onExplore, onClose
               Download {type}
             </button>
           ))}
-          <button type="button" className="btn" onClick={onExplore}>
+          <button type="button" className="btn" disabled={noExplore !== undefined} onClick={onExplore}>
             Explore from here
           </button>
+          {noExplore && <span className="sm t2">{noExplore}</span>}
         </div>
       </Dialog>
       {download.failure}

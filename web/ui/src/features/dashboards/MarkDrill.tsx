@@ -85,6 +85,8 @@ interface MarkDrillProps {
   filterNames?: string;
   /** Returns the actions that precede the drills in the menu of the chart's own mark. */
   ownItems?: (open: OpenMark) => MarkMenuItem[];
+  /** The reason why the user cannot open the chart's source in the chart builder. */
+  noExplore?: string | undefined;
   /** Opens a query in the chart builder, which chooses the type if it is absent. */
   onExplore: (chart: Partial<ChartSpec>) => void;
   onClose: () => void;
@@ -97,6 +99,7 @@ export function MarkDrill({
   analysis,
   filterNames = '',
   ownItems,
+  noExplore,
   onExplore,
   onClose,
 }: MarkDrillProps) {
@@ -135,7 +138,7 @@ export function MarkDrill({
     {
       label: 'Explore from here',
       icon: icon(ChartColumn),
-      unavailable: noQuery,
+      unavailable: noQuery ?? noExplore,
       run: () => explore.mutate({ path: [...steps, stepOf(at)], rows: false }),
     },
   ];
@@ -146,6 +149,7 @@ export function MarkDrill({
           source={{ target, chart, filterNames, measure: selection.mark.measure }}
           steps={steps}
           onSteps={setSteps}
+          noExplore={noExplore}
           onMark={(spec, data, mark) => setOpen(openMark({ chart: spec, data, mark }))}
           onExplore={() => explore.mutate({ path: steps, rows: !steps.at(-1)?.by })}
           onClose={onClose}

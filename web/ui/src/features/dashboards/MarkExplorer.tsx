@@ -2,6 +2,7 @@ import { useLocation } from 'wouter';
 import type { DashboardResponse } from '../../api/types.ts';
 import { ListFilter } from '../../ui/icons.ts';
 import { exploreUrl } from '../dashboard-model/exploreUrl.ts';
+import { useModelAccess } from '../sharing/useModelAccess.ts';
 import { dashboardTarget } from './drillTarget.ts';
 import { MarkDrill, type OpenMark, type Selection } from './MarkDrill.tsx';
 import type { MarkMenuItem } from './MarkMenu.tsx';
@@ -29,8 +30,10 @@ export function MarkExplorer(props: MarkExplorerProps) {
   const { dashboard, view, selection, embedded, filterNames, onClose } = props;
   const { chart } = selection;
   const [, navigate] = useLocation();
+  const noExplore = useModelAccess(dashboard, chart.name);
   return (
     <MarkDrill
+      noExplore={noExplore}
       selection={selection}
       target={embedded ? null : dashboardTarget(dashboard.slug, chart.name, requestOf(chart, view))}
       analysis={dashboard.marks?.[chart.name]}
