@@ -57,14 +57,12 @@ function clippedTexts() {
 /** Returns the titles of the cards, row by row, and asserts that they cover their grid without a hole. */
 async function fullRows(page, grid) {
   const whole = await page.locator(grid).boundingBox();
-  const cards = await page
-    .locator('.chart-card')
-    .evaluateAll((all) =>
-      all.map((card) => ({
-        ...card.getBoundingClientRect().toJSON(),
-        title: card.querySelector('h2').textContent,
-      })),
-    );
+  const cards = await page.locator('.chart-card').evaluateAll((all) =>
+    all.map((card) => ({
+      ...card.getBoundingClientRect().toJSON(),
+      title: card.querySelector('h2').textContent,
+    })),
+  );
   const GAP = 12;
   const covered = cards.reduce((sum, { width, height }) => sum + (width + GAP) * (height + GAP), 0);
   assert.ok(

@@ -22,10 +22,12 @@ interface ChartBuilderProps {
   filters?: FilterSpec[];
   /** Replaces the controls that select a table or model. */
   source?: ReactNode;
+  /** Further settings, which are shown once the chart has a query. */
+  children?: ReactNode;
 }
 
 /** The chart builder: settings on the left; the chart type, a live preview, its rows and its SQL on the right. */
-export function ChartBuilder({ builder, filters = [], source }: ChartBuilderProps) {
+export function ChartBuilder({ builder, filters = [], source, children }: ChartBuilderProps) {
   const { chart, query, rows, hasQuery, change } = builder;
   const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog, enabled: builder.readsWarehouse });
   const columns = (rows.data?.columns ?? []).filter(isDrawn);
@@ -55,6 +57,7 @@ export function ChartBuilder({ builder, filters = [], source }: ChartBuilderProp
             onChange={change}
           />
         )}
+        {hasQuery && children}
       </div>
       <div className="builder-main">
         <KindPicker

@@ -2,19 +2,22 @@ import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { ChartBuilder, UndoButtons } from './ChartBuilder.tsx';
 import { contextOf } from './context.ts';
+import { DashboardOptions } from './DashboardOptions.tsx';
 import { draftOf } from './draft.ts';
 import { useBuilder } from './useBuilder.ts';
 
 interface ChartEditorProps {
   chart: ChartSpec;
   isNew: boolean;
+  /** Empty for a new dashboard. */
+  slug: string;
   spec: DashboardSpec;
   onDone: (chart: ChartSpec) => void;
   onCancel: () => void;
 }
 
 /** Opens one chart of a dashboard in the chart builder, replacing the dashboard editor. */
-export function ChartEditor({ chart, isNew, spec, onDone, onCancel }: ChartEditorProps) {
+export function ChartEditor({ chart, isNew, slug, spec, onDone, onCancel }: ChartEditorProps) {
   const builder = useBuilder(() => draftOf(chart, isNew), contextOf(spec));
   // Opening a chart converts the SQL of an earlier builder, but only a change stores the conversion.
   const done = () => builder.hasQuery && (builder.undo || isNew ? onDone(builder.chart) : onCancel());
@@ -36,7 +39,9 @@ export function ChartEditor({ chart, isNew, spec, onDone, onCancel }: ChartEdito
           {isNew ? 'Add to dashboard' : 'Done'}
         </button>
       </header>
-      <ChartBuilder builder={builder} filters={spec.filters ?? []} />
+      <ChartBuilder builder={builder} filters={spec.filters ?? []}>
+        <DashboardOptions builder={builder} slug={slug} spec={spec} />
+      </ChartBuilder>
     </>
   );
 }

@@ -32,7 +32,7 @@ import { useDashboardDraft } from './useDashboardDraft.ts';
 import '../dashboards/dashboards.css';
 import './editor.css';
 
-/** Edits a dashboard, or creates one, either empty or as a copy of another (`?copy=`). */
+/** Edits a dashboard, or creates one, either empty or as a copy of another (`?copy=`). `?chart=` opens one of its charts. */
 export function DashboardEditor({ slug }: { slug?: string }) {
   const [search] = useSearchParams();
   const from = slug ?? search.get('copy');
@@ -83,8 +83,17 @@ function DraftEditor({ user, stored, spec: initialSpec }: DraftEditorProps) {
   const slug = stored?.slug ?? '';
   const draft = useDashboardDraft({ user, slug, spec: initialSpec, version: stored?.version ?? 0 });
   const { spec, change } = draft;
-  const [tab, setTab] = useState(() => tabOf(spec, undefined));
-  const [open, setOpen] = useState<EditedChart | null>(null);
+  const [search] = useSearchParams();
+  const [tab, setTab] = useState(() =>
+    tabOf(
+      spec,
+      spec.charts.find(({ name }) => name === search.get('chart')),
+    ),
+  );
+  const [open, setOpen] = useState<EditedChart | null>(() => {
+    const chart = spec.charts.find(({ name }) => name === search.get('chart'));
+    return chart ? { chart, isNew: false } : null;
+  });
   const [, navigate] = useLocation();
   const shownTab = (spec.tabs ?? []).some((item) => item.name === tab) ? tab : tabOf(spec, undefined);
 
@@ -115,6 +124,7 @@ function DraftEditor({ user, stored, spec: initialSpec }: DraftEditorProps) {
         key={open.chart.name}
         chart={{ ...rest, sql: sqlOfChart(spec, open.chart) || undefined }}
         isNew={open.isNew}
+        slug={slug}
         spec={spec}
         onDone={(chart) => applyChart(chart, open.isNew)}
         onCancel={() => setOpen(null)}

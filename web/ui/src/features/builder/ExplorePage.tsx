@@ -6,8 +6,9 @@ import { Loading } from '../../ui/Loading.tsx';
 import { Popover } from '../../ui/Popover.tsx';
 import { exploreUrl } from '../dashboard-model/exploreUrl.ts';
 import { ChartBuilder, UndoButtons } from './ChartBuilder.tsx';
+import type { QueryContext } from './context.ts';
 import { type Draft, draftOf } from './draft.ts';
-import { loadStart } from './exploreStart.ts';
+import { loadStart, requestedContext } from './exploreStart.ts';
 import { SaveChartForm } from './SaveChartForm.tsx';
 import { useBuilder } from './useBuilder.ts';
 
@@ -20,7 +21,10 @@ export function ExplorePage() {
   const [parameters] = useState(() => new URLSearchParams(location.search || location.hash.slice(1)));
   const start = useQuery({
     queryKey: ['explore-start', useId()],
-    queryFn: () => loadStart(client, parameters),
+    queryFn: async () => {
+      const context = requestedContext(parameters);
+      return { context, draft: await loadStart(client, parameters, context) };
+    },
     structuralSharing: false,
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: 0,
@@ -32,9 +36,9 @@ export function ExplorePage() {
   if (start.isPending) return <Loading label="Loading the chart" />;
   return (
     <Explorer
-      start={start.data ?? draftOf({ name: 'chart', type: 'Table' }, true)}
+      start={start.data?.draft ?? draftOf({ name: 'chart', type: 'Table' }, true)}
       error={start.error}
-      namespace={parameters.get('namespace') ?? undefined}
+      context={start.data?.context ?? { namespace: parameters.get('namespace') ?? undefined }}
     />
   );
 }
@@ -43,14 +47,17 @@ interface ExplorerProps {
   start: Draft;
   /** The reason why the chart in the URL could not be opened. */
   error: Error | null;
-  namespace: string | undefined;
+  context: QueryContext;
 }
 
-function Explorer({ start, error, namespace }: ExplorerProps) {
-  const builder = useBuilder(() => start, { namespace });
+function Explorer({ start, error, context }: ExplorerProps) {
+  const builder = useBuilder(() => start, context);
   const { chart, hasQuery } = builder;
   // The URL follows the user's changes, so that a reload or a shared link shows the same chart.
-  const url = hasQuery && (builder.undo || builder.redo) ? exploreUrl(chart, namespace) : null;
+  const url =
+    hasQuery && (builder.undo || builder.redo)
+      ? exploreUrl(chart, context.namespace, context.calendar)
+      : null;
   useEffect(() => {
     if (!url) return;
     const timer = setTimeout(() => history.replaceState(history.state, '', url), URL_MILLIS);
@@ -62,6 +69,7 @@ function Explorer({ start, error, namespace }: ExplorerProps) {
         <div className="crumb">
           <h1>New chart</h1>
         </div>
+        {context.calendar && <span className="tag">in the calendar of its dashboard</span>}
         <span className="grow" />
         <UndoButtons builder={builder} />
         <Popover

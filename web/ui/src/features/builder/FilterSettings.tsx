@@ -7,6 +7,7 @@ import { isSet } from '../filters/choice.ts';
 import { FilterControl } from '../filters/FilterChip.tsx';
 import { choiceText } from '../filters/filterLabels.ts';
 import { type FilterField, optionsOfDraft, targetText, useFilterSources } from './filterSources.ts';
+import { useCalendar } from './useChartRows.ts';
 
 type FilterType = FilterSpec['type'];
 
@@ -201,6 +202,7 @@ interface DefaultValueProps extends Pick<FilterSettingsProps, 'spec' | 'filter'>
 
 function DefaultValue({ spec, filter, onChange }: DefaultValueProps) {
   const [open, setOpen] = useState(false);
+  const dates = { calendar: useCalendar(spec.calendar) };
   const [refusedNull, setRefusedNull] = useState(false);
   const select = (choice: FilterChoice | undefined) => {
     setRefusedNull(choice?.values?.includes(null) === true);
@@ -210,13 +212,14 @@ function DefaultValue({ spec, filter, onChange }: DefaultValueProps) {
     <div className="filter-default">
       <button type="button" className="chip" aria-expanded={open} onClick={() => setOpen(!open)}>
         <span className="chip-name">Default</span>
-        <span className="ell grow">{choiceText(filter, filter.default)}</span>
+        <span className="ell grow">{choiceText(filter, filter.default, dates)}</span>
         <ChevronDown size={14} aria-hidden="true" />
       </button>
       {open && (
         <FilterControl
           filter={filter}
           choice={filter.default}
+          dates={dates}
           loadOptions={optionsOfDraft(spec, filter)}
           onChange={select}
         />

@@ -11,6 +11,7 @@ import { FieldPicker } from '../structured-query/FieldPicker.tsx';
 import { moveFocus } from '../structured-query/ValuePicker.tsx';
 import { FilterSettings, filterTypesOf } from './FilterSettings.tsx';
 import { type FilterField, useFilterSources } from './filterSources.ts';
+import { useCalendar } from './useChartRows.ts';
 import './filters-editor.css';
 
 /** The CRD's limit. */
@@ -26,6 +27,7 @@ interface FiltersEditorProps {
 /** Adds, configures and removes the filters of a dashboard. */
 export function FiltersEditor({ children, spec, onChange }: FiltersEditorProps) {
   const filters = spec.filters ?? [];
+  const dates = { calendar: useCalendar(spec.calendar) };
   const add = (field: FilterField) => {
     const { title } = field;
     const name = uniqueName(
@@ -47,7 +49,7 @@ export function FiltersEditor({ children, spec, onChange }: FiltersEditorProps) 
             <>
               <span className="ell">{filterTitle(filter)}</span>
               {isSet(filter.default) && (
-                <span className="ell chip-name">{choiceText(filter, filter.default)}</span>
+                <span className="ell chip-name">{choiceText(filter, filter.default, dates)}</span>
               )}
               <ChevronDown size={14} aria-hidden="true" />
             </>

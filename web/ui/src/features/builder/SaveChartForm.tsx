@@ -14,14 +14,15 @@ import {
 import { addChart, emptySpec } from '../dashboard-model/spec.ts';
 import { warehouseName } from '../resources/create.ts';
 import { useSession } from '../session/session.ts';
+import type { QueryContext } from './context.ts';
 import { TITLE_MAX } from './outputs.ts';
 import type { Builder } from './useBuilder.ts';
 
 const ALONE = '';
 
 /** Saves a chart as a dashboard that has no other charts. */
-async function saveAlone(chart: ChartSpec, title: string, namespace: string | undefined) {
-  const blank = { ...emptySpec(await warehouseName()), title, namespace };
+async function saveAlone(chart: ChartSpec, title: string, { namespace, calendar }: QueryContext) {
+  const blank = { ...emptySpec(await warehouseName()), title, namespace, calendar };
   return createDashboard(addChart(blank, { ...chart, title: chart.title || title }, ''));
 }
 
@@ -46,7 +47,7 @@ export function SaveChartForm({ builder }: { builder: Builder }) {
   const save = useMutation({
     mutationFn: async () => {
       if (slug !== ALONE) return add(chart, { slug });
-      const saved = await saveAlone(chart, title, builder.context.namespace);
+      const saved = await saveAlone(chart, title, builder.context);
       cacheSavedDashboard(client, saved);
       return saved.slug;
     },

@@ -1,4 +1,6 @@
 import type { DashboardSpec } from '../../api/types.ts';
+import { CalendarFields } from '../calendar/CalendarFields.tsx';
+import { patched } from '../structured-query/patch.ts';
 
 const REFRESHES: [number, string][] = [
   [0, 'off'],
@@ -13,7 +15,7 @@ interface SettingsFormProps {
   onChange: (spec: DashboardSpec) => void;
 }
 
-/** Edits the description, folder and auto-refresh interval of a dashboard. */
+/** Edits the description, folder, auto-refresh interval and calendar of a dashboard. */
 export function SettingsForm({ spec, onChange }: SettingsFormProps) {
   const seconds = spec.refresh?.everySeconds ?? 0;
   const known = REFRESHES.some(([each]) => each === seconds);
@@ -54,6 +56,7 @@ export function SettingsForm({ spec, onChange }: SettingsFormProps) {
           )}
         </select>
       </label>
+      <CalendarFields value={spec.calendar} onChange={(calendar) => onChange(patched(spec, { calendar }))} />
     </div>
   );
 }

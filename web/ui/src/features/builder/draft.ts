@@ -48,8 +48,14 @@ const orNone = <T>(list: T[] | undefined) => (list?.length ? list : undefined);
 export function chartOf({ chart, hidesTotals }: Draft): ChartSpec {
   const query = chart.structuredQuery;
   const { crossFilter } = chart;
+  const marked = query?.dimensions?.map(dimensionName) ?? [];
+  const isMarked = (column: string) =>
+    !query || marked.includes(column) || (query.ungrouped && marked.length === 0);
   return patched(chart, {
     display: applicableDisplay(chart),
+    links: chart.links?.map((link) =>
+      patched(link, { filters: orNone(link.filters?.filter(({ field }) => !field || isMarked(field))) }),
+    ),
     crossFilter:
       query && crossFilter && !outputNames(query).includes(crossFilter.field) ? undefined : crossFilter,
     structuredQuery:

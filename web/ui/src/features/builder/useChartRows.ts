@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { structuredApi } from '../../api/structured.ts';
 import type { ChartSpec } from '../../api/types.ts';
+import { useWarehouseCalendar } from '../calendar/useWarehouseCalendar.ts';
 import type { RenderSpec } from '../charts/data.ts';
 import { rowsToRender } from '../charts/rowsToRender.ts';
 import { type QueryContext, requestOf } from './context.ts';
@@ -27,6 +28,12 @@ export function useChartRows(chart: ChartSpec, context: QueryContext) {
   });
 }
 
+/** Returns the warehouse's calendar, with the fields that a dashboard overrides. */
+export function useCalendar(own: QueryContext['calendar']) {
+  const inherited = useWarehouseCalendar().data?.calendar;
+  return useMemo(() => inherited && { ...inherited, ...own }, [inherited, own]);
+}
+
 /** Returns the SQL of a chart's structured query, and the chart with its formats, labels, notices and calendar. */
 export function useCompiled(chart: ChartSpec, context: QueryContext) {
   const query = chart.structuredQuery;
@@ -38,9 +45,10 @@ export function useCompiled(chart: ChartSpec, context: QueryContext) {
     staleTime: CACHE_MILLIS,
     retry: false,
   });
+  const calendar = useCalendar(context.calendar);
   const spec = useMemo((): RenderSpec => {
     const { sql: _sql, problem: _problem, ...described } = compiled.data ?? {};
-    return { ...chart, ...described, calendar: context.calendar };
-  }, [chart, compiled.data, context.calendar]);
+    return { ...chart, ...described, calendar };
+  }, [chart, compiled.data, calendar]);
   return { compiled, spec };
 }

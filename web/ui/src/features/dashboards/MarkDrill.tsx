@@ -33,10 +33,10 @@ export interface OpenMark extends MarkActions {
 }
 
 function openMark({ chart, data, mark: selected }: Selection, analysis?: ChartMarks): OpenMark {
-  const columns = markColumns({ marks: analysis && { [chart.name]: analysis } } as never, chart);
+  const columns = markColumns({ marks: analysis ? { [chart.name]: analysis } : {} }, chart);
   const actions = actionsOf(chart, data, selected, columns, analysis);
   const untraced = selected.dimensions.filter(({ column }) => !namesColumn(actions.mark, column));
-  const label = [describeMark(actions.mark, columns), ...untraced.map(({ label }) => label)]
+  const label = [describeMark(actions.mark, columns, chart), ...untraced.map(({ label }) => label)]
     .filter(Boolean)
     .join(', ');
   const isMeasure = chart.structuredQuery?.measures?.some((one) => measureColumn(one) === selected.measure);

@@ -1,12 +1,14 @@
 import { useLocation } from 'wouter';
 import type { DashboardResponse } from '../../api/types.ts';
 import { ListFilter } from '../../ui/icons.ts';
+import { humanize, inSentence } from '../../ui/labels.ts';
 import { exploreUrl } from '../dashboard-model/exploreUrl.ts';
 import { useModelAccess } from '../sharing/useModelAccess.ts';
 import { dashboardTarget } from './drillTarget.ts';
 import { MarkDrill, type OpenMark, type Selection } from './MarkDrill.tsx';
 import type { MarkMenuItem } from './MarkMenu.tsx';
 import { CROSS_FILTERS_MAX, isSameMark, type Mark, markFields, namesColumn } from './marks.ts';
+import { useLinkItems } from './useLinkItems.tsx';
 import { requestOf, type View } from './view.ts';
 
 export type { Selection };
@@ -31,6 +33,8 @@ export function MarkExplorer(props: MarkExplorerProps) {
   const { chart } = selection;
   const [, navigate] = useLocation();
   const noExplore = useModelAccess(dashboard, chart.name);
+  const links = useLinkItems(dashboard.slug, view, selection, embedded);
+  const { namespace, calendar } = dashboard.resource.spec;
   return (
     <MarkDrill
       noExplore={noExplore}
@@ -38,8 +42,8 @@ export function MarkExplorer(props: MarkExplorerProps) {
       target={embedded ? null : dashboardTarget(dashboard.slug, chart.name, requestOf(chart, view))}
       analysis={dashboard.marks?.[chart.name]}
       filterNames={filterNames}
-      ownItems={(open) => [filterItem(props, open)]}
-      onExplore={(explored) => navigate(exploreUrl(explored, dashboard.resource.spec.namespace))}
+      ownItems={(open) => [filterItem(props, open), ...links]}
+      onExplore={(explored) => navigate(exploreUrl(explored, namespace, calendar))}
       onClose={onClose}
     />
   );
@@ -59,7 +63,11 @@ function filterItem(
     ...(!explicit && {
       unavailable:
         noFilter ?? (full ? `At most ${CROSS_FILTERS_MAX} charts can filter a dashboard.` : undefined),
-      hint: partial ? `Only by ${markFields(mark).join(' and ')}.` : undefined,
+      hint: partial
+        ? `Only by ${markFields(mark)
+            .map((name) => inSentence(humanize(name)))
+            .join(' and ')}.`
+        : undefined,
     }),
     run: () => {
       if (explicit) explicit.toggle();

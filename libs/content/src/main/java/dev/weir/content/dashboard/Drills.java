@@ -21,21 +21,15 @@ public final class Drills {
 
   private Drills() {}
 
-  /** Like the other overload, without the filters of measures. */
-  public static StructuredQuery query(
-      StructuredQuery chart, DrillRequest drill, Function<StructuredQuery, Marks> marks) {
-    return query(chart, null, drill, marks);
-  }
-
   /**
-   * Applies the steps of a drill-down. The request's view is the caller's concern.
+   * Applies the steps of a drill-down. The caller applies the request's view.
    *
    * @param marks returns the conversion for the marks of a query
    * @throws WeirException BAD_REQUEST for an invalid step or mark
    */
   public static StructuredQuery query(
       StructuredQuery chart,
-      @Nullable QuerySource source,
+      QuerySource source,
       DrillRequest drill,
       Function<StructuredQuery, Marks> marks) {
     List<DrillStep> steps = drill.steps() == null ? List.of() : drill.steps();
@@ -70,7 +64,7 @@ public final class Drills {
             null,
             null,
             true)
-        .withFilters(source == null ? List.of() : MeasureRows.filters(marked, source, measure));
+        .withFilters(MeasureRows.filters(marked, source, measure));
   }
 
   private static StructuredQuery narrow(
