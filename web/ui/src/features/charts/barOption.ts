@@ -249,13 +249,14 @@ const NAMES_MAX = 30;
 /** Lays out the names below vertical bars. Only ordered values, which the reader can infer, may be skipped. */
 function columnLabelLayout({ width, height }: ChartInput, names: string[], ordered: boolean) {
   const room = (width - 70) / names.length - 4;
-  if (ordered || names.length > NAMES_MAX || room < 10) return { interval: 'auto' };
+  // The last bar can be null or Other, which the reader cannot infer.
+  if (ordered || names.length > NAMES_MAX || room < 10) return { interval: 'auto', showMaxLabel: true };
   const all = { interval: 0, hideOverlap: false };
   if (widestLabel(names) <= room) return all;
   return {
     ...all,
     rotate: room < 20 ? 60 : 35,
-    width: Math.min(widestLabel(names) + 4, height * 0.4),
+    width: Math.min(widestLabel(names) + 4, height * (room < 20 ? 0.4 : 0.6)),
     overflow: 'truncate',
   };
 }

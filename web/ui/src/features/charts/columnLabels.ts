@@ -15,6 +15,9 @@ const AGGREGATES: Record<NonNullable<QueryMeasure['aggregate']>, string> = {
   P90: 'P90 of',
 };
 
+/** The periods of a moving average that specifies none. */
+const WINDOW_DEFAULT = 3;
+
 /** The prefixes with which the builder names the result of a calculation. */
 const CALCULATED = /^(share|running|previous|change|percent_change|moving_average|moving|average)_/;
 
@@ -61,7 +64,7 @@ export function measureLabel(given: QueryMeasure, titles?: Titles, grain?: strin
     PreviousPeriod: `${base}, ${earlier}`,
     Change: `change in ${inSentence(base)}`,
     PercentChange: `% change in ${inSentence(base)}`,
-    MovingAverage: `${base}, ${given.periods ? `${periods}-${unit}` : 'moving'} average`,
+    MovingAverage: `${base}, ${given.periods ?? WINDOW_DEFAULT}-${unit} average`,
   };
   return calculation ? capitalized(labels[calculation] ?? base) : base;
 }

@@ -74,7 +74,7 @@ export function lineAxisOption(
     const calendar = data.periods?.[at] ? data.calendar : undefined;
     const labels =
       period === 'Month' || period === 'Quarter' || period === 'Year'
-        ? periodTicks({ ...data, calendar }, period, first, last, width * 0.7)
+        ? periodTicks({ ...data, calendar }, period, first, last, width * 0.8)
         : { formatter: (time: number) => tickLabel(time, last - first) };
     return { type: 'time', minInterval: TICK_MIN[grain], ...style, axisLabel: { ...axisLabel, ...labels } };
   }

@@ -172,7 +172,7 @@ function splitLine<L extends Line>(line: L, incomplete: Set<number | null>) {
     silent: true,
     tooltip: { show: false },
     itemStyle: line.itemStyle,
-    z: 3,
+    z: line.z,
   });
   return {
     line: {
@@ -258,7 +258,9 @@ export function lineOption(input: ChartInput): Option {
       ...(labels && !s.faint && endLabel(s.name, color, true)),
     };
     if (s.mark === 'Bar') return { line: { ...barSeries(input, s, points, color), ...common }, parts: [] };
-    const line = { ...lineSeries(input, s, points, color, !s.stack), ...common };
+    // In a stack, the line of a series without height must not cover the line below it.
+    const z = s.stack ? 4 - i / shown.length : 3;
+    const line = { ...lineSeries(input, s, points, color, !s.stack), ...common, z };
     return splits && !s.previous ? splitLine(line, incomplete) : { line, parts: [] };
   });
 

@@ -15,7 +15,7 @@ const WORLD_MARGIN = 3;
 const SHORTEST = 0.3;
 const LONGEST = 0.85;
 
-export const WORLD: Box = { west: -168, south: -56, east: 190, north: 78 };
+export const WORLD: Box = { west: -168, south: -56, east: 190, north: 81 };
 
 /** Data that spans more degrees of longitude than this is on several continents. */
 const CONTINENT_DEGREES = 150;

@@ -32,7 +32,7 @@ import {
 } from './planRows.ts';
 import { textWidth, widestLabel } from './textWidth.ts';
 
-const ROW_PX_MIN = 18;
+const ROW_PX_MIN = 15;
 const ROWS_MAX = 60;
 
 /** The value of a row and its target. `share` is null unless the target is greater than zero. */
@@ -49,7 +49,7 @@ export function planGauge(state: PlanState, { height }: Viewport): number[] {
   const bars = Boolean(spec.encoding?.x);
   requireNumbers(state, [e.value]);
   if (bars) refuseDuplicates(state, byColumns(e.x), [e.x], [e.value, e.compare]);
-  const max = !bars ? 1 : height ? Math.max(1, Math.floor((height - 30) / ROW_PX_MIN)) : ROWS_MAX;
+  const max = !bars ? 1 : height ? Math.max(1, Math.floor((height - 20) / ROW_PX_MIN)) : ROWS_MAX;
   if (state.rows.length > max)
     notices.push(`Showing the first ${max > 1 ? `${max} ` : ''}of ${counted(state.rows.length, 'row')}.`);
   state.rows = state.rows.slice(0, max);

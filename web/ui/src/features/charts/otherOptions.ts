@@ -290,6 +290,8 @@ export function pieOption(input: ChartInput): Option {
     e.x,
     list.map((s) => s.name),
   );
+  // A narrow chart leaves room for the labels on both sides.
+  const radius = Math.min(input.height * 0.35, input.width * 0.24);
   const sum = list.reduce((total, s) => total + s.value, 0) || 1;
   return {
     ...baseOption(t),
@@ -304,13 +306,14 @@ export function pieOption(input: ChartInput): Option {
         // Render no slices if the total is zero.
         stillShowZeroSum: false,
         showEmptyCircle: false,
-        radius: ['42%', '70%'],
+        radius: [radius * 0.6, radius],
         center: ['50%', '52%'],
         startAngle: 90,
         cursor: cursorOf(input),
         label: {
           color: t['text-2'],
           fontSize: 11,
+          overflow: 'break',
           formatter: (p: { name: string; value: number }) => `${p.name} ${percent(p.value / sum)}`,
         },
         labelLine: { lineStyle: { color: t['line-2'] }, length: 8, length2: 6 },

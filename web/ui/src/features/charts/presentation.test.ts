@@ -240,8 +240,9 @@ describe('conditional colors', () => {
 });
 
 describe('a PDF', () => {
-  const pagesOf = (charts: RenderSpec[], data = months) =>
+  const pagesOf = (charts: RenderSpec[], data = months, grain: string | null = null) =>
     documentOf({
+      grain,
       title: 'T',
       note: '',
       flow: false,
@@ -254,6 +255,11 @@ describe('a PDF', () => {
     const number = chart('BigNumber', { ...trend, value: 'revenue' }, query({}));
     const pages = pagesOf([number, number, ...Array<RenderSpec>(4).fill(chart('Line', trend, query({})))]);
     expect(pages.map(({ figures }) => figures.map(({ value }) => value))).toEqual([['US$75.00', 'US$75.00']]);
+  });
+
+  it('should label the periods of the switched grain', () => {
+    const [page] = pagesOf([chart('Table', {}, query({}))], months, 'Week');
+    expect(page?.svg).toContain('>Week of 1 Apr 1998<');
   });
 
   it('should number the pages of the appendix too', () => {

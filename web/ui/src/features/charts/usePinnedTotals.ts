@@ -11,6 +11,7 @@ function pin(region: HTMLElement) {
   // The offsets of the totals that do not fit are negative, so that these stay out of view.
   for (const i of widths.keys())
     region.style.setProperty(`--total-${i}`, count === 0 ? 'auto' : `${sum(0, count) - sum(0, i + 1)}px`);
+  region.style.setProperty('--total-align', count < widths.length ? 'left' : 'center');
   region.style.scrollPaddingRight = `${sum(0, count)}px`;
 }
 

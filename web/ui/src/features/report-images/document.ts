@@ -5,6 +5,7 @@ import { withGroupLabels } from '../charts/grouping.ts';
 import { planChart } from '../charts/plan.ts';
 import { tableColumns } from '../charts/tableColumns.ts';
 import { textWidth } from '../charts/textWidth.ts';
+import { withGrain } from '../dashboard-model/grainSwitch.ts';
 import type { ChartRows } from './card.ts';
 import { type Figure, figuresOf } from './figures.ts';
 import {
@@ -148,6 +149,7 @@ export function documentOf(given: RenderRequest): (Page & { notices: string[]; f
   const onCards: CardNotices = new Map();
   const request: RenderRequest = {
     ...given,
+    spec: { ...given.spec, charts: given.spec.charts.map((chart) => withGrain(chart, given.grain)) },
     answers: Object.fromEntries(
       Object.entries(given.answers).map(([name, rows]) => [name, withGroupLabels(rows)]),
     ),

@@ -53,6 +53,8 @@ export interface RenderRequest {
   spec: Pick<DashboardSpec, 'layout' | 'tabs'> & { charts: RenderSpec[] };
   /** The locale of numbers and dates, such as `de-DE`. */
   locale?: string | null;
+  /** The grain to which the dashboard is switched. The charts are as they are stored. */
+  grain?: string | null;
   /** Whether to stack the charts at their natural heights instead of using the dashboard layout. */
   flow: boolean;
   /** Query results by chart name. */
