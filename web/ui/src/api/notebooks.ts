@@ -14,3 +14,5 @@ export const listDependentCells = (slug: string, parameters: string[], body: Not
     query: { parameters: parameters.join(',') },
     body,
   });
+
+export const listNotebookTemplates = () => call('GET /notebooks', { query: { templates: true } });

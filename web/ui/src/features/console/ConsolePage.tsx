@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { loadCatalog, loadSavedQuery } from '../../api/index.ts';
 import type { SavedQuery } from '../../api/types.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
@@ -92,7 +93,11 @@ function Console({ user, tab: id, saved }: ConsolePageProps & { user: string }) 
         <SchemaTree
           catalog={catalog.data}
           error={catalog.error}
-          onInsert={(text) => editor.current?.insert(text)}
+          insert={{
+            name: (text) => editor.current?.insert(text),
+            query: (sql) =>
+              tab?.sql.trim() === '' ? editor.current?.insert(sql) : go((old) => addTab(old, sql)),
+          }}
         />
         <div className="console-main">
           <TabBar
@@ -130,6 +135,11 @@ function Console({ user, tab: id, saved }: ConsolePageProps & { user: string }) 
           onChoose={(query) => {
             setDialog(null);
             go((old) => openSaved(old, query));
+          }}
+          onInsert={(sql) => {
+            // The editor cannot take the focus until the modal dialog has closed.
+            flushSync(() => setDialog(null));
+            editor.current?.insert(sql);
           }}
           onClose={() => setDialog(null)}
         />

@@ -1,16 +1,23 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import { addSavedQuery, listSavedQueries, putSavedQuery } from '../../api/index.ts';
+import { addSavedQuery, putSavedQuery } from '../../api/index.ts';
 import type { SavedQuery } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { Save } from '../../ui/icons.ts';
 import { Popover } from '../../ui/Popover.tsx';
+import { savedQueriesRequest } from '../editor/editorScope.ts';
 import { type Parameter, usedParameters } from './parameters.ts';
 import type { QueryTab } from './tabs.ts';
 
-export const SAVED_KEY = ['saved-queries'];
-export const useSavedQueries = () => useQuery({ queryKey: SAVED_KEY, queryFn: listSavedQueries });
+export const SAVED_KEY = savedQueriesRequest.queryKey;
+export const useSavedQueries = () => useQuery(savedQueriesRequest);
+
+/** Returns the saved queries whose name, owner or SQL contains a text. */
+export const matchingQueries = (queries: SavedQuery[], text: string) =>
+  queries.filter((query) =>
+    `${query.title}\n${query.owner}\n${query.sql}`.toLowerCase().includes(text.trim().toLowerCase()),
+  );
 
 /** Returns the shareable URL of a saved query. */
 export const savedQueryUrl = (id: string) => `${window.location.origin}/sql/saved/${id}`;

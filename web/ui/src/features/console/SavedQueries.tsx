@@ -9,22 +9,21 @@ import { Loading } from '../../ui/Loading.tsx';
 import { useCanShare } from '../sharing/roles.ts';
 import { SharingDialog } from '../sharing/SharingDialog.tsx';
 import { useMoveToTrash } from '../trash/useMoveToTrash.ts';
-import { savedQueryUrl, useSavedQueries } from './SaveQuery.tsx';
+import { matchingQueries, savedQueryUrl, useSavedQueries } from './SaveQuery.tsx';
 
 interface SavedQueriesProps {
   onChoose: (query: SavedQuery) => void;
+  /** Inserts the query's text into the editor, as a snippet. */
+  onInsert: (sql: string) => void;
   onClose: () => void;
 }
 
 /** Lists the user's own saved queries and those shared by others. A click opens one. */
-export function SavedQueries({ onChoose, onClose }: SavedQueriesProps) {
+export function SavedQueries({ onChoose, onInsert, onClose }: SavedQueriesProps) {
   const [text, setText] = useState('');
   const [sharing, setSharing] = useState<SavedQuery | null>(null);
   const queries = useSavedQueries();
-  const wanted = text.trim().toLowerCase();
-  const shown = (queries.data ?? []).filter((query) =>
-    `${query.title}\n${query.owner}\n${query.sql}`.toLowerCase().includes(wanted),
-  );
+  const shown = matchingQueries(queries.data ?? [], text);
   if (sharing)
     return (
       <SharingDialog kind="query" slug={sharing.id} title={sharing.title} onClose={() => setSharing(null)} />
@@ -61,6 +60,7 @@ export function SavedQueries({ onChoose, onClose }: SavedQueriesProps) {
             key={query.id}
             query={query}
             onChoose={() => onChoose(query)}
+            onInsert={() => onInsert(query.sql)}
             onShare={() => setSharing(query)}
             onTrashed={onClose}
           />
@@ -73,12 +73,13 @@ export function SavedQueries({ onChoose, onClose }: SavedQueriesProps) {
 interface SavedRowProps {
   query: SavedQuery;
   onChoose: () => void;
+  onInsert: () => void;
   onShare: () => void;
   /** Closes the list, which would otherwise cover the offer to undo. */
   onTrashed: () => void;
 }
 
-function SavedRow({ query, onChoose, onShare, onTrashed }: SavedRowProps) {
+function SavedRow({ query, onChoose, onInsert, onShare, onTrashed }: SavedRowProps) {
   const isOwner = useCanShare(query.owner);
   const trash = useMoveToTrash();
   return (
@@ -90,6 +91,9 @@ function SavedRow({ query, onChoose, onShare, onTrashed }: SavedRowProps) {
         <span className="sm mut tn" title={dateTime(query.updatedEpochMillis)}>
           {ago(query.updatedEpochMillis)}
         </span>
+      </button>
+      <button type="button" className="btn small" title="Insert the SQL at the cursor" onClick={onInsert}>
+        Insert
       </button>
       <button type="button" className="btn small" aria-label={`Share ${query.title}`} onClick={onShare}>
         Share

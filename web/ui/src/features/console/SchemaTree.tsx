@@ -1,111 +1,61 @@
+import { useQueries, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { Catalog, CatalogTable } from '../../api/types.ts';
+import type { Catalog } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
-import { typeKind } from '../../ui/format.ts';
-import {
-  ChevronDown,
-  ChevronRight,
-  Clock,
-  Eye,
-  Folder,
-  Hash,
-  Key,
-  Table,
-  ToggleLeft,
-  Type,
-} from '../../ui/icons.ts';
+import { ChevronDown, ChevronRight, Plus, Terminal } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
-import { quoteIdentifier, tableName } from '../../ui/sql.ts';
+import { CertifiedMark } from '../certification/CertifiedMark.tsx';
+import { modelFieldsRequest, modelsRequest } from '../editor/editorScope.ts';
+import { modelId, modelNodes, modelQuery, type TreeNode, visibleNodes } from './schemaNodes.ts';
+import './schema.css';
 
-const KIND_ICONS = { number: Hash, time: Clock, text: Type, boolean: ToggleLeft, other: Type };
-
-/** One row of the schema tree. */
-export interface TreeNode {
-  id: string;
-  depth: number;
-  label: string;
-  detail: string;
-  icon: typeof Table;
-  /** Whether the node is expanded; null for a leaf. */
-  open: boolean | null;
-  /** The text that a double click or Enter inserts into the editor. */
-  inserts: string;
-}
-
-/**
- * Returns the visible nodes: those under expanded parents or, during a search, the matches and their parents.
- */
-export function visibleNodes(catalog: Catalog, open: ReadonlySet<string>, search: string): TreeNode[] {
-  const wanted = search.trim().toLowerCase();
-  const has = (text: string) => text.toLowerCase().includes(wanted);
-  const nodes: TreeNode[] = [];
-  for (const ns of catalog.namespaces) {
-    const tables = ns.tables.filter((t) => has(`${ns.name}.${t.name}`) || t.columns.some((c) => has(c.name)));
-    if (wanted && tables.length === 0) continue;
-    const nsOpen = wanted !== '' || !open.has(`-${ns.name}`);
-    nodes.push({
-      id: ns.name,
-      depth: 0,
-      label: ns.name,
-      detail: String(ns.tables.length),
-      icon: Folder,
-      open: nsOpen,
-      inserts: quoteIdentifier(ns.name),
-    });
-    if (!nsOpen) continue;
-    for (const table of tables) nodes.push(...tableNodes(ns.name, table, open, wanted));
-  }
-  return nodes;
-}
-
-function tableNodes(
-  namespace: string,
-  table: CatalogTable,
-  open: ReadonlySet<string>,
-  wanted: string,
-): TreeNode[] {
-  const id = `${namespace}.${table.name}`;
-  const byColumn = wanted !== '' && !id.toLowerCase().includes(wanted);
-  const isOpen = open.has(id) || byColumn;
-  const columns = isOpen
-    ? table.columns.filter((c) => !byColumn || c.name.toLowerCase().includes(wanted))
-    : [];
-  return [
-    {
-      id,
-      depth: 1,
-      label: table.name,
-      detail: table.kind === 'VIEW' ? 'view' : '',
-      icon: table.kind === 'VIEW' ? Eye : Table,
-      open: isOpen,
-      inserts: tableName(namespace, table.name),
-    },
-    ...columns.map((column) => ({
-      id: `${id}.${column.name}`,
-      depth: 2,
-      label: column.name,
-      detail: column.type.toLowerCase(),
-      icon: column.key ? Key : KIND_ICONS[typeKind(column.type)],
-      open: null,
-      inserts: quoteIdentifier(column.name),
-    })),
-  ];
-}
+/** A search loads the fields of at most this many models, each with its own request. */
+const MODELS_SEARCHED_MAX = 20;
 
 interface SchemaTreeProps {
   catalog: Catalog | undefined;
   error: unknown;
-  onInsert: (text: string) => void;
+  /** The namespace whose tables need no qualifier. */
+  namespace?: string | undefined;
+  /** Null if there is nothing to insert into. */
+  insert: { name: (text: string) => void; query: (sql: string) => void } | null;
+}
+
+/** Returns the models. Their fields are loaded when a model is expanded or the user searches. */
+function useModels(open: ReadonlySet<string>, searching: boolean) {
+  const models = useQuery(modelsRequest).data ?? [];
+  const sources = useQueries({
+    queries: models.map(({ slug }, i) => ({
+      ...modelFieldsRequest(slug),
+      enabled: open.has(modelId(slug)) || (searching && i < MODELS_SEARCHED_MAX),
+    })),
+  });
+  return {
+    models: models.map(({ slug, title }, i) => ({ slug, title, source: sources[i]?.data })),
+    error: models.map(({ slug }, i) => open.has(modelId(slug)) && sources[i]?.error).find(Boolean),
+  };
 }
 
 /**
- * A tree of namespaces, tables and columns. Arrow keys navigate; Enter or a double click inserts the name.
+ * A tree of namespaces, tables, models and their columns. Arrow keys navigate; Enter or a double click
+ * inserts the name, and Shift+Enter a query.
  */
-export function SchemaTree({ catalog, error, onInsert }: SchemaTreeProps) {
+export function SchemaTree({ catalog, error, namespace, insert }: SchemaTreeProps) {
+  const client = useQueryClient();
   const [search, setSearch] = useState('');
   const [open, setOpen] = useState<ReadonlySet<string>>(new Set());
-  const [at, setAt] = useState('');
-  const nodes = catalog ? visibleNodes(catalog, open, search) : [];
+  const [at, setAt] = useState<string | null>(null);
+  const { models, error: modelError } = useModels(open, search.trim() !== '');
+  const nodes = catalog
+    ? [...visibleNodes(catalog, open, search, namespace), ...modelNodes(models, open, search)]
+    : [];
+  const insertName = ({ inserts }: TreeNode) => inserts && insert?.name(inserts);
+  const insertQuery = async ({ id, query }: TreeNode) => {
+    const model = models.find(({ slug }) => modelId(slug) === id);
+    if (!model) return query && insert?.query(query);
+    const source = await client.fetchQuery(modelFieldsRequest(model.slug)).catch(() => undefined);
+    return insert?.query(modelQuery({ ...model, source }));
+  };
   const current = nodes.find((n) => n.id === at) ?? nodes[0];
 
   const toggle = (node: TreeNode) => {
@@ -134,7 +84,7 @@ export function SchemaTree({ catalog, error, onInsert }: SchemaTreeProps) {
               nodes.slice(0, i).findLast((n) => n.depth < current.depth),
               event.currentTarget,
             ),
-      Enter: () => onInsert(current.inserts),
+      Enter: () => void (event.shiftKey ? insertQuery(current) : insertName(current)),
     };
     const move = moves[event.key];
     if (!move) return;
@@ -152,6 +102,7 @@ export function SchemaTree({ catalog, error, onInsert }: SchemaTreeProps) {
         onChange={(event) => setSearch(event.target.value)}
       />
       {error !== null && <ErrorNote error={error} />}
+      {modelError && <ErrorNote error={modelError} />}
       {!catalog && error === null && <Loading />}
       {catalog && nodes.length === 0 && (
         <p className="note mut">{search ? `No matches for “${search}”.` : 'No tables yet.'}</p>
@@ -170,12 +121,14 @@ export function SchemaTree({ catalog, error, onInsert }: SchemaTreeProps) {
               aria-selected={node === current}
               tabIndex={node === current ? 0 : -1}
               style={{ paddingLeft: 8 + node.depth * 14 }}
-              title={node.open === null ? `${node.label} ${node.detail}` : node.inserts}
+              title={[node.open === null ? `${node.label} ${node.detail}` : node.inserts, node.description]
+                .filter(Boolean)
+                .join('\n')}
               onClick={() => {
                 setAt(node.id);
                 if (node.open !== null) toggle(node);
               }}
-              onDoubleClick={() => onInsert(node.inserts)}
+              onDoubleClick={() => insertName(node)}
             >
               <span className="twist">
                 {node.open !== null &&
@@ -187,11 +140,44 @@ export function SchemaTree({ catalog, error, onInsert }: SchemaTreeProps) {
               </span>
               <node.icon size={14} aria-hidden="true" />
               <span className={`ell ${node.open === null ? 'mono' : ''}`}>{node.label}</span>
+              {node.subject && <CertifiedMark {...node.subject} />}
               <span className="detail">{node.detail}</span>
+              {insert && node.depth > 0 && (
+                <span className="node-actions">
+                  <NodeAction label="Insert the name (Enter)" icon={Plus} run={() => insertName(node)} />
+                  {node.query && (
+                    <NodeAction
+                      label="Insert a query (Shift Enter)"
+                      icon={Terminal}
+                      run={() => void insertQuery(node)}
+                    />
+                  )}
+                </span>
+              )}
             </div>
           ))}
         </div>
       )}
     </aside>
+  );
+}
+
+/** A button for the pointer. Keyboard users have the key that its label names. */
+function NodeAction({ label, icon: Icon, run }: { label: string; icon: typeof Plus; run: () => void }) {
+  return (
+    <button
+      type="button"
+      className="btn ghost small icon"
+      tabIndex={-1}
+      aria-label={label}
+      title={label}
+      onClick={(event) => {
+        event.stopPropagation();
+        run();
+      }}
+      onDoubleClick={(event) => event.stopPropagation()}
+    >
+      <Icon size={14} aria-hidden="true" />
+    </button>
   );
 }

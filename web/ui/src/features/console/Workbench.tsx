@@ -2,11 +2,13 @@ import { useQueryClient } from '@tanstack/react-query';
 import { lazy, Suspense, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { WeirError } from '../../api/client.ts';
 import type { ErrorDetail, SavedQuery } from '../../api/types.ts';
+import { exact } from '../../ui/format.ts';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { CircleAlert, CircleCheck, Play } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import type { EditorHandle } from '../editor/Editor.tsx';
 import { ClusterSelect } from './ClusterSelect.tsx';
+import { useSelectedCluster } from './cluster.ts';
 import { FormatButton } from './FormatButton.tsx';
 import { ParameterBar } from './ParameterBar.tsx';
 import type { Parameter } from './parameters.ts';
@@ -54,6 +56,7 @@ export function Workbench({ tab, editor, catalog, onEdit, onParameters, onSaved 
   const running = isRunning(run);
   const session = useTabSession(tab.id);
   const wide = useWide();
+  const cluster = useSelectedCluster();
   const [rowsMax, setRowsMax] = useState(100_000);
   const [selection, setSelection] = useState('');
   const chosen = selection.trim() === '' ? tab.sql : selection;
@@ -129,7 +132,7 @@ export function Workbench({ tab, editor, catalog, onEdit, onParameters, onSaved 
           >
             {ROW_LIMITS.map((limit) => (
               <option key={limit} value={limit}>
-                {`up to ${limit.toLocaleString('en-GB')}`}
+                {`up to ${exact(limit)}`}
               </option>
             ))}
           </select>
@@ -151,6 +154,7 @@ export function Workbench({ tab, editor, catalog, onEdit, onParameters, onSaved 
           <Editor
             initial={tab.sql}
             catalog={catalog}
+            cluster={cluster || null}
             error={error}
             handle={editor}
             change={onEdit}

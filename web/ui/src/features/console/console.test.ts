@@ -4,7 +4,7 @@ import { progressLabels } from '../queries/progress.ts';
 import { delimited, field } from './export.ts';
 import { recentStatements } from './HistoryList.tsx';
 import { suggestChart } from './QuickChart.tsx';
-import { visibleNodes } from './SchemaTree.tsx';
+import { visibleNodes } from './schemaNodes.ts';
 import singleStatements from './singleStatements.json';
 import { statementsOf, stillContains } from './statements.ts';
 import {

@@ -1,4 +1,5 @@
 import { duckdb, formatDialect } from 'sql-formatter';
+import { exact } from '../../ui/format.ts';
 import { tokenizeSql } from '../../ui/sqlLexer.ts';
 
 /** Longer texts would block the page for seconds. */
@@ -41,7 +42,7 @@ export function meaningOf(sql: string): string[] {
 /** Formats SQL by changing only whitespace. Throws if that is not possible. */
 export function formatSql(sql: string): string {
   if (sql.length > CHARACTERS_MAX)
-    throw new Error(`the text has more than ${CHARACTERS_MAX.toLocaleString('en-GB')} characters`);
+    throw new Error(`the text has more than ${exact(CHARACTERS_MAX)} characters`);
   let formatted: string;
   try {
     formatted = formatDialect(sql, { dialect: duckdb });

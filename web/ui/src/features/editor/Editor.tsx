@@ -1,6 +1,8 @@
 import type { EditorView } from '@codemirror/view';
+import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
 import type { Catalog, ErrorDetail } from '../../api/types.ts';
+import { dataCompletion } from './dataCompletion.ts';
 import { createEditor, type EditorCallbacks, insertText, setCatalog, showError } from './editorSetup.ts';
 import './editor.css';
 
@@ -14,27 +16,36 @@ interface EditorProps extends EditorCallbacks {
   /** The initial text. Later changes to this prop are ignored. */
   initial: string;
   catalog: Catalog | undefined;
+  /** The namespace and cluster in which the statement will run, for completion. */
+  namespace?: string | undefined;
+  cluster?: string | null | undefined;
   /** An error to underline at its position. */
   error: ErrorDetail | null;
   handle: React.RefObject<EditorHandle | null>;
 }
 
 /** The SQL editor. To show the text of another console tab, remount it with a different React `key`. */
-export function Editor({ initial, catalog, error, handle, ...calls }: EditorProps) {
+export function Editor(props: EditorProps) {
+  const { initial, catalog, namespace = 'default', cluster = null, error, handle, ...calls } = props;
   const box = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
   const current = useRef(calls);
   current.current = calls;
+  const latest = { client: useQueryClient(), catalog, namespace, cluster };
+  const scope = useRef(latest);
+  scope.current = latest;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: created once; the effects below apply updates.
   useEffect(() => {
     if (!box.current) return;
-    const editor = createEditor(box.current, initial, catalog, {
+    const callbacks: EditorCallbacks = {
       change: (text) => current.current.change(text),
       select: (text) => current.current.select?.(text),
       run: () => current.current.run(),
       cancel: () => current.current.cancel(),
-    });
+    };
+    const completion = dataCompletion(() => scope.current);
+    const editor = createEditor(box.current, initial, catalog, callbacks, completion);
     view.current = editor;
     handle.current = {
       insert: (text) => insertText(editor, text),
@@ -49,8 +60,8 @@ export function Editor({ initial, catalog, error, handle, ...calls }: EditorProp
   }, []);
 
   useEffect(() => {
-    if (view.current) setCatalog(view.current, catalog);
-  }, [catalog]);
+    if (view.current) setCatalog(view.current, catalog, namespace);
+  }, [catalog, namespace]);
   useEffect(() => {
     if (view.current) showError(view.current, error);
   }, [error]);

@@ -2,12 +2,10 @@ import type { Completion, CompletionSource } from '@codemirror/autocomplete';
 import type { Catalog, CatalogTable } from '../../api/types.ts';
 import { quoteIdentifier } from '../../ui/sql.ts';
 import { isTrivia, type SqlToken, tokenizeSql } from '../../ui/sqlLexer.ts';
+import { nameOf } from './relations.ts';
 
 /** Longer texts get no column completion, which reads the whole text for each word. */
-const TEXT_MAX = 200_000;
-
-const nameOf = ({ kind, text }: SqlToken) =>
-  (kind === 'QUOTED_NAME' ? text.slice(1, -1).replaceAll('""', '"') : text).toLowerCase();
+export const TEXT_MAX = 200_000;
 
 /** Returns the tokens of the statement at `position`; none inside a string, comment or parameter. */
 function statementAt(sql: string, position: number): SqlToken[] {
@@ -26,11 +24,11 @@ function statementAt(sql: string, position: number): SqlToken[] {
 }
 
 /** Returns the catalog's tables that a statement names. */
-function tablesIn(tokens: SqlToken[], catalog: Catalog): CatalogTable[] {
+function tablesIn(tokens: SqlToken[], catalog: Catalog, home: string): CatalogTable[] {
   const names = new Set(
     tokens.map((token, i) => {
       const qualifier = tokens[i - 1]?.text === '.' ? tokens[i - 2] : undefined;
-      return `${qualifier ? nameOf(qualifier) : 'default'}.${nameOf(token)}`;
+      return `${qualifier ? nameOf(qualifier) : home.toLowerCase()}.${nameOf(token)}`;
     }),
   );
   return catalog.namespaces.flatMap((namespace) =>
@@ -39,8 +37,13 @@ function tablesIn(tokens: SqlToken[], catalog: Catalog): CatalogTable[] {
 }
 
 /** Returns the columns of the tables that the statement at `position` names. */
-export function columnsAt(sql: string, position: number, catalog: Catalog): Completion[] {
-  return tablesIn(statementAt(sql, position), catalog).flatMap((table) =>
+export function columnsAt(
+  sql: string,
+  position: number,
+  catalog: Catalog,
+  namespace = 'default',
+): Completion[] {
+  return tablesIn(statementAt(sql, position), catalog, namespace).flatMap((table) =>
     table.columns.map((column) => ({
       label: column.name,
       apply: quoteIdentifier(column.name),
@@ -54,12 +57,12 @@ export function columnsAt(sql: string, position: number, catalog: Catalog): Comp
 
 /** Completes unqualified column names. The SQL language package completes those after a table or alias. */
 export const columnCompletion =
-  (catalog: Catalog | undefined): CompletionSource =>
+  (catalog: Catalog | undefined, namespace: string): CompletionSource =>
   (context) => {
     const word = context.matchBefore(/[\w\u00c0-\uffff]*/);
     const { doc } = context.state;
     if (!catalog || !word || doc.length > TEXT_MAX || (word.text === '' && !context.explicit)) return null;
     if (doc.sliceString(Math.max(0, word.from - 1), word.from) === '.') return null;
-    const options = columnsAt(doc.toString(), context.pos, catalog);
+    const options = columnsAt(doc.toString(), context.pos, catalog, namespace);
     return { from: word.from, options, validFor: /^\w*$/ };
   };

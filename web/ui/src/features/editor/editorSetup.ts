@@ -89,6 +89,13 @@ export const editorTheme = EditorView.theme({
     backgroundColor: 'var(--accent-soft)',
     color: 'var(--text)',
   },
+  '.cm-tooltip.cm-tooltip-autocomplete > ul > completion-section': {
+    padding: '3px 10px',
+    borderBottom: '1px solid var(--line)',
+    color: 'var(--text-3)',
+    opacity: '1',
+  },
+  '.cm-tooltip.cm-completionInfo': { fontFamily: 'var(--mono)', fontSize: '12px', whiteSpace: 'pre-wrap' },
   '.cm-completionDetail': { marginLeft: 'auto', color: 'var(--text-3)', fontStyle: 'normal' },
   '.cm-completionMatchedText': { textDecoration: 'none', fontWeight: '650' },
   '.cm-diagnostic': { fontFamily: 'var(--sans)', fontSize: '12px', padding: '6px 10px' },
@@ -133,14 +140,14 @@ const DIALECT = SQLDialect.define({
 });
 
 const language = new Compartment();
-const sqlLanguage = (catalog: Catalog | undefined) => [
+const sqlLanguage = (catalog: Catalog | undefined, namespace = 'default') => [
   sql({
     dialect: DIALECT,
     schema: completionSchema(catalog),
-    defaultSchema: 'default',
+    defaultSchema: namespace,
     upperCaseKeywords: true,
   }),
-  DIALECT.language.data.of({ autocomplete: columnCompletion(catalog) }),
+  DIALECT.language.data.of({ autocomplete: columnCompletion(catalog, namespace) }),
 ];
 
 export interface EditorCallbacks {
@@ -227,8 +234,8 @@ export function createEditor(
   });
 }
 
-export function setCatalog(view: EditorView, catalog: Catalog | undefined) {
-  view.dispatch({ effects: language.reconfigure(sqlLanguage(catalog)) });
+export function setCatalog(view: EditorView, catalog: Catalog | undefined, namespace?: string) {
+  view.dispatch({ effects: language.reconfigure(sqlLanguage(catalog, namespace)) });
 }
 
 /** Converts the position of a server error to an editor range, clamped to the text. */

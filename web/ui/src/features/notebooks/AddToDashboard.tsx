@@ -18,9 +18,12 @@ const NEW = '';
 
 interface AddToDashboardProps {
   notebook: NotebookSpec;
-  /** The chart without its query. */
-  chart: ChartSpec;
-  loadStatement: () => Promise<{ sql: string; parameters: string[] }>;
+  /** The title of the chart. */
+  title: string;
+  /** Whether the chart's structured query becomes SQL. */
+  isConverted: boolean;
+  /** Loads the chart with its SQL, and the names of the parameters whose values that contains. */
+  loadCopy: () => Promise<{ chart: ChartSpec; parameters: string[] }>;
   onClose: () => void;
 }
 
@@ -37,13 +40,19 @@ function obstacle(
 }
 
 /** Copies a cell, with the cells that it reads and the current parameter values, to a dashboard. */
-export function AddToDashboard({ notebook, chart, loadStatement, onClose }: AddToDashboardProps) {
+export function AddToDashboard({
+  notebook,
+  title: chartTitle,
+  isConverted,
+  loadCopy,
+  onClose,
+}: AddToDashboardProps) {
   const client = useQueryClient();
   const dashboards = useDashboards();
   const addTo = useAddToDashboard();
   const [slug, setSlug] = useState(NEW);
   const [title, setTitle] = useState(notebook.title);
-  const statement = useQuery({ queryKey: ['cell-statement', useId()], queryFn: loadStatement, gcTime: 0 });
+  const statement = useQuery({ queryKey: ['cell-statement', useId()], queryFn: loadCopy, gcTime: 0 });
   const target = useQuery({
     queryKey: dashboardKey(slug),
     queryFn: () => loadDashboard(slug),
@@ -51,11 +60,11 @@ export function AddToDashboard({ notebook, chart, loadStatement, onClose }: AddT
   });
   const problem = slug !== NEW && target.data ? obstacle(notebook, target.data) : null;
   const add = useMutation({
-    mutationFn: async (sql: string) => {
-      if (slug !== NEW) return addTo({ ...chart, sql }, { slug });
+    mutationFn: async (chart: ChartSpec) => {
+      if (slug !== NEW) return addTo(chart, { slug });
       const { warehouseRef, computeClusterRef, namespace } = notebook;
       const spec = { ...emptySpec(warehouseRef.name), computeClusterRef, namespace, title };
-      const created = await createDashboard(addChart(spec, { ...chart, sql }, ''));
+      const created = await createDashboard(addChart(spec, chart, ''));
       cacheSavedDashboard(client, created);
       return created.slug;
     },
@@ -68,10 +77,10 @@ export function AddToDashboard({ notebook, chart, loadStatement, onClose }: AddT
         className="confirm save-form"
         onSubmit={(event) => {
           event.preventDefault();
-          if (statement.data) add.mutate(statement.data.sql);
+          if (statement.data) add.mutate(statement.data.chart);
         }}
       >
-        <h2>Add “{chart.title}” to a dashboard</h2>
+        <h2>Add “{chartTitle}” to a dashboard</h2>
         {add.data ? (
           <p role="status">The chart was added.</p>
         ) : (
@@ -101,6 +110,7 @@ export function AddToDashboard({ notebook, chart, loadStatement, onClose }: AddT
             )}
             <p className="sm mut">
               The dashboard gets a copy of the query, which does not follow later edits of the notebook.
+              {isConverted && ' It is converted to SQL, in which relative dates become fixed dates.'}
               {parameters.length > 0 &&
                 ` The copy uses the current value of ${parameters.map((name) => `$${name}`).join(', ')}.`}
             </p>

@@ -16,6 +16,9 @@ import {
   MessageSquare,
   Pencil,
   Play,
+  Plus,
+  RefreshCw,
+  Save,
   Square,
   Trash2,
 } from '../../ui/icons.ts';
@@ -23,19 +26,26 @@ import { Markdown } from '../../ui/Markdown.tsx';
 import { Menu } from '../../ui/Menu.tsx';
 import { Sql } from '../../ui/Sql.tsx';
 import { Warnings } from '../../ui/Warnings.tsx';
+import { useWarehouseCalendar } from '../calendar/useWarehouseCalendar.ts';
+import { describeFilters } from '../charts/describeFilters.ts';
 import { useOpenJob } from '../console/openJob.ts';
+import type { EditorScope } from '../editor/editorScope.ts';
 import { progressLabels } from '../queries/progress.ts';
 import { useSession } from '../session/session.ts';
 import { failureOfRun } from './background.ts';
 import { CellComments } from './CellComments.tsx';
 import type { Point } from './CodeEditor.tsx';
+import { chartSpecOf } from './cellChart.ts';
 import type { Collaborator } from './collaborators.ts';
 import { openThreads, type Thread } from './comments.ts';
+import { undefinedParameters } from './dependencies.ts';
 import { dragHandle, dropTarget } from './drag.ts';
-import { cellTitle, textOf } from './notebook.ts';
+import { cellTitle, hasResult, textOf } from './notebook.ts';
 import { ResultActions } from './ResultActions.tsx';
 import { ResultChart } from './ResultChart.tsx';
-import { type CellResult, cancelCell, isStale, resultOf, useProgress, useResult } from './results.ts';
+import { type CellResult, cancelCell, resultOf, useProgress, useResult } from './results.ts';
+import { SummaryChart } from './SummaryChart.tsx';
+import { hasQueryOf } from './staleness.ts';
 import { OpenDraft } from './useNotebookDraft.ts';
 
 const CodeEditor = lazy(() => import('./CodeEditor.tsx').then((m) => ({ default: m.CodeEditor })));
@@ -48,6 +58,11 @@ export interface CellActions {
   runInBackground: (name: string) => void;
   cancelRun: (run: CellProgress) => void;
   runFromHere: (name: string) => void;
+  /** Runs the cell and then the cells that depend on it. */
+  runWithDependents: (name: string) => void;
+  /** Defines a parameter that the cell uses. */
+  addParameter: (name: string, parameter: string) => void;
+  saveSnippet: (name: string) => void;
   /** Shows or hides the comments of the cell. */
   comment: (name: string) => void;
   /** Runs the cell and focuses the next one. */
@@ -75,6 +90,8 @@ interface CellProps {
   editable: boolean;
   editing: { point: Point | null } | null;
   failure: WeirError | undefined;
+  /** The reason why the result that the cell shows is out of date. */
+  stale: string | undefined;
   /** The latest background run of the cell, unless it succeeded. */
   run: CellProgress | undefined;
   /** The error from submitting a background run, if any. */
@@ -149,37 +166,50 @@ function CommentButton({ cell, threads, commenting, actions }: CellProps) {
   );
 }
 
-/** The drag handle and menu of a cell. */
-function CellTools({ cell, actions }: CellProps) {
+/** The menu of a cell, and its drag handle. Viewers get only the actions that do not edit. */
+function CellTools({ cell, editable, actions }: CellProps) {
   const { name } = cell;
-  const icon = (Icon: typeof Play) => <Icon size={14} aria-hidden="true" />;
+  const isQuery = cell.type === 'Query';
+  const item = (
+    shown: boolean,
+    label: string,
+    Icon: typeof Play,
+    run: (name: string) => void,
+    keys?: string,
+  ) =>
+    shown
+      ? [{ label, icon: <Icon size={14} aria-hidden="true" />, run: () => run(name), ...(keys && { keys }) }]
+      : [];
+  const items = [
+    ...item(editable, 'Edit', Pencil, actions.edit, 'Enter'),
+    ...item(isQuery, 'Run with dependents', RefreshCw, actions.runWithDependents),
+    ...item(isQuery, 'Run from here', Play, actions.runFromHere),
+    ...item(
+      editable && (isQuery || hasResult(cell)),
+      'Run in the background',
+      Clock,
+      actions.runInBackground,
+    ),
+    ...item(isQuery, 'Save as a snippet', Save, actions.saveSnippet),
+    ...item(editable, 'Move up', ArrowUp, () => actions.step(name, -1), 'Alt ↑'),
+    ...item(editable, 'Move down', ArrowDown, () => actions.step(name, 1), 'Alt ↓'),
+    ...item(editable, 'Duplicate', Copy, actions.duplicate),
+    ...item(editable, 'Remove', Trash2, actions.remove, 'd d'),
+  ];
+  if (items.length === 0) return null;
   return (
     <>
       <Menu
         label={`Menu of ${name}`}
-        button={icon(Ellipsis)}
+        button={<Ellipsis size={14} aria-hidden="true" />}
         buttonClass="btn ghost small icon"
-        items={[
-          { label: 'Edit', icon: icon(Pencil), keys: 'Enter', run: () => actions.edit(name) },
-          ...(cell.type === 'Query'
-            ? [
-                { label: 'Run from here', icon: icon(Play), run: () => actions.runFromHere(name) },
-                {
-                  label: 'Run in the background',
-                  icon: icon(Clock),
-                  run: () => actions.runInBackground(name),
-                },
-              ]
-            : []),
-          { label: 'Move up', icon: icon(ArrowUp), keys: 'Alt ↑', run: () => actions.step(name, -1) },
-          { label: 'Move down', icon: icon(ArrowDown), keys: 'Alt ↓', run: () => actions.step(name, 1) },
-          { label: 'Duplicate', icon: icon(Copy), run: () => actions.duplicate(name) },
-          { label: 'Remove', icon: icon(Trash2), keys: 'd d', run: () => actions.remove(name) },
-        ]}
+        items={items}
       />
-      <span className="grip" title="Drag to move (Alt+arrow keys)" {...dragHandle(name)}>
-        <GripVertical size={14} aria-hidden="true" />
-      </span>
+      {editable && (
+        <span className="grip" title="Drag to move (Alt+arrow keys)" {...dragHandle(name)}>
+          <GripVertical size={14} aria-hidden="true" />
+        </span>
+      )}
     </>
   );
 }
@@ -232,7 +262,7 @@ function TextCell(props: CellProps) {
     <>
       <div className={`cell-tools ${openThreads(props.threads).length > 0 ? 'shown' : ''}`}>
         <CommentButton {...props} />
-        {editable && <CellTools {...props} />}
+        <CellTools {...props} />
       </div>
       <Clickable on={editable} onPoint={(point) => actions.edit(cell.name, point)}>
         {text.trim() ? (
@@ -278,10 +308,22 @@ interface CellEditorProps extends CellProps {
   editing: { point: Point | null };
   error?: WeirError | null;
   catalog?: Catalog | undefined;
+  scope?: EditorScope;
   onRun: (name: string) => void;
 }
 
-function CellEditor({ kind, slug, cell, editing, label, error, catalog, actions, onRun }: CellEditorProps) {
+function CellEditor({
+  kind,
+  slug,
+  cell,
+  editing,
+  label,
+  error,
+  catalog,
+  scope,
+  actions,
+  onRun,
+}: CellEditorProps) {
   const client = useQueryClient();
   const { name } = cell;
   const text = useContext(OpenDraft)?.textOf(name);
@@ -296,6 +338,7 @@ function CellEditor({ kind, slug, cell, editing, label, error, catalog, actions,
         text={text}
         point={editing.point}
         catalog={catalog}
+        scope={scope}
         error={error ?? null}
         onRun={() => onRun(name)}
         onNext={() => actions.next(name)}
@@ -328,9 +371,8 @@ function BackgroundState({ run, actions }: { run: CellProgress; actions: CellAct
 }
 
 /** Shows the run time and snapshot of a result, or the progress of a running query. */
-function RunState({ slug, cell, run, actions }: CellProps) {
+function RunState({ slug, cell, run, stale, actions }: CellProps) {
   const client = useQueryClient();
-  const bound = useContext(BoundNotebook);
   const { data, isFetching } = useResult(slug, cell.name);
   const progress = useProgress(slug, cell.name).data;
   if (isFetching) {
@@ -349,26 +391,26 @@ function RunState({ slug, cell, run, actions }: CellProps) {
   }
   if (run && !isFinal(run.state)) return <BackgroundState run={run} actions={actions} />;
   if (!data) return null;
-  return <RunSummary result={data} stale={bound !== null && isStale(data, bound, cell)} />;
+  return <RunSummary result={data} stale={stale} />;
 }
 
-function RunSummary({ result, stale }: { result: CellResult; stale: boolean }) {
+function StaleTag({ reason }: { reason: string }) {
+  return (
+    <span className="tag warn" title={reason}>
+      <Clock size={12} aria-hidden="true" />
+      out of date
+      <span className="sr">: {reason}</span>
+    </span>
+  );
+}
+
+function RunSummary({ result, stale }: { result: CellResult; stale: string | undefined }) {
   const { stats, submittedEpochMillis } = result.status;
   const snapshot = Math.max(0, ...stats.tables.map((table) => table.committedEpochMillis ?? 0));
   const when = dateTime(submittedEpochMillis);
   return (
     <span className="row sm mut tn" role="status" title={`Ran ${when}`}>
-      {stale ? (
-        <span
-          className="tag warn"
-          title="This cell, a cell that it reads or a parameter has changed. Run this cell again."
-        >
-          <Clock size={12} aria-hidden="true" />
-          out of date
-        </span>
-      ) : (
-        <CircleCheck size={14} className="ok" aria-hidden="true" />
-      )}
+      {stale ? <StaleTag reason={stale} /> : <CircleCheck size={14} className="ok" aria-hidden="true" />}
       {when} · {duration(stats.totalMicros / 1000)} · {stats.cacheHit ? 'cache' : bytes(stats.bytesRead)}
       {snapshot > 0 && <span className="wide-only"> · data as of {dateTime(snapshot)}</span>}
     </span>
@@ -412,14 +454,42 @@ const ROWS_VISIBLE_MAX = 8;
 /** Returns the height of a result table: its header, its first rows and its footer. */
 const resultHeight = ({ rows }: CellResult) => (Math.min(rows.length, ROWS_VISIBLE_MAX) + 2) * ROW_PIXELS + 8;
 
-function QueryCell(props: CellProps) {
-  const { slug, cell, editable, editing, failure, run, submitError, actions } = props;
-  const query = useResult(slug, cell.name);
-  const bound = useContext(BoundNotebook);
+/** Returns a cell's result, and the error of its last run, whether that was here, in the background or scheduled. */
+function useOutcome({ slug, failure, run, submitError }: CellProps, name: string) {
+  const query = useResult(slug, name);
   const backgroundError = submitError ?? failureOfRun(run, query.data?.status.submittedEpochMillis);
   const error = query.isFetching
     ? null
     : (query.error ?? backgroundError ?? (query.data ? null : (failure ?? null)));
+  return { query, error };
+}
+
+/** Offers to define the parameters that a cell uses. */
+function MissingParameters({ cell, actions }: CellProps) {
+  const bound = useContext(BoundNotebook);
+  const names = bound ? undefinedParameters(cell, bound) : [];
+  if (names.length === 0) return null;
+  return (
+    <p className="note row missing-parameters">
+      {names.map((name) => (
+        <button
+          key={name}
+          type="button"
+          className="btn small"
+          onClick={() => actions.addParameter(cell.name, name)}
+        >
+          <Plus size={12} aria-hidden="true" />
+          Add the parameter ${name}
+        </button>
+      ))}
+    </p>
+  );
+}
+
+function QueryCell(props: CellProps) {
+  const { slug, cell, editable, editing, actions } = props;
+  const { query, error } = useOutcome(props, cell.name);
+  const bound = useContext(BoundNotebook);
   return (
     <>
       <div className="card-head">
@@ -429,7 +499,7 @@ function QueryCell(props: CellProps) {
         <RunButton name={cell.name} busy={query.isFetching} actions={actions} />
         {query.data && bound && <ResultActions slug={slug} spec={bound} cell={cell} />}
         <CommentButton {...props} />
-        {editable && <CellTools {...props} />}
+        <CellTools {...props} />
       </div>
       <Warnings warnings={query.data?.status.warnings} />
       <div>
@@ -454,6 +524,7 @@ function QueryCell(props: CellProps) {
       </div>
       {query.data && <AllRows result={query.data} />}
       {error && <ErrorNote error={error} />}
+      {editable && <MissingParameters {...props} />}
     </>
   );
 }
@@ -467,6 +538,7 @@ function StatementEditor(props: CellProps & { editing: { point: Point | null }; 
   const at = bound?.cells.findIndex((each) => each.name === cell.name) ?? 0;
   const above = (bound?.cells ?? []).slice(0, at).filter((each) => each.type === 'Query');
   const names = above.map((each) => each.name).join();
+  const namespace = bound?.namespace ?? 'default';
   const known = useMemo(() => {
     const tables = names
       .split(',')
@@ -476,52 +548,70 @@ function StatementEditor(props: CellProps & { editing: { point: Point | null }; 
         kind: 'VIEW' as const,
         columns: (resultOf(client, slug, name)?.columns ?? []).map((c) => ({ ...c, key: false })),
       }));
-    return catalog && { ...catalog, namespaces: withTables(catalog, tables) };
-  }, [catalog, client, names, slug]);
+    return catalog && { ...catalog, namespaces: withTables(catalog, namespace, tables) };
+  }, [catalog, client, names, namespace, slug]);
+  const cellResult = (table: string) => {
+    const name = table.replaceAll('_', '-');
+    const result = above.some((each) => each.name === name) ? resultOf(client, slug, name) : undefined;
+    const { truncated, rowsReturned = 0 } = result?.status.stats ?? {};
+    return result && { ...result, truncated: truncated || rowsReturned > result.rows.length };
+  };
+  const scope = { client, catalog, namespace, cluster: bound?.computeClusterRef?.name ?? null, cellResult };
   return (
-    <CellEditor kind="Query" {...props} label={`SQL of ${cell.name}`} catalog={known} onRun={actions.run} />
+    <CellEditor
+      kind="Query"
+      {...props}
+      label={`SQL of ${cell.name}`}
+      catalog={known}
+      scope={scope}
+      onRun={actions.run}
+    />
   );
 }
 
-const withTables = ({ namespaces }: Catalog, tables: Catalog['namespaces'][number]['tables']) =>
-  namespaces.map((item) =>
-    item.name === 'default' ? { ...item, tables: [...tables, ...item.tables] } : item,
-  );
+const withTables = ({ namespaces }: Catalog, home: string, tables: Catalog['namespaces'][number]['tables']) =>
+  namespaces.map((item) => (item.name === home ? { ...item, tables: [...tables, ...item.tables] } : item));
 
+/** A chart of a query cell's rows as they are, or of its own result if it has a structured query. */
 function ChartCell(props: CellProps) {
-  const { slug, cell, editable, actions } = props;
+  const { slug, cell, stale, actions } = props;
   const bound = useContext(BoundNotebook);
-  const source = cell.chart?.query ?? '';
-  const query = useResult(slug, source);
-  if (!cell.chart) return null;
-  const sourceCell = bound?.cells.find((each) => each.name === source);
+  const { name, chart } = cell;
+  const calendar = useWarehouseCalendar().data?.calendar;
+  const summarizes = hasResult(cell);
+  const source = summarizes ? name : (chart?.query ?? '');
+  const { query, error } = useOutcome(props, source);
+  const spec = useMemo(() => chart && chartSpecOf(name, chart), [name, chart]);
+  if (!chart || !spec || !bound) return null;
+  // The rows of another structured query would get the labels of this one.
+  const result = query.data && (!summarizes || hasQueryOf(query.data.sql, cell)) ? query.data : undefined;
   return (
     <>
       <div className="card-head">
         <h2>{cellTitle(cell)}</h2>
-        <span className="sub">Chart of {source}</span>
+        <span className="sub">
+          {[`Chart of ${chart.query}`, ...describeFilters({ ...spec, calendar }, {})].join(' · ')}
+        </span>
         <span className="grow" />
-        {sourceCell &&
-          query.data &&
-          !query.isFetching &&
-          isStale(query.data, bound as NotebookSpec, sourceCell) && (
-            <span className="tag warn">out of date</span>
-          )}
-        <RunButton name={cell.name} busy={query.isFetching} actions={actions} />
-        {query.data && bound && <ResultActions slug={slug} spec={bound} cell={cell} />}
+        {summarizes ? <RunState {...props} /> : stale && !query.isFetching && <StaleTag reason={stale} />}
+        <RunButton name={name} busy={query.isFetching} actions={actions} />
+        {result && <ResultActions slug={slug} spec={bound} cell={cell} />}
         <CommentButton {...props} />
-        {editable && <CellTools {...props} />}
+        <CellTools {...props} />
       </div>
-      <div className={query.data ? 'cell-chart' : ''}>
-        {query.data ? (
-          <ResultChart spec={{ ...cell.chart, name: cell.name }} result={query.data} notebook={bound} />
-        ) : (
+      {summarizes && <Warnings warnings={result?.status.warnings} />}
+      <div className={result ? 'cell-chart' : ''}>
+        {result && summarizes && <SummaryChart name={name} chart={chart} result={result} notebook={bound} />}
+        {result && !summarizes && <ResultChart spec={spec} result={result} notebook={bound} />}
+        {!result && (
           <p className="note mut">
-            {query.isFetching ? `Running ${source}.` : `Run ${source} to see the chart.`}
+            {query.isFetching
+              ? `Running ${source}.`
+              : `Run ${summarizes ? 'this cell' : source} to see the chart.`}
           </p>
         )}
       </div>
-      {query.error && !query.isFetching && <ErrorNote error={query.error} />}
+      {error && <ErrorNote error={error} />}
     </>
   );
 }

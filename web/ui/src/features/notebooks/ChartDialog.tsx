@@ -1,18 +1,21 @@
 import { useQueryClient } from '@tanstack/react-query';
-import { useEffect, useState } from 'react';
-import type { ChartSpec, NotebookCell, NotebookSpec } from '../../api/types.ts';
+import { type ReactNode, useEffect, useId, useState } from 'react';
+import type { ChartSpec, NotebookSpec } from '../../api/types.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
+import { lazyComponent } from '../../ui/lazyComponent.tsx';
+import { Tabs } from '../../ui/Tabs.tsx';
 import { ColumnsPanel } from '../builder/ColumnsPanel.tsx';
 import { KindPicker } from '../builder/KindPicker.tsx';
 import { appearanceOf, kindOf, shapeOf, suggestKind } from '../builder/kinds.ts';
 import { OptionsPanel } from '../builder/OptionsPanel.tsx';
 import { applicableDisplay } from '../charts/display.ts';
+import { chartSpecOf, needsSummary } from './cellChart.ts';
+import type { CellChart } from './notebook.ts';
 import { ResultChart } from './ResultChart.tsx';
 import { runCell, useResult } from './results.ts';
-
-type CellChart = NonNullable<NotebookCell['chart']>;
+import type { ChartFormProps } from './SummaryForm.tsx';
 
 interface ChartDialogProps {
   slug: string;
@@ -25,19 +28,97 @@ interface ChartDialogProps {
   onClose: () => void;
 }
 
-/** Configures the chart of a query cell's result, with a preview. */
-export function ChartDialog({
+const SummaryForm = lazyComponent(
+  () => import('./SummaryForm.tsx').then((m) => m.SummaryForm),
+  () => <Loading label="Loading the chart builder" />,
+);
+
+type Mode = 'rows' | 'summary';
+
+/** Configures the chart of a query cell: either its rows as they are, or a structured query on all of them. */
+export function ChartDialog({ slug, spec, chart, isNew, queries, onDone, onClose }: ChartDialogProps) {
+  const panel = useId();
+  const [query, setQuery] = useState(chart.query);
+  const saved: Mode = chart.structuredQuery ? 'summary' : 'rows';
+  const [chosen, setChosen] = useState<Mode | null>(isNew ? null : saved);
+  const result = useResult(slug, query).data;
+  const mode = chosen ?? (result && needsSummary(result) ? 'summary' : 'rows');
+  const isSaved = !isNew && mode === saved && query === chart.query;
+  const form = {
+    slug,
+    spec,
+    chart: isSaved ? chart : { query, type: 'Table' as const, ...(chart.title && { title: chart.title }) },
+    source: (
+      <select
+        className="field"
+        aria-label="Cell"
+        value={query}
+        onChange={(event) => setQuery(event.target.value)}
+      >
+        {queries.map((name) => (
+          <option key={name}>{name}</option>
+        ))}
+      </select>
+    ),
+    footer: (edited: CellChart | null, tools?: ReactNode) => (
+      <div className="dialog-foot">
+        {tools}
+        <button type="button" className="btn" onClick={onClose}>
+          Cancel
+        </button>
+        <button
+          type="button"
+          className="btn primary"
+          disabled={!edited}
+          onClick={() => edited && onDone(edited)}
+        >
+          {isNew ? 'Add chart' : 'Done'}
+        </button>
+      </div>
+    ),
+  };
+  return (
+    <Dialog label="Chart" className={`chart-dialog ${mode}`} onClose={onClose}>
+      <div className="card-head">
+        <h2 className="grow">{isNew ? 'New chart' : chart.title || 'Chart'}</h2>
+        <Tabs<Mode>
+          label="Data of the chart"
+          panel={panel}
+          selected={mode}
+          tabs={[
+            { name: 'summary', title: 'Summarize all rows' },
+            { name: 'rows', title: 'Rows as they are' },
+          ]}
+          onSelect={setChosen}
+        />
+      </div>
+      <div id={panel} className="chart-form" role="tabpanel" aria-label="Settings and preview">
+        {mode === 'summary' ? (
+          <SummaryForm key={query} {...form} />
+        ) : (
+          <RowsForm {...form} isSaved={isSaved} />
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+/** Maps the columns of a cell's loaded rows to a chart, with a preview. */
+function RowsForm({
   slug,
   spec,
   chart: initial,
-  isNew,
-  queries,
-  onDone,
-  onClose,
-}: ChartDialogProps) {
+  isSaved,
+  source,
+  footer,
+}: ChartFormProps & { isSaved: boolean }) {
   const client = useQueryClient();
   const [chart, setChart] = useState(initial);
-  const [chosen, setChosen] = useState(!isNew);
+  const [chosen, setChosen] = useState(isSaved);
+  if (chart.query !== initial.query) {
+    setChart({ query: initial.query, type: 'Table', title: chart.title });
+    setChosen(false);
+  }
   const result = useResult(slug, chart.query);
   const columns = result.data?.columns;
   const shape = shapeOf(columns ?? []);
@@ -58,29 +139,14 @@ export function ChartDialog({
     setChart((old) => ({ ...old, ...appearanceOf(suggestKind(now), now, old.display) }));
   }, [chosen, columns]);
 
-  const named = { ...chart, name: 'chart' };
+  const named = chartSpecOf('chart', chart);
   return (
-    <Dialog label="Chart" className="chart-dialog" onClose={onClose}>
-      <div className="card-head">
-        <h2 className="grow">{isNew ? 'New chart' : chart.title || 'Chart'}</h2>
-      </div>
+    <>
       <div className="builder">
         <div className="builder-side scroll">
           <fieldset>
             <legend>Source cell</legend>
-            <select
-              className="field"
-              aria-label="Cell"
-              value={chart.query}
-              onChange={(event) => {
-                setChart({ query: event.target.value, type: 'Table', title: chart.title });
-                setChosen(false);
-              }}
-            >
-              {queries.map((query) => (
-                <option key={query}>{query}</option>
-              ))}
-            </select>
+            {source}
             <input
               className="field"
               aria-label="Chart title"
@@ -110,14 +176,7 @@ export function ChartDialog({
           {result.error && !result.isFetching && <ErrorNote error={result.error} />}
         </div>
       </div>
-      <div className="dialog-foot">
-        <button type="button" className="btn" onClick={onClose}>
-          Cancel
-        </button>
-        <button type="button" className="btn primary" onClick={() => onDone(chart)}>
-          {isNew ? 'Add chart' : 'Done'}
-        </button>
-      </div>
-    </Dialog>
+      {footer(chart)}
+    </>
   );
 }

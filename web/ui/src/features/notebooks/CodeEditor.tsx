@@ -8,7 +8,17 @@ import type { Text } from 'yjs';
 import type { WeirError } from '../../api/client.ts';
 import type { Catalog, NotebookSpec } from '../../api/types.ts';
 import { exact } from '../../ui/format.ts';
-import { createEditor, editorTheme, setCatalog, showError } from '../editor/editorSetup.ts';
+import { dataCompletion } from '../editor/dataCompletion.ts';
+import type { EditorScope } from '../editor/editorScope.ts';
+import {
+  createEditor,
+  editorTheme,
+  insertText,
+  selectedText,
+  setCatalog,
+  showError,
+} from '../editor/editorSetup.ts';
+import { ActiveEditor } from './activeEditor.ts';
 import { CELL_CHARACTERS_MAX, characterCount, NOTEBOOK_CHARACTERS_MAX } from './notebook.ts';
 import { OpenDraft } from './useNotebookDraft.ts';
 
@@ -23,7 +33,10 @@ interface CodeEditorProps {
   label: string;
   text: Text;
   point: Point | null;
+  /** The names to complete: the tables, and the cells above. */
   catalog?: Catalog | undefined;
+  /** The source of values, models and snippets; only for SQL. */
+  scope?: EditorScope | undefined;
   error?: WeirError | null;
   onRun: () => void;
   /** Runs the cell and focuses the next one. */
@@ -61,6 +74,8 @@ function lengthError(next: number, now: number, spec: NotebookSpec | null): stri
 /** The collaborative editor of one cell. Its height follows its content. */
 export function CodeEditor(props: CodeEditorProps) {
   const { kind, text, catalog, error } = props;
+  const namespace = props.scope?.namespace;
+  const active = useContext(ActiveEditor);
   const box = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
   const current = useRef(props);
@@ -99,6 +114,7 @@ export function CodeEditor(props: CodeEditorProps) {
         setRejection(reason);
         return reason === null;
       }),
+      now.scope ? dataCompletion(() => current.current.scope ?? (now.scope as EditorScope)) : [],
       EditorView.theme({ '&': { height: 'auto' } }),
       EditorView.contentAttributes.of(() => ({ 'aria-label': current.current.label, tabindex: '0' })),
     ];
@@ -113,18 +129,24 @@ export function CodeEditor(props: CodeEditorProps) {
           )
         : proseEditor(box.current, text.toString(), extensions);
     view.current = editor;
+    const handle = {
+      insert: (sql: string) => insertText(editor, sql),
+      selectedText: () => selectedText(editor),
+    };
+    if (kind === 'Query') active.current = handle;
     const at = (now.point && editor.posAtCoords(now.point)) ?? editor.state.doc.length;
     editor.dispatch({ selection: { anchor: at } });
     editor.focus();
     return () => {
+      if (active.current === handle) active.current = null;
       view.current = null;
       editor.destroy();
     };
-  }, [kind, text, draft]);
+  }, [kind, text, draft, active]);
 
   useEffect(() => {
-    if (view.current && kind === 'Query') setCatalog(view.current, catalog);
-  }, [catalog, kind]);
+    if (view.current && kind === 'Query') setCatalog(view.current, catalog, namespace);
+  }, [catalog, namespace, kind]);
   useEffect(() => {
     if (view.current && kind === 'Query') showError(view.current, error ?? null);
   }, [error, kind]);

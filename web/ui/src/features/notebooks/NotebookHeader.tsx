@@ -4,6 +4,7 @@ import type { NotebookResponse, NotebookSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { timeOfDay } from '../../ui/format.ts';
 import { CircleCheck, Redo2, Undo2, X } from '../../ui/icons.ts';
+import { CertifiedBadge } from '../certification/CertifiedBadge.tsx';
 import { AutomationButtons } from './AutomationButtons.tsx';
 import { type Collaborator, initialsOf } from './collaborators.ts';
 import type { DraftState, NotebookDraft } from './draft.ts';
@@ -50,9 +51,10 @@ export function NotebookHeader({ notebook, spec, editor, collaborators, children
   const folders = (spec.folder ?? '').split('/').filter(Boolean);
   const managed = Object.keys(notebook.resource.metadata.annotations ?? {}).includes('weir.dev/managed-by');
   const change = editor && ((next: NotebookSpec) => editor.draft.change({ ...next }));
+  const badge = <CertifiedBadge kind="notebook" slug={notebook.slug} />;
   const { undo, redo } = editor?.view ?? {};
   return (
-    <header className="page-head edit-head">
+    <header className="page-head edit-head notebook-head">
       <nav className="crumb" aria-label="Breadcrumb">
         <Link href="/n">Notebooks</Link>
         {folders.map((folder) => (
@@ -64,12 +66,14 @@ export function NotebookHeader({ notebook, spec, editor, collaborators, children
         <span className="sep">/</span>
         <h1 className={editor ? 'sr' : ''}>{spec.title}</h1>
       </nav>
+      {!editor && badge}
       {editor ? (
         <>
           <TitleInput
             title={spec.title}
             onChange={(title) => editor.draft.change({ ...spec, title }, true)}
           />
+          {badge}
           <SaveState view={editor.view} />
           <button
             type="button"
@@ -119,19 +123,21 @@ export function NotebookHeader({ notebook, spec, editor, collaborators, children
   );
 }
 
-/** Edits the title. An empty title is not applied. */
+/** Edits the title, which wraps on a narrow screen. An empty title is not applied. */
 function TitleInput({ title, onChange }: { title: string; onChange: (title: string) => void }) {
   const [empty, setEmpty] = useState<string | null>(null);
   return (
-    <input
+    <textarea
       className="title-input grow"
+      rows={1}
       aria-label="Notebook title"
       value={empty ?? title}
       maxLength={200}
       onChange={({ target: { value } }) => {
         setEmpty(value.trim() === '' ? value : null);
-        if (value.trim() !== '') onChange(value);
+        if (value.trim() !== '') onChange(value.replace(/[\r\n]+/g, ' '));
       }}
+      onKeyDown={(event) => event.key === 'Enter' && event.preventDefault()}
       onBlur={() => setEmpty(null)}
     />
   );

@@ -5,16 +5,18 @@ import { checkNotebook } from '../../api/index.ts';
 import type { Notebook, NotebookResponse, NotebookSpec } from '../../api/types.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
-import { Copy, Download, Ellipsis, FileText, History, Trash2, Users } from '../../ui/icons.ts';
+import { Copy, Download, Ellipsis, FileText, History, LayoutGrid, Trash2, Users } from '../../ui/icons.ts';
 import { Menu } from '../../ui/Menu.tsx';
 import { saveFile } from '../../ui/saveFile.ts';
+import { useLibraryActions } from '../library/useLibraryActions.tsx';
 import { useCanShare } from '../sharing/roles.ts';
 import { ShareButton } from '../sharing/ShareButton.tsx';
 import { useMoveToTrash } from '../trash/useMoveToTrash.ts';
+import { UseTemplate } from './NewNotebook.tsx';
 import { NotebookShare } from './NotebookShare.tsx';
 import { resourceOf } from './notebook.ts';
 import { resultOf } from './results.ts';
-import { createNotebook } from './store.ts';
+import { copyOf, createNotebook } from './store.ts';
 
 const YamlDialog = lazy(() =>
   import('../resources/YamlDialog.tsx').then((m) => ({ default: m.YamlDialog<Notebook> })),
@@ -39,13 +41,10 @@ export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
   const [, navigate] = useLocation();
   const client = useQueryClient();
   const trash = useMoveToTrash();
+  const library = useLibraryActions({ kind: 'notebook', slug });
   const owned = useCanShare(notebook.owner);
   const copy = useMutation({
-    mutationFn: () => {
-      // A copy does not inherit the schedule or triggers.
-      const { schedule: _, after: __, ...own } = spec;
-      return createNotebook(client, { ...own, title: `${spec.title} (copy)`.slice(0, 200) });
-    },
+    mutationFn: () => createNotebook(client, copyOf(spec, `${spec.title} (copy)`.slice(0, 200))),
     onSuccess: (saved) => navigate(`/n/${encodeURIComponent(saved)}`),
   });
   const download = async (kind: 'md' | 'ipynb') => {
@@ -61,7 +60,8 @@ export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
   const icon = (Icon: typeof Copy) => <Icon size={14} aria-hidden="true" />;
   return (
     <>
-      {notebook.editable === false && (
+      {spec.template && <UseTemplate slug={slug} title={spec.title} buttonClass="btn" />}
+      {notebook.editable === false && !spec.template && (
         <button type="button" className="btn" disabled={copy.isPending} onClick={() => copy.mutate()}>
           {icon(Copy)}
           Save a copy
@@ -75,6 +75,16 @@ export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
         items={[
           { label: 'Duplicate', icon: icon(Copy), run: () => copy.mutate() },
           { label: 'Share', icon: icon(Users), run: () => setOpen('share') },
+          ...library.items,
+          ...(change
+            ? [
+                {
+                  label: spec.template ? 'Remove from templates' : 'Add to templates',
+                  icon: icon(LayoutGrid),
+                  run: () => change({ ...spec, template: spec.template ? undefined : true }),
+                },
+              ]
+            : []),
           { label: 'YAML', icon: icon(FileText), run: () => setOpen('yaml') },
           { label: 'Versions', icon: icon(History), run: () => setOpen('versions') },
           { label: 'Download as Markdown', icon: icon(Download), run: () => void download('md') },
@@ -90,6 +100,7 @@ export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
             : []),
         ]}
       />
+      {library.dialog}
       {copy.error && (
         <Dialog label="Copy" onClose={() => copy.reset()}>
           <ErrorNote error={copy.error} />

@@ -5,17 +5,20 @@ import { loadNotebook } from '../../api/index.ts';
 import type { NotebookCell, NotebookResponse, NotebookSpec, Session } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
-import { ChartLine, FileText, Play, Plus, Terminal } from '../../ui/icons.ts';
+import { ChartLine, Clock, FileText, Play, Plus, RefreshCw, Terminal } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { useSession } from '../session/session.ts';
+import { ActiveEditor, type OpenEditor } from './activeEditor.ts';
 import { useBackground } from './background.ts';
 import { BoundNotebook, type CellActions, CellCard } from './CellCard.tsx';
 import { CellComments } from './CellComments.tsx';
 import { ChartDialog } from './ChartDialog.tsx';
 import type { Point } from './CodeEditor.tsx';
+import { ConfirmRun, type PendingRun } from './ConfirmRun.tsx';
 import { cellKey } from './cellKeys.ts';
 import type { Collaborator } from './collaborators.ts';
 import { openThreads, useComments } from './comments.ts';
+import { modifiesData, withDependents } from './dependencies.ts';
 import { dragHandle, dropTarget } from './drag.ts';
 import { type DraftHandle, NotebookHeader, SaveNotes } from './NotebookHeader.tsx';
 import {
@@ -25,13 +28,19 @@ import {
   cellTitle,
   changeCell,
   emptyCell,
+  hasResult,
   moveCell,
   removeCell,
   renameCell,
+  summariesOf,
+  textOf,
+  withText,
   withValues,
 } from './notebook.ts';
-import { newParameter, Parameters } from './Parameters.tsx';
-import { useRunner, useStoredResults } from './results.ts';
+import { newParameterName, Parameters } from './Parameters.tsx';
+import { clearError, runCell, useRunner, useStaleCells, useStoredResults } from './results.ts';
+import { SidePanel } from './SidePanel.tsx';
+import { SaveSnippet } from './Snippets.tsx';
 import { notebookKey, OpenDraft, useNotebookDraft } from './useNotebookDraft.ts';
 import { useRerun } from './useRerun.ts';
 import '../builder/builder.css';
@@ -175,6 +184,10 @@ function NotebookView({ notebook, spec, editor, collaborators }: NotebookViewPro
   const comments = useComments(slug);
   const [commenting, setCommenting] = useCell(slug, spec);
   const [chart, setChart] = useState<EditedChart | null>(null);
+  const stale = useStaleCells(slug, bound);
+  const [pendingRun, setPendingRun] = useState<PendingRun | null>(null);
+  const [snippet, setSnippet] = useState<string | null>(null);
+  const openEditor = useRef<OpenEditor | null>(null);
   const [removed, setRemoved] = useState<string | null>(null);
   const change = (next: NotebookSpec, typed = false) => {
     // Hide the undo toast of a removed cell, because its button would now undo this newer change instead.
@@ -197,6 +210,34 @@ function NotebookView({ notebook, spec, editor, collaborators }: NotebookViewPro
     change(next.spec);
     setEditing({ key: keyOf(next.name), point: null });
   };
+  /** Puts SQL into the current cell if that is an empty query, and otherwise into a new cell below it. */
+  const addQuery = (sql: string) => {
+    const at = selected === null ? spec.cells.length - 1 : indexOf(selected);
+    const cell = spec.cells[at];
+    const fills = cell?.type === 'Query' && textOf(cell).trim() === '';
+    if (full && !fills) return;
+    const next = fills
+      ? { spec: changeCell(spec, withText(cell, sql)), name: cell.name }
+      : addCell(spec, withText(emptyCell('Query'), sql), at + 1);
+    change(next.spec);
+    setEditing({ key: keyOf(next.name), point: null });
+  };
+  const insertText = (text: string) =>
+    openEditor.current ? openEditor.current.insert(text) : addQuery(text);
+  const addParameter = (name: string) => {
+    change({ ...spec, parameters: [...(spec.parameters ?? []), { name, type: 'Text' }] });
+    requestAnimationFrame(() =>
+      document.querySelector<HTMLElement>(`[data-parameter="${name}"] input`)?.focus(),
+    );
+  };
+  /** Runs cells, after a confirmation if any but the `chosen` one may modify data. */
+  const runConfirmed = (cells: NotebookCell[], chosen?: string) => {
+    const writers = cells
+      .filter((cell) => cell.name !== chosen && modifiesData(cell))
+      .map(({ name }) => name);
+    if (writers.length === 0) void run(cells);
+    else setPendingRun({ cells: cells.map(({ name }) => name), writers });
+  };
   const move = (name: string, to: number) => {
     change(moveCell(spec, name, to));
     focusCell(name);
@@ -205,10 +246,22 @@ function NotebookView({ notebook, spec, editor, collaborators }: NotebookViewPro
     select: setSelected,
     run: (name) => {
       const cell = spec.cells[indexOf(name)];
-      const query = spec.cells[indexOf(cell?.chart?.query ?? name)];
-      if (query) void run([query]);
+      const own = cell?.chart && !hasResult(cell) ? spec.cells[indexOf(cell.chart.query)] : cell;
+      if (own) void run([own, ...summariesOf(spec, own.name)]);
     },
-    runInBackground: (name) => void background.start(name),
+    runInBackground: (name) => {
+      for (const each of [name, ...summariesOf(spec, name).map((cell) => cell.name)])
+        void background.start(each);
+    },
+    runWithDependents: (name) => runConfirmed(withDependents(spec, name), name),
+    addParameter: (name, parameter) => {
+      clearError(client, slug, name);
+      addParameter(parameter);
+    },
+    saveSnippet: (name) => {
+      const selection = editing?.key === keyOf(name) ? openEditor.current?.selectedText() : '';
+      setSnippet(selection?.trim() || (spec.cells[indexOf(name)]?.sql ?? '').trim());
+    },
     cancelRun: (run) => void background.cancel(run),
     runFromHere: (name) => void run(spec.cells.slice(indexOf(name))),
     comment: (name) => setCommenting(commenting === name ? null : name),
@@ -296,6 +349,18 @@ function NotebookView({ notebook, spec, editor, collaborators }: NotebookViewPro
   return (
     <BoundNotebook.Provider value={bound}>
       <NotebookHeader notebook={notebook} spec={spec} editor={editor} collaborators={collaborators}>
+        {stale.size > 0 && (
+          <button
+            type="button"
+            className="btn"
+            disabled={running}
+            title="Run the cells whose results are out of date, from top to bottom"
+            onClick={() => runConfirmed(spec.cells.filter(({ name }) => stale.has(name)))}
+          >
+            <RefreshCw size={14} aria-hidden="true" />
+            Run {stale.size} out-of-date
+          </button>
+        )}
         <button
           type="button"
           className="btn primary"
@@ -308,81 +373,101 @@ function NotebookView({ notebook, spec, editor, collaborators }: NotebookViewPro
         </button>
       </NotebookHeader>
       {editor && <SaveNotes editor={editor} />}
-      <div className="notebook">
-        <nav className="outline scroll" aria-label="Cells">
-          {spec.cells.map((cell) => {
-            const Icon = ICONS[cell.type];
-            return (
-              <a
-                key={cell.name}
-                href={`#${cell.name}`}
-                aria-current={cell.name === selected || undefined}
-                {...(editor && { ...dragHandle(cell.name), ...dropTarget(cell.name, stableActions.drop) })}
-              >
-                <Icon size={14} aria-hidden="true" />
-                <span className="ell">{cellTitle(cell)}</span>
-              </a>
-            );
-          })}
-        </nav>
-        <div className="cells scroll">
-          <Parameters
-            bound={bound}
-            onValue={(name, value) => {
-              setValue(name, value);
-              rerun.onChanged(name);
-            }}
-            note={rerun.note}
-            edit={
-              editor && {
-                parameters: spec.parameters ?? [],
-                change: (parameters) => change({ ...spec, parameters }),
-              }
+      <ActiveEditor.Provider value={openEditor}>
+        <div className="notebook">
+          <SidePanel
+            spec={spec}
+            insert={editor && { name: insertText, query: addQuery }}
+            outline={
+              <nav className="outline scroll" aria-label="Cells">
+                {spec.cells.map((cell) => {
+                  const Icon = ICONS[cell.type];
+                  return (
+                    <a
+                      key={cell.name}
+                      href={`#${cell.name}`}
+                      aria-current={cell.name === selected || undefined}
+                      {...(editor && {
+                        ...dragHandle(cell.name),
+                        ...dropTarget(cell.name, stableActions.drop),
+                      })}
+                    >
+                      <Icon size={14} aria-hidden="true" />
+                      <span className="ell">{cellTitle(cell)}</span>
+                      {stale.has(cell.name) && (
+                        <Clock size={12} className="warn stale-mark" role="img" aria-label="out of date" />
+                      )}
+                    </a>
+                  );
+                })}
+              </nav>
             }
           />
-          {spec.cells.map((cell, i) => (
-            <Fragment key={keyOf(cell.name)}>
-              <CellCard
-                slug={slug}
-                cell={cell}
-                editable={editor !== null}
-                editing={editing?.key === keyOf(cell.name) ? editing : null}
-                failure={failures[cell.name]}
-                run={background.runs[cell.name]}
-                submitError={background.refused[cell.name]}
-                collaborators={collaboratorsAt(collaborators, cell.name)}
-                threads={comments.of(cell.name)}
-                commenting={commenting === cell.name}
-                actions={stableActions}
-              />
-              {editor && (cell.name === selected || i === spec.cells.length - 1) && (
-                <AddCell
-                  full={full}
-                  last={i === spec.cells.length - 1}
-                  canChart={queriesAbove(i + 1).length > 0}
-                  onAdd={(type) => add(type, i + 1)}
-                  onParameter={() =>
-                    change({
-                      ...spec,
-                      parameters: [...(spec.parameters ?? []), newParameter(spec.parameters ?? [])],
-                    })
-                  }
+          <div className="cells scroll">
+            <Parameters
+              bound={bound}
+              onValue={(name, value) => {
+                setValue(name, value);
+                rerun.onChanged(name);
+              }}
+              note={rerun.note}
+              edit={
+                editor && {
+                  parameters: spec.parameters ?? [],
+                  change: (parameters) => change({ ...spec, parameters }),
+                  add: () => addParameter(newParameterName(spec)),
+                }
+              }
+            />
+            {spec.cells.map((cell, i) => (
+              <Fragment key={keyOf(cell.name)}>
+                <CellCard
+                  slug={slug}
+                  cell={cell}
+                  editable={editor !== null}
+                  editing={editing?.key === keyOf(cell.name) ? editing : null}
+                  failure={failures[cell.name]}
+                  stale={stale.get(cell.chart && !hasResult(cell) ? cell.chart.query : cell.name)}
+                  run={background.runs[cell.name]}
+                  submitError={background.refused[cell.name]}
+                  collaborators={collaboratorsAt(collaborators, cell.name)}
+                  threads={comments.of(cell.name)}
+                  commenting={commenting === cell.name}
+                  actions={stableActions}
                 />
-              )}
-            </Fragment>
-          ))}
-          {[...comments.threads]
-            .filter(([name, threads]) => indexOf(name) < 0 && openThreads(threads).length > 0)
-            .map(([name, threads]) => (
-              <section key={name} className="cell card">
-                <div className="card-head">
-                  <h2>Comments on {name}, which was removed</h2>
-                </div>
-                <CellComments slug={slug} cell={name} threads={threads} />
-              </section>
+                {editor && (cell.name === selected || i === spec.cells.length - 1) && (
+                  <AddCell
+                    full={full}
+                    last={i === spec.cells.length - 1}
+                    canChart={queriesAbove(i + 1).length > 0}
+                    onAdd={(type) => add(type, i + 1)}
+                    onParameter={() => addParameter(newParameterName(spec))}
+                  />
+                )}
+              </Fragment>
             ))}
+            {[...comments.threads]
+              .filter(([name, threads]) => indexOf(name) < 0 && openThreads(threads).length > 0)
+              .map(([name, threads]) => (
+                <section key={name} className="cell card">
+                  <div className="card-head">
+                    <h2>Comments on {name}, which was removed</h2>
+                  </div>
+                  <CellComments slug={slug} cell={name} threads={threads} />
+                </section>
+              ))}
+          </div>
         </div>
-      </div>
+      </ActiveEditor.Provider>
+      {pendingRun && (
+        <ConfirmRun
+          pending={pendingRun}
+          cells={spec.cells}
+          onRun={(cells) => void run(cells)}
+          onClose={() => setPendingRun(null)}
+        />
+      )}
+      {snippet !== null && <SaveSnippet sql={snippet} onClose={() => setSnippet(null)} />}
       {chart && (
         <ChartDialog
           slug={slug}
@@ -393,8 +478,12 @@ function NotebookView({ notebook, spec, editor, collaborators }: NotebookViewPro
           onDone={(edited) => {
             const { name } = chart;
             const cell: NotebookCell = { name: name ?? '', type: 'Chart', chart: edited };
-            change(name ? changeCell(spec, cell) : addCell(spec, cell, chart.at).spec);
+            const next = name ? { spec: changeCell(spec, cell), name } : addCell(spec, cell, chart.at);
+            change(next.spec);
             setChart(null);
+            // A failure is shown in the cell.
+            if (hasResult(cell))
+              void runCell(client, slug, { ...bound, cells: next.spec.cells }, next.name).catch(() => {});
           }}
           onClose={() => setChart(null)}
         />

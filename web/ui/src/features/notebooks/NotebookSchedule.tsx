@@ -4,6 +4,7 @@ import { checkNotebook } from '../../api/index.ts';
 import { listNotebookRuns } from '../../api/notebooks.ts';
 import type { NotebookResponse, NotebookSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
+import { useWarehouseCalendar } from '../calendar/useWarehouseCalendar.ts';
 import { FormDialog, FormSection } from '../schedules/FormDialog.tsx';
 import { RunsTable } from '../schedules/RunsTable.tsx';
 import { describeTriggers, type Triggers } from '../schedules/recurrence.ts';
@@ -27,8 +28,11 @@ export function NotebookSchedule({
   onClose,
 }: NotebookScheduleProps) {
   const scheduled = Boolean(spec.schedule || spec.after?.length);
+  const timeZone = useWarehouseCalendar().data?.calendar.timeZone;
   const [initial] = useState<Triggers>(
-    scheduled ? { schedule: spec.schedule, after: spec.after } : { schedule: defaultSchedule() },
+    scheduled
+      ? { schedule: spec.schedule, after: spec.after }
+      : { schedule: { ...defaultSchedule(), ...(timeZone && timeZone !== 'UTC' && { timeZone }) } },
   );
   const [triggers, setTriggers] = useState(initial);
   const latest = useRef(spec);

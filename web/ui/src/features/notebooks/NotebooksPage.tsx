@@ -1,6 +1,6 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { useEffect, useRef, useState } from 'react';
-import { Link, useLocation } from 'wouter';
+import { useEffect, useRef } from 'react';
+import { Link, useLocation, useSearchParams } from 'wouter';
 import { listNotebooks } from '../../api/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
@@ -8,11 +8,16 @@ import { ago, dateTime } from '../../ui/format.ts';
 import { Plus, Upload } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { Popover } from '../../ui/Popover.tsx';
-import { createNotebook, emptyNotebook, importNotebook } from './store.ts';
+import { CertifiedMark } from '../certification/CertifiedMark.tsx';
+import { NewNotebookForm, UseTemplate, useTemplates } from './NewNotebook.tsx';
+import { importNotebook } from './store.ts';
 
-/** Lists notebooks, most recently updated first. */
+/** Lists notebooks or templates, most recently updated first. */
 export function NotebooksPage() {
-  const notebooks = useQuery({ queryKey: ['notebooks'], queryFn: listNotebooks });
+  const all = useQuery({ queryKey: ['notebooks'], queryFn: listNotebooks });
+  const ofTemplates = useSearchParams()[0].get('view') === 'templates';
+  const templates = useTemplates(ofTemplates);
+  const notebooks = ofTemplates ? templates : all;
   useEffect(() => {
     document.title = 'Notebooks · Weir';
   }, []);
@@ -23,6 +28,14 @@ export function NotebooksPage() {
         <div className="crumb">
           <h1>Notebooks</h1>
         </div>
+        <nav className="tabs" aria-label="Kinds of notebooks">
+          <Link href="/n" aria-current={ofTemplates ? undefined : 'page'}>
+            All
+          </Link>
+          <Link href="/n?view=templates" aria-current={ofTemplates ? 'page' : undefined}>
+            Templates
+          </Link>
+        </nav>
         <span className="grow" />
         <ImportButton />
         <Popover
@@ -37,14 +50,18 @@ export function NotebooksPage() {
             </>
           }
         >
-          {() => <NewForm />}
+          {() => <NewNotebookForm />}
         </Popover>
       </header>
       <div className="page-body scroll">
         {notebooks.error && <ErrorNote error={notebooks.error} />}
         {notebooks.isPending && <Loading />}
         {notebooks.data && shown.length === 0 && (
-          <p className="mut">No notebooks yet. Click “New notebook” to create one.</p>
+          <p className="mut">
+            {ofTemplates
+              ? 'No templates yet. Choose “Add to templates” in the menu of a notebook, and share it.'
+              : 'No notebooks yet. Click “New notebook” to create one.'}
+          </p>
         )}
         {shown.length > 0 && (
           <section className="card scroll" aria-label="Notebooks">
@@ -55,6 +72,11 @@ export function NotebooksPage() {
                   <th>Owner</th>
                   <th className="r">Cells</th>
                   <th>Updated</th>
+                  {ofTemplates && (
+                    <th>
+                      <span className="sr">Actions</span>
+                    </th>
+                  )}
                 </tr>
               </thead>
               <tbody>
@@ -63,7 +85,8 @@ export function NotebooksPage() {
                     <td>
                       <Link href={`/n/${encodeURIComponent(n.slug)}`}>
                         <b>{n.title}</b>
-                      </Link>
+                      </Link>{' '}
+                      <CertifiedMark kind="notebook" slug={n.slug} />
                     </td>
                     <td className="t2">{n.owner}</td>
                     <td className="r">{n.cells}</td>
@@ -71,6 +94,11 @@ export function NotebooksPage() {
                       {dateTime(n.updatedEpochMillis)}{' '}
                       <span className="mut">{ago(n.updatedEpochMillis)}</span>
                     </td>
+                    {ofTemplates && (
+                      <td className="r">
+                        <UseTemplate slug={n.slug} title={n.title} buttonClass="btn small" />
+                      </td>
+                    )}
                   </tr>
                 ))}
               </tbody>
@@ -79,41 +107,6 @@ export function NotebooksPage() {
         )}
       </div>
     </>
-  );
-}
-
-function NewForm() {
-  const client = useQueryClient();
-  const [, navigate] = useLocation();
-  const [title, setTitle] = useState('');
-  const create = useMutation({
-    mutationFn: async () => createNotebook(client, await emptyNotebook(title.trim())),
-    onSuccess: (slug) => navigate(`/n/${encodeURIComponent(slug)}`),
-  });
-  return (
-    <form
-      className="save-form"
-      onSubmit={(event) => {
-        event.preventDefault();
-        create.mutate();
-      }}
-    >
-      <label>
-        <span className="sm t2">Title</span>
-        <input
-          className="field"
-          required
-          pattern=".*\S.*"
-          maxLength={200}
-          value={title}
-          onChange={(event) => setTitle(event.target.value)}
-        />
-      </label>
-      {create.error && <ErrorNote error={create.error} />}
-      <button type="submit" className="btn primary" disabled={create.isPending}>
-        Create
-      </button>
-    </form>
   );
 }
 

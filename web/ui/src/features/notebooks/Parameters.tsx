@@ -2,6 +2,7 @@ import type { NotebookSpec } from '../../api/types.ts';
 import { Plus, Settings2 } from '../../ui/icons.ts';
 import { Popover } from '../../ui/Popover.tsx';
 import { ParameterInput } from '../parameters/ParameterInput.tsx';
+import { undefinedParameters } from './dependencies.ts';
 import type { Parameter } from './notebook.ts';
 import { ParameterForm } from './ParameterForm.tsx';
 
@@ -10,7 +11,7 @@ interface ParametersProps {
   bound: NotebookSpec;
   onValue: (name: string, value: string) => void;
   /** The parameter definitions and their setter; null if the notebook is read-only. */
-  edit: { parameters: Parameter[]; change: (parameters: Parameter[]) => void } | null;
+  edit: { parameters: Parameter[]; change: (parameters: Parameter[]) => void; add: () => void } | null;
   /** Explains why cells did not run after a value changed. */
   note: string | null;
 }
@@ -22,7 +23,7 @@ export function Parameters({ bound, onValue, edit, note }: ParametersProps) {
   return (
     <section className="cell card parameters" aria-label="Parameters">
       {parameters.map((parameter, i) => (
-        <div key={parameter.name} className="parameter">
+        <div key={parameter.name} className="parameter" data-parameter={parameter.name}>
           <ParameterInput
             scope={bound}
             label={<span className="mono sm">${parameter.name}</span>}
@@ -53,11 +54,7 @@ export function Parameters({ bound, onValue, edit, note }: ParametersProps) {
         </div>
       ))}
       {edit && (
-        <button
-          type="button"
-          className="btn ghost small"
-          onClick={() => edit.change([...edit.parameters, newParameter(edit.parameters)])}
-        >
+        <button type="button" className="btn ghost small" onClick={edit.add}>
           <Plus size={12} aria-hidden="true" />
           Parameter
         </button>
@@ -71,9 +68,10 @@ export function Parameters({ bound, onValue, edit, note }: ParametersProps) {
   );
 }
 
-/** Returns a new text parameter with a unique name. */
-export function newParameter(others: Parameter[]): Parameter {
+/** Returns the name for a new parameter: the first that a cell uses without a definition, if there is one. */
+export function newParameterName(spec: NotebookSpec): string {
+  const [used] = spec.cells.flatMap((cell) => undefinedParameters(cell, spec));
   let i = 1;
-  while (others.some((other) => other.name === `value_${i}`)) i++;
-  return { name: `value_${i}`, type: 'Text' };
+  while (spec.parameters?.some((other) => other.name === `value_${i}`)) i++;
+  return used ?? `value_${i}`;
 }

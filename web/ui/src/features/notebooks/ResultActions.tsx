@@ -2,12 +2,14 @@ import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { exportFileUrl, exportQuery } from '../../api/index.ts';
 import { loadCellStatement } from '../../api/notebooks.ts';
+import { structuredApi } from '../../api/structured.ts';
 import type { ChartSpec, ExportFormat, NotebookCell, NotebookSpec } from '../../api/types.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Download, LayoutDashboard } from '../../ui/icons.ts';
 import { lazyComponent } from '../../ui/lazyComponent.tsx';
 import { Menu } from '../../ui/Menu.tsx';
+import { chartSpecOf, queryContextOf } from './cellChart.ts';
 import { withCellsFor } from './results.ts';
 
 const AddToDashboard = lazyComponent(
@@ -32,13 +34,25 @@ interface ResultActionsProps {
 /** Downloads all rows of a cell's query, or copies the cell to a dashboard. */
 export function ResultActions({ slug, spec, cell }: ResultActionsProps) {
   const [adding, setAdding] = useState(false);
-  const { query = cell.name, ...appearance } = cell.chart ?? { query: cell.name, type: 'Table' as const };
-  const chart: ChartSpec = { ...appearance, name: cell.name, title: cell.chart?.title || cell.name };
-  const loadStatement = () => loadCellStatement(slug, query, withCellsFor(slug, spec, query));
+  const own = cell.chart ?? { query: cell.name, type: 'Table' };
+  const drawn = chartSpecOf(cell.name, own);
+  const { structuredQuery, ...appearance } = drawn;
+  const chart: ChartSpec = { ...appearance, title: own.title || cell.name };
+  const statementOf = (name: string) => loadCellStatement(slug, name, withCellsFor(slug, spec, name));
+  /** A structured query reads a cell, which a dashboard does not have, so the copy is converted to SQL. */
+  const loadCopy = async () => {
+    const { sql, parameters } = await statementOf(own.query);
+    if (!structuredQuery) return { chart: { ...chart, sql }, parameters };
+    const { asSql } = await import('../builder/sqlChart.ts');
+    const compiled = await structuredApi.compile({ ...queryContextOf(spec, sql), query: structuredQuery });
+    return { chart: { ...chart, ...asSql(drawn, compiled) }, parameters };
+  };
   const download = useMutation({
     mutationFn: async (format: ExportFormat) => {
+      const { sql, timeZone } = await statementOf(structuredQuery ? cell.name : own.query);
       const job = await exportQuery({
-        sql: (await loadStatement()).sql,
+        sql,
+        timeZone,
         format,
         name: chart.title,
         namespace: spec.namespace ?? null,
@@ -83,8 +97,9 @@ export function ResultActions({ slug, spec, cell }: ResultActionsProps) {
       {adding && (
         <AddToDashboard
           notebook={spec}
-          chart={chart}
-          loadStatement={loadStatement}
+          title={chart.title ?? ''}
+          isConverted={structuredQuery !== undefined}
+          loadCopy={loadCopy}
           onClose={() => setAdding(false)}
         />
       )}

@@ -1,13 +1,15 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { countRows } from '../../api/run.ts';
-import type { ChartSpec, NotebookSpec } from '../../api/types.ts';
+import type { NotebookSpec } from '../../api/types.ts';
+import { useWarehouseCalendar } from '../calendar/useWarehouseCalendar.ts';
 import { ChartView } from '../charts/ChartView.tsx';
+import type { RenderSpec } from '../charts/data.ts';
 import { useSession } from '../session/session.ts';
 import type { CellResult } from './results.ts';
 
 interface ResultChartProps {
-  spec: ChartSpec;
+  spec: RenderSpec;
   result: CellResult;
   notebook: NotebookSpec | null | undefined;
 }
@@ -27,6 +29,7 @@ export function ResultChart({ spec, result, notebook }: ResultChartProps) {
   // Check whether the current user ran this query. Another user's SQL may return different rows for this
   // user, and must not be rerun automatically with this user's privileges.
   const own = useSession().data?.principal === status.principal;
+  const timeZone = useWarehouseCalendar().data?.calendar.timeZone;
   const counted = useQuery({
     queryKey: ['notebook-row-count', status.id],
     queryFn: ({ signal }) =>
@@ -42,7 +45,8 @@ export function ResultChart({ spec, result, notebook }: ResultChartProps) {
             signal,
           )
         : null,
-    enabled: status.stats.truncated && own && Boolean(notebook),
+    // The count runs in UTC, in which the query could return other rows than in the notebook's time zone.
+    enabled: status.stats.truncated && own && timeZone === 'UTC' && Boolean(notebook),
     staleTime: Infinity,
   }).data;
   const data = useMemo(() => {
@@ -54,5 +58,10 @@ export function ResultChart({ spec, result, notebook }: ResultChartProps) {
       totalRows: truncated ? (counted ?? null) : rowsReturned,
     };
   }, [result, counted]);
-  return <ChartView spec={spec} data={data} />;
+  const zoned = useMemo(
+    (): RenderSpec =>
+      spec.calendar || !timeZone || timeZone === 'UTC' ? spec : { ...spec, calendar: { timeZone } },
+    [spec, timeZone],
+  );
+  return <ChartView spec={zoned} data={data} />;
 }

@@ -4,7 +4,7 @@ import * as Y from 'yjs';
 import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
 import { isSame } from '../resources/changes.ts';
 import { uniqueName } from '../resources/names.ts';
-import { textOf, withChartsBelowQueries, withText } from './notebook.ts';
+import { type CellChart, textOf, withChartsBelowQueries, withText } from './notebook.ts';
 
 type Fields = Record<string, unknown>;
 type SharedMap = Y.Map<unknown>;
@@ -282,9 +282,7 @@ export class NotebookDocument {
       const id = ids[i] as string;
       if (now.get(id) === cell && this.#cells.read(id).name === cell.name) continue;
       const { name, type, chart } = cell;
-      const content = chart
-        ? { chart: { ...chart, query: byName.get(chart.query) } }
-        : { text: textOf(cell) };
+      const content = chart ? { chart: chartFields(chart, byName.get(chart.query)) } : { text: textOf(cell) };
       this.#cells.write(id, { name, type, ...content });
     }
     updateOrder(this.#cells.order, ids);
@@ -303,9 +301,17 @@ export class NotebookDocument {
   }
 }
 
+/**
+ * Returns the shared fields of a chart, with the ID of its query cell. A structured query and the encoding
+ * that names its columns are valid only together, so such a chart is one value: an array is never merged.
+ */
+function chartFields({ query: _, ...chart }: CellChart, query: string | undefined): Fields {
+  return chart.structuredQuery ? { whole: [chart], query } : { ...chart, query };
+}
+
 function cellOf({ name, type, chart, text }: Fields, query: string | undefined): NotebookCell {
   const cell = { name, type } as NotebookCell;
-  return isObject(chart)
-    ? { ...cell, chart: { ...chart, query } as NonNullable<NotebookCell['chart']> }
-    : withText(cell, String(text ?? ''));
+  if (!isObject(chart)) return withText(cell, String(text ?? ''));
+  const fields = Array.isArray(chart.whole) ? chart.whole[0] : chart;
+  return { ...cell, chart: { ...fields, query } as CellChart };
 }

@@ -56,6 +56,8 @@ function mergeCell(base: NotebookCell | undefined, mine: NotebookCell, theirs: N
   if (isSame(mine, theirs) || (base && isSame(base, theirs))) return { cell: mine };
   if (base && isSame(base, mine)) return { cell: theirs };
   if (mine.type !== theirs.type) return { cell: mine, conflicting: theirs };
+  if (mine.chart?.structuredQuery || theirs.chart?.structuredQuery)
+    return { cell: mine, conflicting: theirs };
   if (mine.chart && theirs.chart) {
     return { cell: { ...mine, chart: mergeFields(base?.chart, mine.chart, theirs.chart) } };
   }

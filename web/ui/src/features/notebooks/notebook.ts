@@ -12,6 +12,7 @@ export const CELL_CHARACTERS_MAX = 100_000;
 export const NOTEBOOK_CHARACTERS_MAX = 950_000;
 
 export type CellKind = NotebookCell['type'];
+export type CellChart = NonNullable<NotebookCell['chart']>;
 export type Parameter = NonNullable<NotebookSpec['parameters']>[number];
 
 /** The resource does not allow empty strings, so an empty cell is stored as a line break. */
@@ -25,6 +26,14 @@ export const textOf = (cell: NotebookCell) => {
 export const withText = (cell: NotebookCell, text: string): NotebookCell =>
   cell.type === 'Query' ? { ...cell, sql: text || BLANK } : { ...cell, text: text || BLANK };
 
+/** Whether a cell has a result of its own: a query, or a chart that aggregates one. */
+export const hasResult = (cell: NotebookCell) =>
+  cell.type === 'Query' ? textOf(cell).trim() !== '' : Boolean(cell.chart?.structuredQuery);
+
+/** Returns the charts that aggregate a query cell. */
+export const summariesOf = (spec: NotebookSpec, name: string) =>
+  spec.cells.filter((cell) => cell.chart?.query === name && hasResult(cell));
+
 /** Returns the total number of characters in all cells. */
 export const characterCount = (spec: NotebookSpec) =>
   spec.cells.reduce((sum, cell) => sum + textOf(cell).length, 0);
@@ -33,7 +42,8 @@ function withoutEmpty(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutEmpty);
   if (value === null || typeof value !== 'object') return value;
   const entries = Object.entries(value)
-    .map(([key, each]) => [key, withoutEmpty(each)] as const)
+    // In a structured query, `totals: {}` and `subtotals: false` differ from their absence.
+    .map(([key, each]) => [key, key === 'structuredQuery' ? each : withoutEmpty(each)] as const)
     .filter(([key, each]) => {
       // Keep an empty default of a text parameter: it means the empty string, whereas a missing default means
       // NULL.
@@ -157,6 +167,9 @@ export function changesBetween(old: NotebookSpec, now: NotebookSpec): string[] {
     spec.cells.map(({ name }) => name).filter((name) => other.cells.some((cell) => cell.name === name));
   return [
     ...(old.title === now.title ? [] : [`The title was changed to “${now.title}”`]),
+    ...(Boolean(old.template) === Boolean(now.template)
+      ? []
+      : [now.template ? 'It became a template' : 'It stopped being a template']),
     ...changesOf('Cell', titled(old), titled(now)),
     ...(isSame(common(old, now), common(now, old)) ? [] : ['Cells were moved']),
     ...changesOf('Parameter', old.parameters ?? [], now.parameters ?? []),

@@ -15,9 +15,8 @@ import {
   renameCell,
   resourceOf,
   textOf,
-  withValues,
 } from './notebook.ts';
-import { type CellResult, isStale, relocateError } from './results.ts';
+import { type CellResult, relocateError } from './results.ts';
 
 const query = (name: string, sql = `SELECT '${name}'`): NotebookCell => ({ name, type: 'Query', sql });
 const text = (name: string, content: string): NotebookCell => ({ name, type: 'Text', text: content });
@@ -103,25 +102,10 @@ describe('cells', () => {
     expect(cells[0] && textOf(cells[0])).toBe('');
   });
 
-  it('should be stale after their inputs change', () => {
-    const parameters = [{ name: 'p', type: 'Number' as const, default: '1' }];
-    const now = { ...spec(query('a'), query('b')), parameters };
-    const result = {
-      sql: "SELECT 'b'",
-      reads: { a: "SELECT 'a'" },
-      values: { p: '1' },
-    } as unknown as CellResult;
-    const b = query('b');
-    expect(isStale(result, now, b)).toBe(false);
-    expect(isStale(result, now, query('b', 'SELECT 2'))).toBe(true);
-    expect(isStale(result, { ...now, cells: [query('a', 'SELECT 3'), b] }, b)).toBe(true);
-    expect(
-      isStale(
-        result,
-        withValues(now, () => '2'),
-        b,
-      ),
-    ).toBe(true);
+  it('should retain the values of a structured query that differ from their absence', () => {
+    const structuredQuery = { measures: [{ aggregate: 'Count' as const }], totals: { subtotals: false } };
+    const cell = { name: 'c', type: 'Chart', chart: { query: 'a', type: 'Table', structuredQuery } } as const;
+    expect(normalize(spec(query('a'), cell)).cells[1]).toEqual(cell);
   });
 
   it('should map an error to its position in the cell', () => {

@@ -1,4 +1,10 @@
-import { isCancelledError, type QueryClient, useQuery, useQueryClient } from '@tanstack/react-query';
+import {
+  isCancelledError,
+  type QueryClient,
+  useQueries,
+  useQuery,
+  useQueryClient,
+} from '@tanstack/react-query';
 import { useEffect, useMemo, useState } from 'react';
 import { WeirError } from '../../api/client.ts';
 import {
@@ -13,15 +19,20 @@ import {
 import type { CellRun, Notebook, NotebookCell, NotebookSpec, QueryStatus } from '../../api/types.ts';
 import { leadingTrivia } from '../../ui/sqlLexer.ts';
 import type { ResultData } from '../charts/data.ts';
+import { rowsToRender } from '../charts/rowsToRender.ts';
+import { chartSpecOf } from './cellChart.ts';
 import { cellKey } from './cellKeys.ts';
-import { resourceOf, textOf } from './notebook.ts';
+import { modifiesData } from './dependencies.ts';
+import { hasResult, resourceOf } from './notebook.ts';
+import { definitionOf, isDefinedBy, staleCells } from './staleness.ts';
 
-/** Matches the number of rows that the server stores per cell. */
+/** Matches the number of rows that the server stores per query cell. */
 const ROWS_MAX = 2000;
 
 /** The result of a cell, with the SQL, upstream cells and parameter values that produced it. */
 export interface CellResult extends ResultData {
   status: QueryStatus;
+  /** See `definitionOf`. */
   sql: string;
   reads: Record<string, string>;
   values: Record<string, string | null>;
@@ -38,14 +49,12 @@ const progressKey = (client: QueryClient, slug: string, cell: string) => [
   cellKey(client, slug, cell),
 ];
 
-/** Returns the latest result of a query cell. It is retained while the cell is edited or rerun. */
+/** The options for observing a result, which only `runCell` and `showResults` set. */
+const NEVER_FETCHED = { enabled: false, staleTime: Infinity, gcTime: Infinity };
+
+/** Returns the latest result of a cell. It is retained while the cell is edited or rerun. */
 export const useResult = (slug: string, cell: string) =>
-  useQuery<CellResult>({
-    queryKey: resultKey(useQueryClient(), slug, cell),
-    enabled: false,
-    staleTime: Infinity,
-    gcTime: Infinity,
-  });
+  useQuery<CellResult>({ queryKey: resultKey(useQueryClient(), slug, cell), ...NEVER_FETCHED });
 
 /** Returns the progress of a running cell. */
 export const useProgress = (slug: string, cell: string) =>
@@ -54,16 +63,26 @@ export const useProgress = (slug: string, cell: string) =>
 export const resultOf = (client: QueryClient, slug: string, cell: string) =>
   client.getQueryData<CellResult>(resultKey(client, slug, cell));
 
-/** Whether the cell's SQL, an upstream cell or a parameter value has changed since the result. */
-export function isStale({ sql, reads, values }: CellResult, spec: NotebookSpec, cell: NotebookCell): boolean {
-  const sqlNow = (name: string) => spec.cells.find((each) => each.name === name)?.sql;
-  const valueNow = (name: string) => spec.parameters?.find((each) => each.name === name)?.default ?? null;
-  return (
-    sql !== cell.sql ||
-    Object.entries(reads).some(([name, read]) => read !== sqlNow(name)) ||
-    Object.entries(values).some(([name, value]) => value !== valueNow(name))
-  );
+/** Returns the reason for each cell whose result is out of date. */
+export function useStaleCells(slug: string, spec: NotebookSpec): Map<string, string> {
+  const client = useQueryClient();
+  const cells = spec.cells.filter(hasResult);
+  const queries = useQueries({
+    queries: cells.map(({ name }) => ({ queryKey: resultKey(client, slug, name), ...NEVER_FETCHED })),
+  });
+  const results = cells.flatMap(({ name }, i) => {
+    const result = queries[i]?.data as CellResult | undefined;
+    return result ? [[name, result] as const] : [];
+  });
+  return staleCells(spec, new Map(results));
 }
+
+/** Hides the error of a cell's last run, and retains its result. */
+export const clearError = (client: QueryClient, slug: string, name: string) =>
+  client
+    .getQueryCache()
+    .find({ queryKey: resultKey(client, slug, name) })
+    ?.setState({ error: null });
 
 /**
  * Converts the position of a query error to a position in the cell's SQL. They differ because the executed
@@ -111,10 +130,10 @@ const awaitCompletion = (
     else signal.addEventListener('abort', cancel, { once: true });
   });
 
-/** Returns the notebook reduced to a query cell and the query cells above it. */
+/** Returns the notebook reduced to a cell and the query cells above it. */
 export function withCellsFor(slug: string, spec: NotebookSpec, name: string): Notebook {
   const at = spec.cells.findIndex((cell) => cell.name === name);
-  const cells = spec.cells.slice(0, at + 1).filter((cell) => cell.type === 'Query');
+  const cells = spec.cells.slice(0, at + 1).filter((cell) => cell.type === 'Query' || cell.name === name);
   return resourceOf(slug, { ...spec, cells });
 }
 
@@ -129,13 +148,21 @@ export function runCell(
   return client.fetchQuery({
     queryKey: resultKey(client, slug, name),
     queryFn: async ({ signal }) => {
-      const sql = spec.cells.find((cell) => cell.name === name)?.sql ?? '';
+      const cell = spec.cells.find((each) => each.name === name);
+      const sql = cell ? definitionOf(cell, spec.cells) : '';
       const started = await startCell(slug, name, withCellsFor(slug, spec, name), { signal });
       const status = await awaitCompletion(started.query, signal, (now) =>
         client.setQueryData(progress, now),
       );
-      if (status.state !== 'SUCCEEDED') throw relocateError(failureOf(status), sql, started.lettersAhead);
-      const { columns, rows } = await loadRows(status.id, 0, ROWS_MAX, signal);
+      if (status.state !== 'SUCCEEDED') {
+        const error = failureOf(status);
+        // The user has not written the statement of a chart, so a position in it means nothing.
+        if (cell?.chart) throw new WeirError(error.status, { ...error, message: error.message, line: null });
+        throw relocateError(error, sql, started.lettersAhead);
+      }
+      const rowsMax = cell?.chart ? rowsToRender(chartSpecOf(name, cell.chart)) : ROWS_MAX;
+      const { columns, rows } = await loadRows(status.id, 0, rowsMax, signal);
+      if (cell && modifiesData(cell)) void client.invalidateQueries({ queryKey: ['catalog'] });
       return { status, columns, rows, sql, reads: started.reads, values: started.values };
     },
     staleTime: 0,
@@ -147,19 +174,24 @@ export function runCell(
 export const cancelCell = (client: QueryClient, slug: string, name: string) =>
   client.cancelQueries({ queryKey: resultKey(client, slug, name) });
 
-/** Runs cells in order. A failure is shown in its cell and the run continues; cancelling stops the run. */
+/**
+ * Runs cells in order. A failure is shown in its cell and the run continues without that cell's charts;
+ * cancelling stops the run.
+ */
 export function useRunner(slug: string, spec: NotebookSpec) {
   const client = useQueryClient();
   const [running, setRunning] = useState(false);
   const run = async (cells: NotebookCell[]) => {
     setRunning(true);
+    const failed = new Set<string>();
     for (const cell of cells) {
-      if (cell.type !== 'Query' || textOf(cell).trim() === '') continue;
+      if (!hasResult(cell) || failed.has(cell.chart?.query ?? '')) continue;
       const failure = await runCell(client, slug, spec, cell.name).then(
         () => null,
         (error: unknown) => error,
       );
       if (isCancelledError(failure)) break;
+      if (failure) failed.add(cell.name);
     }
     setRunning(false);
   };
@@ -189,9 +221,9 @@ export function showResults(client: QueryClient, slug: string, runs: CellRun[]) 
 /** Reassigns a stored result to the cell that has its SQL, if the cell was renamed. */
 export function followRenames(runs: CellRun[], cells: NotebookCell[]): CellRun[] {
   const isCurrent = (cell: NotebookCell) =>
-    runs.some(({ name, sql }) => name === cell.name && sql === cell.sql);
+    runs.some(({ name, sql }) => name === cell.name && isDefinedBy(sql, cell, cells));
   return runs.map((run) => {
-    const same = cells.filter((cell) => cell.sql === run.sql);
+    const same = cells.filter((cell) => isDefinedBy(run.sql, cell, cells));
     if (same.some((cell) => cell.name === run.name)) return run;
     return { ...run, name: same.find((cell) => !isCurrent(cell))?.name ?? run.name };
   });

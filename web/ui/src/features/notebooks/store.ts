@@ -23,6 +23,12 @@ export async function createNotebook(client: QueryClient, spec: NotebookSpec): P
   return response.slug;
 }
 
+/** Returns a copy under another title. It does not inherit the schedule or triggers, and is no template. */
+export function copyOf(spec: NotebookSpec, title: string): NotebookSpec {
+  const { schedule: _, after: __, template: ___, ...own } = spec;
+  return { ...own, title };
+}
+
 /** A notebook with one empty query. */
 export const emptyNotebook = async (title: string): Promise<NotebookSpec> => ({
   title,

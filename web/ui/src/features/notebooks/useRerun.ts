@@ -2,6 +2,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import { listDependentCells } from '../../api/notebooks.ts';
 import type { NotebookSpec } from '../../api/types.ts';
+import { summariesOf } from './notebook.ts';
 import { cancelCell, runCell, withCellsFor } from './results.ts';
 
 /** The pause in typing after which a new value is used. */
@@ -39,7 +40,11 @@ export function useRerun(slug: string, bound: NotebookSpec) {
           ? `Not run automatically, because they modify data or have an error: ${others.join(', ')}.`
           : null,
       );
-      for (const name of queries) {
+      const withCharts = queries.flatMap((name) => [
+        name,
+        ...summariesOf(spec, name).map((cell) => cell.name),
+      ]);
+      for (const name of withCharts) {
         await cancelCell(client, slug, name);
         if (superseded) return;
         // A failure is shown in its cell.

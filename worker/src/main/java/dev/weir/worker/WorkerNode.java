@@ -4,8 +4,6 @@ import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.notebook.CellPreparer;
-import dev.weir.crds.notebook.CellStatement;
-import dev.weir.crds.notebook.PreparedCell;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.queue.Coordination;
 import dev.weir.report.thumbnail.ThumbnailRenderer;
@@ -66,37 +64,7 @@ public final class WorkerNode implements AutoCloseable {
       Supplier<Catalog> catalog,
       ReportRunner.Dependencies reports,
       SharedCache cache,
-      CellPreparer cells) {
-
-    /** Creates ports that prepare only query cells. */
-    public Ports(
-        MetadataDatabase database,
-        Coordination coordination,
-        QueryGateway gateway,
-        MetaServiceBlockingStub meta,
-        Supplier<ObjectStore> store,
-        Supplier<Catalog> catalog,
-        ReportRunner.Dependencies reports,
-        SharedCache cache) {
-      this(
-          database,
-          coordination,
-          gateway,
-          meta,
-          store,
-          catalog,
-          reports,
-          cache,
-          (caller, spec, cell, origin, tables) -> {
-            CellStatement statement = CellStatement.of(spec, cell, tables);
-            return new PreparedCell(
-                cell.name(),
-                String.valueOf(cell.sql()),
-                statement,
-                statement.request(caller, spec, origin));
-          });
-    }
-  }
+      CellPreparer cells) {}
 
   /**
    * Starts the worker and the scheduler.

@@ -1,6 +1,7 @@
 package dev.weir.crds.notebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.crds.reference.ObjectRef;
 import java.math.BigDecimal;
@@ -62,6 +63,14 @@ class CellStatementTest {
             "SELECT '$city', $1        , $2   , $1         -- $city\nFROM t WHERE x = $other");
     assertThat(bound.parameters()).isEqualTo(Arrays.asList(15L, null));
     assertThat(bound.values()).containsEntry("late_from", "15").containsEntry("city", null);
+  }
+
+  @Test
+  void shouldRequireEveryParameterIgnoringCase() {
+    last("SELECT $City, '$other' -- $other").requireParameters();
+
+    assertThatThrownBy(last("SELECT $country", "SELECT $city FROM cell_1")::requireParameters)
+        .hasMessage("The notebook has no parameter $country.");
   }
 
   @Test

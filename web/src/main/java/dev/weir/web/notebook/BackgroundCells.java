@@ -22,6 +22,7 @@ import dev.weir.queue.JobFilter;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.JobState;
 import dev.weir.queue.NewJob;
+import dev.weir.report.rows.ReportView.Output;
 import dev.weir.web.api.notebook.StartedCell;
 import dev.weir.web.job.JobOutputs;
 import java.util.Comparator;
@@ -64,7 +65,7 @@ final class BackgroundCells {
    */
   StartedCell start(Caller caller, ContentSummary notebook, NotebookSpec spec, String name) {
     Slug slug = Slug.parse(notebook.key().slug());
-    PreparedCell cell = cells.prepare(caller, slug, spec, name, false);
+    PreparedCell cell = cells.prepare(caller, slug, spec, name, Output.RENDERED);
     StatementDescription unused = gateway.describe(cell.request());
     BackgroundQuery query =
         BackgroundQuery.of(cell.request())

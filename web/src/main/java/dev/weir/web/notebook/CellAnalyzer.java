@@ -11,6 +11,7 @@ import dev.weir.crds.notebook.Cell;
 import dev.weir.crds.notebook.CellStatement;
 import dev.weir.crds.notebook.NotebookSpec;
 import dev.weir.crds.notebook.PreparedCell;
+import dev.weir.report.rows.ReportView.Output;
 import dev.weir.web.api.notebook.DependentCells;
 import dev.weir.web.api.notebook.StandaloneStatement;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ final class CellAnalyzer {
    * @throws WeirException STATEMENT_NOT_SUPPORTED if the cell is not a query, or the query's error
    */
   StandaloneStatement standalone(Caller caller, Slug slug, NotebookSpec spec, String name) {
-    PreparedCell cell = cells.prepare(caller, slug, spec, name, true);
+    PreparedCell cell = cells.prepare(caller, slug, spec, name, Output.FILE);
     String kind = gateway.describe(cell.request()).kind();
     if (!kind.equals(QUERY)) {
       throw new WeirException(

@@ -16,6 +16,7 @@ import dev.weir.database.notebook.NotebookResult;
 import dev.weir.database.notebook.NotebookResultRepository;
 import dev.weir.database.notebook.RunDocument;
 import dev.weir.queue.NotebookEvents;
+import dev.weir.report.rows.ReportView.Output;
 import dev.weir.web.api.notebook.StartedCell;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,7 +53,7 @@ final class InteractiveCellRunner {
    */
   StartedCell start(
       Caller caller, Slug slug, NotebookSpec spec, String name, @Nullable ContentSummary notebook) {
-    PreparedCell cell = cells.prepare(caller, slug, spec, name, false);
+    PreparedCell cell = cells.prepare(caller, slug, spec, name, Output.RENDERED);
     QueryHandle query = gateway.submit(cell.request());
     if (notebook != null) {
       RunDocument.ExecutedCell executed =

@@ -28,35 +28,9 @@ public final class Notebooks {
   private Notebooks() {}
 
   /** Creates the source from which reports load notebook charts. */
-  public static ChartSource reports(QueryGateway gateway, ContentCache<StoredContent> cache) {
-    return new NotebookChartSource(gateway, cache);
-  }
-
-  /** Creates the source from which reports load notebook charts. */
   public static ChartSource reports(
       QueryGateway gateway, ContentCache<StoredContent> cache, SourceResolver sources) {
     return new NotebookChartSource(gateway, cache, sources);
-  }
-
-  /** Creates the notebook service with the ISO calendar. */
-  public static NotebookService create(
-      QueryGateway gateway,
-      String publicUrl,
-      ContentCache<StoredContent> cache,
-      ContentStore.Dependencies dependencies,
-      MetadataDatabase database,
-      OutputGuard guard,
-      Coordination coordination,
-      UserDirectory users) {
-    return create(
-        new Sources(gateway, SourceResolver.current(new ContentRepository(database))),
-        publicUrl,
-        cache,
-        dependencies,
-        database,
-        guard,
-        coordination,
-        users);
   }
 
   /** The services that resolve and run the queries of cells. */

@@ -12,6 +12,7 @@ import dev.weir.crds.notebook.Cell;
 import dev.weir.crds.notebook.CellStatement;
 import dev.weir.crds.notebook.NotebookSpec;
 import dev.weir.crds.notebook.PreparedCell;
+import dev.weir.report.rows.ReportView.Output;
 import dev.weir.web.api.notebook.StartedCell;
 import java.util.function.Predicate;
 
@@ -21,11 +22,11 @@ record RequestedCells(QueryGateway gateway, CellCompiler compiler) {
    * Prepares a query cell, or a chart with a structured query.
    *
    * @param spec the notebook, whose parameter defaults are used as values
-   * @param forFile see {@link CellCompiler#compile}
+   * @param output the use of a chart's rows
    * @throws WeirException RESOURCE_NOT_FOUND if there is no such cell, BAD_REQUEST if it uses an
    *     undefined parameter or has an invalid structured query
    */
-  PreparedCell prepare(Caller caller, Slug slug, NotebookSpec spec, String name, boolean forFile) {
+  PreparedCell prepare(Caller caller, Slug slug, NotebookSpec spec, String name, Output output) {
     Cell cell =
         spec.cells().stream()
             .filter(each -> each.name().equals(name) && (each.sql() != null || each.hasResult()))
@@ -39,7 +40,7 @@ record RequestedCells(QueryGateway gateway, CellCompiler compiler) {
     Predicate<String> tables = CellStatement.tables(gateway::describe, caller, spec.namespace());
     Origin origin = new Origin(Origin.Kind.NOTEBOOK, slug.label(), name);
     PreparedCell prepared =
-        compiler.compile(compiler.context(caller, spec, tables), cell, origin, forFile).prepared();
+        compiler.compile(compiler.context(caller, spec, tables), cell, origin, output).prepared();
     prepared.statement().requireParameters();
     return prepared;
   }

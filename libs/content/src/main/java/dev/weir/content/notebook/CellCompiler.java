@@ -19,6 +19,7 @@ import dev.weir.crds.notebook.CellPreparer;
 import dev.weir.crds.notebook.CellStatement;
 import dev.weir.crds.notebook.NotebookSpec;
 import dev.weir.crds.notebook.PreparedCell;
+import dev.weir.report.rows.ReportView.Output;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -58,15 +59,15 @@ public final class CellCompiler implements CellPreparer {
   @Override
   public PreparedCell prepare(
       Caller caller, NotebookSpec spec, Cell cell, Origin origin, Predicate<String> tables) {
-    return compile(context(caller, spec, tables), cell, origin, false).prepared();
+    return compile(context(caller, spec, tables), cell, origin, Output.RENDERED).prepared();
   }
 
   /**
    * Compiles a cell, and fails like {@link #prepare}.
    *
-   * @param forFile whether a chart's rows go into a file instead of being rendered
+   * @param output the use of a chart's rows
    */
-  public CompiledCell compile(Context context, Cell cell, Origin origin, boolean forFile) {
+  public CompiledCell compile(Context context, Cell cell, Origin origin, Output output) {
     NotebookSpec spec = context.spec();
     CellChart chart = cell.chart();
     Cell source = chart == null ? cell : findSource(spec, chart);
@@ -85,8 +86,13 @@ public final class CellCompiler implements CellPreparer {
             Objects.requireNonNull(chart.structuredQuery()).on(chart.query()),
             ResultSource.source(chart.query()),
             context.calendar(),
-            forFile ? ResultOptions.FILE : ResultOptions.forDisplay(chart.type()));
+            switch (output) {
+              case ROWS -> ResultOptions.PLAIN;
+              case FILE -> ResultOptions.FILE;
+              case RENDERED -> ResultOptions.forDisplay(chart.type());
+            });
     ObjectNode definition = JsonMappers.STRICT.createObjectNode().put("sql", sql);
+    definition.set("type", JsonMappers.STRICT.valueToTree(chart.type()));
     definition.set("structuredQuery", JsonMappers.STRICT.valueToTree(chart.structuredQuery()));
     QueryRequest aggregating =
         request

@@ -7,9 +7,9 @@ import dev.weir.content.ContentCache;
 import dev.weir.content.ContentWriter;
 import dev.weir.content.Slug;
 import dev.weir.content.dashboard.Calendars;
+import dev.weir.content.dashboard.RenderedChart;
 import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.content.notebook.CellCompiler.CompiledCell;
-import dev.weir.content.query.CompiledQuery;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
@@ -34,6 +34,8 @@ import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.report.rows.ChartSource;
 import dev.weir.report.rows.ReportCharts;
+import dev.weir.report.rows.ReportView;
+import dev.weir.report.rows.ReportView.Output;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
@@ -63,10 +65,6 @@ public final class NotebookChartSource implements ChartSource {
   private final Calendars calendars;
   private final CellCompiler compiler;
 
-  public NotebookChartSource(QueryGateway gateway, ContentCache<StoredContent> notebooks) {
-    this(gateway, notebooks, SourceResolver.current(null));
-  }
-
   public NotebookChartSource(
       QueryGateway gateway, ContentCache<StoredContent> notebooks, SourceResolver sources) {
     this.gateway = gateway;
@@ -78,17 +76,18 @@ public final class NotebookChartSource implements ChartSource {
   @Override
   public ReportCharts load(
       Caller caller, String slug, Map<String, String> values, ZonedDateTime asOf) {
-    return load(caller, slug, values, asOf, false);
+    return load(caller, slug, new ReportView(Output.ROWS, values, null, null, null), asOf);
   }
 
   @Override
   public ReportCharts loadForFile(
       Caller caller, String slug, Map<String, String> values, ZonedDateTime asOf) {
-    return load(caller, slug, values, asOf, true);
+    return load(caller, slug, new ReportView(Output.FILE, values, null, null, null), asOf);
   }
 
-  private ReportCharts load(
-      Caller caller, String slug, Map<String, String> values, ZonedDateTime asOf, boolean forFile) {
+  @Override
+  public ReportCharts load(Caller caller, String slug, ReportView view, ZonedDateTime asOf) {
+    Map<String, String> values = view.values();
     StoredContent stored =
         notebooks
             .find(caller.tenant(), slug)
@@ -100,7 +99,8 @@ public final class NotebookChartSource implements ChartSource {
     ContentWriter.checkReader(caller, stored.summary());
     NotebookSpec spec = withValues(spec(stored), values);
     Predicate<String> tables = CellStatement.tables(gateway::describe, caller, spec.namespace());
-    EffectiveCalendar calendar = calendar(caller, asOf.getZone());
+    EffectiveCalendar page = calendars.load(caller.tenant());
+    EffectiveCalendar calendar = calendar(page, asOf.getZone());
     CellCompiler.Context context =
         new CellCompiler.Context(caller, spec, tables, Calendars.at(calendar, asOf.toInstant()));
     Map<String, CompiledCell> cells = new LinkedHashMap<>();
@@ -108,7 +108,7 @@ public final class NotebookChartSource implements ChartSource {
       CellChart chart = cell.chart();
       if (cell.hasResult() && (chart == null || cells.containsKey(chart.query()))) {
         Origin origin = new Origin(Origin.Kind.NOTEBOOK, Slug.parse(slug).label(), cell.name());
-        CompiledCell compiled = compiler.compile(context, cell, origin, forFile);
+        CompiledCell compiled = compiler.compile(context, cell, origin, view.output());
         if (chart != null || isQuery(compiled.prepared().request().withAsOf(asOf.toInstant()))) {
           cells.put(cell.name(), compiled);
         }
@@ -117,7 +117,11 @@ public final class NotebookChartSource implements ChartSource {
     ObjectNode charts = JSON.createObjectNode();
     charts.putArray("layout");
     charts.set("calendar", JSON.valueToTree(calendar));
-    Map<String, QueryRequest> queries = addCharts(spec, cells, charts.putArray("charts"));
+    charts.put("locale", view.locale());
+    if (!page.zone().equals(calendar.zone())) {
+      charts.put("pageTimeZone", page.timeZone());
+    }
+    Map<String, QueryRequest> queries = addCharts(spec, cells, calendar, charts.putArray("charts"));
     queries.replaceAll((_, query) -> query.withAsOf(asOf.toInstant()));
     String note =
         values.entrySet().stream()
@@ -130,8 +134,7 @@ public final class NotebookChartSource implements ChartSource {
    * Returns the warehouse's calendar. Unless it has a time zone other than UTC, the report's
    * applies.
    */
-  private EffectiveCalendar calendar(Caller caller, ZoneId reportZone) {
-    EffectiveCalendar warehouse = calendars.load(caller.tenant());
+  private static EffectiveCalendar calendar(EffectiveCalendar warehouse, ZoneId reportZone) {
     return warehouse.zone().equals(ZoneOffset.UTC)
         ? new EffectiveCalendar(
             EffectiveCalendar.iso(reportZone).timeZone(),
@@ -162,7 +165,10 @@ public final class NotebookChartSource implements ChartSource {
    * queries of those charts by chart name.
    */
   private static Map<String, QueryRequest> addCharts(
-      NotebookSpec spec, Map<String, CompiledCell> cells, ArrayNode charts) {
+      NotebookSpec spec,
+      Map<String, CompiledCell> cells,
+      EffectiveCalendar calendar,
+      ArrayNode charts) {
     List<String> chartedCells =
         spec.cells().stream()
             .map(Cell::chart)
@@ -176,10 +182,10 @@ public final class NotebookChartSource implements ChartSource {
         charts.add(JSON.<ObjectNode>valueToTree(chart(name, ChartType.TEXT, cell.text())));
       } else if (cell.chart() != null && cells.containsKey(cell.chart().query())) {
         CompiledCell rows = cells.get(cell.hasResult() ? name : cell.chart().query());
-        charts.add(toJson(cell.chart().toChart(name), rows.query()));
+        charts.add(RenderedChart.toJson(cell.chart().toChart(name), rows.query(), calendar));
         queries.put(name, rows.prepared().request());
       } else if (cells.containsKey(name) && !chartedCells.contains(name)) {
-        charts.add(JSON.<ObjectNode>valueToTree(chart(name, ChartType.TABLE, null)));
+        charts.add(RenderedChart.toJson(chart(name, ChartType.TABLE, null), null, calendar));
         queries.put(name, cells.get(name).prepared().request());
       }
     }
@@ -209,14 +215,6 @@ public final class NotebookChartSource implements ChartSource {
         null,
         List.of(),
         List.of());
-  }
-
-  private static ObjectNode toJson(Chart chart, @Nullable CompiledQuery query) {
-    ObjectNode json = JSON.valueToTree(chart);
-    if (query != null) {
-      json.set("formats", JSON.valueToTree(query.formats()));
-    }
-    return json;
   }
 
   /**
