@@ -12,7 +12,6 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -46,12 +45,6 @@ public final class Marks {
     this.query = query;
     this.zone = zone;
     this.firstColumn = firstColumn;
-  }
-
-  /** Creates the conversion for a query that ran in UTC. */
-  public Marks(
-      StructuredQuery query, Function<StructuredQuery, List<@Nullable String>> firstColumn) {
-    this(query, ZoneOffset.UTC, firstColumn);
   }
 
   /**
