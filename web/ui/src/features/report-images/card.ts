@@ -221,7 +221,7 @@ function bodySvg(
   } catch {
     const failure = 'This chart could not be rendered. Its rows are shown instead.';
     const warning = noteSvg(failure, width, LIGHT.warn);
-    return `${warning}<g transform="translate(0 26)">${rowsSvg(asTable(spec), result, width, height - 26, (notices) => onNotices?.([failure, ...notices]))}</g>`;
+    return `${warning}<g transform="translate(0 26)">${rowsSvg({ ...asTable(spec), encoding: {} }, result, width, height - 26, (notices) => onNotices?.([failure, ...notices]))}</g>`;
   }
 }
 

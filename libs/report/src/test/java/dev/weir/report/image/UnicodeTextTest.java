@@ -117,6 +117,6 @@ class UnicodeTextTest {
     List<Page> pages = render(labels.get(3), labels);
 
     assertThat(pages.getFirst().svg()).doesNotContain("could not be rendered");
-    assertThat(text(RENDERER.pdf(pages, "random"))).contains("label");
+    assertThat(text(RENDERER.pdf(pages, "random"))).contains("Label");
   }
 }
