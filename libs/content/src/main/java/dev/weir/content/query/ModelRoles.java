@@ -129,6 +129,15 @@ public final class ModelRoles {
       topic = Topic.UNKNOWN_ROLE;
     }
     List<String> names = chosen.stream().map(Role::name).toList();
+    List<String> missing =
+        reach.roles().stream()
+            .filter(role -> names().stream().noneMatch(role::equalsIgnoreCase))
+            .toList();
+    // A join was renamed or removed since the author chose it.
+    if (topic == null && !recognized && !missing.isEmpty()) {
+      topic = Topic.MISSING_ROLE;
+      names = missing;
+    }
     return new Choice(
         chosen.stream()
             .filter(Role::direct)
