@@ -10,6 +10,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.TableRoles;
 import dev.weir.crds.validation.QuerySchema;
 import dev.weir.web.api.dashboard.ChartJoinsRequest;
 import java.util.List;
@@ -38,17 +39,28 @@ public final class ChartJoinService {
     }
     String namespace = Objects.requireNonNullElse(request.namespace(), "default");
     QuerySource source = null;
-    String sql = request.sql();
-    if (sql == null) {
+    if (request.query() != null) {
       QuerySchema.require(request.query());
       source = sources.loadReadable(caller, request.query(), namespace, request.cluster());
-      // The source knows its joins, but not the tables behind a base view.
-      sql = "SELECT 1 FROM " + source.table().sql();
     }
-    QueryRequest query =
-        QueryRequest.of(caller, sql, Origin.of(Origin.Kind.DASHBOARD))
-            .withDefaultNamespace(namespace)
-            .withCluster(request.cluster());
-    return ChartJoins.list(gateway.describe(query).tableRoles(), request.sql(), source);
+    // A source knows its joins, but not the tables behind a base view.
+    String sql = source == null ? request.sql() : "SELECT 1 FROM " + source.table().sql();
+    List<TableRoles> described =
+        gateway
+            .describe(
+                QueryRequest.of(caller, sql, Origin.of(Origin.Kind.DASHBOARD))
+                    .withDefaultNamespace(namespace)
+                    .withCluster(request.cluster()))
+            .tableRoles();
+    return ChartJoins.list(
+        described, request.sql(), source == null ? readableModels(caller, sql) : List.of(source));
+  }
+
+  private List<QuerySource> readableModels(Caller caller, String sql) {
+    return ChartJoins.listModels(sql).stream()
+        .flatMap(name -> sources.models().find(caller.tenant(), name).stream())
+        .filter(model -> model.stored().summary().mayRead(caller))
+        .map(model -> model.parsed())
+        .toList();
   }
 }

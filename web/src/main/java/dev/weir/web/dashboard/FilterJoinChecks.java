@@ -15,14 +15,12 @@ import dev.weir.crds.dashboard.FilterEffect;
 import dev.weir.crds.dashboard.FilterJoin;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Suggestion;
-import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /** Checks that each entry of a chart's {@code filterJoins} can have an effect. Pure functions. */
 final class FilterJoinChecks {
@@ -89,9 +87,19 @@ final class FilterJoinChecks {
       return List.of();
     }
     DashboardSpec spec = dashboard.spec();
-    QuerySource source =
-        chart.structuredQuery() == null ? null : sources.load(dashboard, chart.structuredQuery());
-    List<JoinedTable> tables = ChartJoins.list(query.tableRoles(), null, source);
+    String sql = dashboard.statements().getOrDefault(chart.name(), "");
+    List<QuerySource> models =
+        chart.structuredQuery() != null
+            ? List.of(sources.load(dashboard, chart.structuredQuery()))
+            : ChartJoins.listModels(sql).stream()
+                .flatMap(
+                    name -> sources.models().findReferenced(dashboard.referrer(), name).stream())
+                .map(model -> model.parsed())
+                .toList();
+    List<JoinedTable> tables =
+        ChartJoins.list(query.tableRoles(), sql.isEmpty() ? null : sql, models);
+    // Converted SQL omits the joins that its query does not use, and an entry may still name them.
+    boolean converted = sql.contains(FilterReach.MODEL_JOIN_PREFIX);
     List<String> names = tables.stream().map(JoinedTable::table).toList();
     List<Problem> problems = new ArrayList<>();
     for (int i = 0; i < chart.filterJoins().size(); i++) {
@@ -101,13 +109,7 @@ final class FilterJoinChecks {
       tables.stream()
           .filter(table -> table.table().equalsIgnoreCase(name))
           .findFirst()
-          .map(
-              table ->
-                  checkRoles(
-                      at,
-                      entry,
-                      table,
-                      hasModelJoins(dashboard.statements().getOrDefault(chart.name(), ""))))
+          .map(table -> checkRoles(at, entry, table, converted))
           .orElseGet(
               () ->
                   Optional.of(
@@ -120,20 +122,15 @@ final class FilterJoinChecks {
     return problems;
   }
 
-  /** Such SQL omits the joins that its query does not use, and an entry may still name them. */
-  private static boolean hasModelJoins(String sql) {
-    TokenSpan tokens = TokenSpan.of(sql);
-    return sql.contains(FilterReach.MODEL_JOIN_PREFIX)
-        || IntStream.range(0, tokens.size()).anyMatch(i -> tokens.is(i, "MODEL", "("));
-  }
-
   private static Optional<Problem> checkRoles(
       String path, FilterJoin entry, JoinedTable table, boolean anyRole) {
     if (!table.hasEffect() && entry.effect() != null && entry.effect() != FilterEffect.NONE) {
       return Optional.of(
           Problem.of(
               path + ".effect",
-              "a filter on " + table.table() + " always restricts the rows of a structured query",
+              "a filter on "
+                  + table.table()
+                  + " always restricts the rows of a model or structured query",
               "omit effect, or convert the chart to SQL"));
     }
     return entry.roles().stream()

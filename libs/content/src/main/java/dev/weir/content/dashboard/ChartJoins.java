@@ -7,10 +7,14 @@ import dev.weir.contracts.query.FilterFinding;
 import dev.weir.contracts.query.FilterFindings;
 import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.TableRoles;
+import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the tables of a chart, with the choices that its author has about filters on them. */
@@ -39,10 +43,10 @@ public final class ChartJoins {
    *
    * @param described the gateway's description of the chart's statement
    * @param sql the chart's own SQL; null for a structured query
-   * @param source the source of a structured query; null for a chart with SQL
+   * @param sources the source of a structured query, or the models that the SQL reads
    */
   public static List<JoinedTable> list(
-      List<TableRoles> described, @Nullable String sql, @Nullable QuerySource source) {
+      List<TableRoles> described, @Nullable String sql, List<QuerySource> sources) {
     Map<String, JoinedTable> tables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     for (TableRoles table : described) {
       List<FilterFinding> findings = new ArrayList<>(table.findings());
@@ -55,18 +59,39 @@ public final class ChartJoins {
           table.table(),
           new JoinedTable(table.table(), table.roles(), true, outerJoined, notices(findings)));
     }
-    for (TableName table : source == null ? List.<TableName>of() : ModelRoles.listTables(source)) {
-      ModelRoles roles = new ModelRoles(source, table);
-      tables.put(
-          table.text(),
-          new JoinedTable(
-              table.text(),
-              roles.names(),
-              roles.isBehindView(),
-              false,
-              notices(roles.choose(FilterReach.of("")).findings())));
+    for (QuerySource source : sources) {
+      for (TableName table : ModelRoles.listTables(source)) {
+        ModelRoles roles = new ModelRoles(source, table);
+        JoinedTable modeled =
+            new JoinedTable(
+                table.text(),
+                roles.names(),
+                roles.isBehindView(),
+                false,
+                notices(roles.choose(FilterReach.of("")).findings()));
+        tables.merge(table.text(), modeled, (own, next) -> sql == null ? next : merge(own, next));
+      }
     }
     return List.copyOf(tables.values());
+  }
+
+  /** Lists the names of the models that SQL reads with {@code MODEL('name')}. */
+  public static List<String> listModels(String sql) {
+    TokenSpan tokens = TokenSpan.of(sql);
+    return IntStream.range(0, tokens.size())
+        .filter(i -> tokens.is(i, "MODEL", "(") && tokens.at(i + 2).kind() == Token.Kind.STRING)
+        .mapToObj(i -> tokens.get(i + 2).value())
+        .distinct()
+        .toList();
+  }
+
+  private static JoinedTable merge(JoinedTable own, JoinedTable modeled) {
+    return new JoinedTable(
+        own.table(),
+        Stream.concat(own.roles().stream(), modeled.roles().stream()).distinct().toList(),
+        own.hasEffect(),
+        own.outerJoined(),
+        own.notices().isEmpty() ? modeled.notices() : own.notices());
   }
 
   private static List<String> notices(List<FilterFinding> findings) {
