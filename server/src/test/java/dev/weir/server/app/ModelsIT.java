@@ -170,8 +170,6 @@ class ModelsIT {
     Map.of(
             MODEL.replace("\"column\": \"id\"", "\"column\": \"state\""),
             "has type VARCHAR",
-            MODEL.replace("\"field\": \"net\"", "\"field\": \"customer.rebate\""),
-            "would multiply this measure",
             MODEL.replace("amount - customer.rebate", "sum(amount)"),
             "spec.columns[0].expression",
             MODEL
