@@ -5,6 +5,7 @@ import type { FilterSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { Redo2, Undo2 } from '../../ui/icons.ts';
+import { FilterJoinFields } from '../filter-joins/FilterJoinFields.tsx';
 import { ColumnsPanel } from './ColumnsPanel.tsx';
 import { KindPicker } from './KindPicker.tsx';
 import { isDrawn } from './kinds.ts';
@@ -48,6 +49,15 @@ export function ChartBuilder({ builder, filters = [], source, children }: ChartB
         {catalog.error && <ErrorNote error={catalog.error} />}
         {query && <QueryPanel builder={builder} query={query} />}
         {choosesChannels && <ColumnsPanel chart={chart} columns={columns} onChange={change} />}
+        {hasQuery && builder.readsWarehouse && (
+          <FilterJoinFields
+            chart={chart}
+            namespace={builder.context.namespace}
+            cluster={builder.context.cluster}
+            filters={filters}
+            onChange={(filterJoins) => change({ filterJoins })}
+          />
+        )}
         {hasQuery && (
           <OptionsPanel
             chart={builder.spec}

@@ -34,7 +34,14 @@ describe('a draft', () => {
     const filtered = {
       ...start,
       filters: [{ name: 'f', type: 'Values' as const, targets: [] }],
-      charts: [chart('a', { crossFilter: { filter: 'f', field: 'x' }, ignoreFilters: ['f', 'g'] })],
+      charts: [
+        chart('a', {
+          crossFilter: { filter: 'f', field: 'x' },
+          ignoreFilters: ['f', 'g'],
+          filterJoins: [{ table: 't', filter: 'f' }],
+          links: [{ dashboard: 'd', filters: [{ filter: 'x', fromFilter: 'f' }] }],
+        }),
+      ],
     };
     const left = removeFilter(filtered, 'f');
     expect([left.filters, left.charts[0]?.crossFilter, left.charts[0]?.ignoreFilters]).toEqual([
@@ -42,6 +49,7 @@ describe('a draft', () => {
       undefined,
       ['g'],
     ]);
+    expect([left.charts[0]?.filterJoins, left.charts[0]?.links?.[0]?.filters]).toEqual([[], []]);
   });
 
   it('should describe the differences between two versions', () => {

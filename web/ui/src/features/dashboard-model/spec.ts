@@ -55,10 +55,17 @@ export const dropUnused = (spec: DashboardSpec): DashboardSpec => ({
 
 /** Removes a filter and the charts' references to it. */
 export function removeFilter(spec: DashboardSpec, name: string): DashboardSpec {
-  const charts = spec.charts.map(({ crossFilter, ignoreFilters, ...chart }) => ({
+  const charts = spec.charts.map(({ crossFilter, ignoreFilters, filterJoins, links, ...chart }) => ({
     ...chart,
     ...(crossFilter && crossFilter.filter !== name && { crossFilter }),
     ...(ignoreFilters && { ignoreFilters: ignoreFilters.filter((filter) => filter !== name) }),
+    ...(filterJoins && { filterJoins: filterJoins.filter(({ filter }) => filter !== name) }),
+    ...(links && {
+      links: links.map((link) => ({
+        ...link,
+        filters: link.filters?.filter(({ fromFilter }) => fromFilter !== name),
+      })),
+    }),
   }));
   return { ...spec, charts, filters: (spec.filters ?? []).filter((filter) => filter.name !== name) };
 }
