@@ -5,9 +5,10 @@ const HALF = 6;
 const THIRD = 4;
 /** More numbers in one row would leave no room for a long amount beside its sparkline. */
 const NUMBERS_PER_ROW = 4;
-/** A comparison takes another row. */
 const NUMBER_ROWS = 5;
 const CHART_ROWS = 17;
+/** A pivot table also has two header rows and its totals. */
+const PIVOT_ROWS = 19;
 const SOLE_CHART_ROWS = 24;
 /** The most columns of a table that fit half of the grid. */
 const HALF_TABLE_COLUMNS = 4;
@@ -34,10 +35,10 @@ function textRows(text: string): number {
 
 /** Returns the width that a chart needs, and its default height, in grid units. */
 export function sizeOf(chart: ChartSpec): { w: number; h: number } {
-  if (isNumber(chart))
-    return { w: COLUMNS / NUMBERS_PER_ROW, h: NUMBER_ROWS + (chart.encoding?.compare ? 1 : 0) };
+  if (isNumber(chart)) return { w: COLUMNS / NUMBERS_PER_ROW, h: NUMBER_ROWS };
   if (isText(chart)) return { w: COLUMNS, h: textRows(chart.text ?? '') };
-  if (chart.type === 'Calendar' || isWideTable(chart)) return { w: COLUMNS, h: CHART_ROWS };
+  if (chart.type === 'Calendar' || isWideTable(chart))
+    return { w: COLUMNS, h: chart.type === 'PivotTable' ? PIVOT_ROWS : CHART_ROWS };
   return { w: COMPACT_TYPES.includes(chart.type) ? THIRD : HALF, h: CHART_ROWS };
 }
 
@@ -75,7 +76,9 @@ function chartRows(charts: ChartSpec[]): ChartSpec[][] {
 /** Stretches a row to the width of the grid. The charts that need the most width share the rest. */
 function placeRow(row: ChartSpec[], y: number): LayoutItem[] {
   const sizes = row.map(sizeOf);
-  const h = Math.max(...sizes.map((size) => size.h));
+  // In a full row of numbers, a comparison needs another line.
+  const wraps = row.length === NUMBERS_PER_ROW && row.some((chart) => chart.encoding?.compare);
+  const h = Math.max(...sizes.map((size) => size.h)) + Number(wraps);
   const widest = Math.max(...sizes.map((size) => size.w));
   const extra = (COLUMNS - widthOf(row)) / sizes.filter((size) => size.w === widest).length;
   let x = 0;

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useId, useRef, useState } from 'react';
 import { fieldLabel, humanize, type Titles } from '../../ui/labels.ts';
 import type { Field } from './fields.ts';
 import './structured-query.css';
@@ -57,6 +57,31 @@ export function matching<T extends Pickable>(entries: T[], text: string): T[] {
   ];
 }
 
+function Entry({ entry, isSelected, onPick }: { entry: Pickable; isSelected: boolean; onPick: () => void }) {
+  const { name, label, short = label, type, description } = entry;
+  const id = useId();
+  return (
+    <div className="field-entry" title={[name, description].filter(Boolean).join(': ')}>
+      <button
+        type="button"
+        aria-label={label}
+        aria-describedby={description ? id : undefined}
+        aria-current={isSelected}
+        data-field={name}
+        onClick={onPick}
+      >
+        <span className="ell">{short}</span>
+      </button>
+      <span className="mut">{type?.toLowerCase().replace(/\(.*/, '')}</span>
+      {description && (
+        <small id={id} className="mut">
+          {description}
+        </small>
+      )}
+    </div>
+  );
+}
+
 interface FieldPickerProps<T> {
   entries: T[];
   /** The name of the current choice. */
@@ -93,20 +118,12 @@ export function FieldPicker<T extends Pickable>({ entries, selected, onPick }: F
             {found
               .filter((entry) => entry.group === group)
               .map((entry) => (
-                <button
+                <Entry
                   key={entry.name}
-                  type="button"
-                  className="field-entry"
-                  aria-label={entry.label}
-                  aria-current={entry.name === selected}
-                  title={[entry.name, entry.description].filter(Boolean).join(': ')}
-                  data-field={entry.name}
-                  onClick={() => onPick(entry)}
-                >
-                  <span className="ell">{entry.short ?? entry.label}</span>
-                  <span className="mut">{entry.type?.toLowerCase().replace(/\(.*/, '')}</span>
-                  {entry.description && <small className="mut">{entry.description}</small>}
-                </button>
+                  entry={entry}
+                  isSelected={entry.name === selected}
+                  onPick={() => onPick(entry)}
+                />
               ))}
           </section>
         ))}
