@@ -140,7 +140,7 @@ describe('working with others', () => {
     // Uploads offer only the destinations that the user may write to.
     await page.goBack();
     await page.getByRole('link', { name: /^Upload/ }).click();
-    await page.getByRole('button', { name: 'Choose a file' }).waitFor();
+    await page.getByRole('button', { name: 'Choose files' }).waitFor();
     await checkAccessibility(page, 'upload-start');
     const buffer = Buffer.from('[{"origin": "ORD"}]');
     await page.getByLabel('File to load').setInputFiles({ name: 'a.json', mimeType: 'text/plain', buffer });

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
+import { checkAccessibility } from './axe.mjs';
 import { browserForTests, screenshot, token, url } from './browser.mjs';
 
 const name = `people_${Date.now()}`;
@@ -123,6 +124,44 @@ describe('loading a file into a table', () => {
     await page.getByRole('button', { name: 'Open the table' }).click();
     await page.getByRole('heading', { name: 'At a glance' }).waitFor();
     assert.deepEqual(await query(`SELECT count(*) FROM ${name}`), [[3]]);
+    assert.deepEqual(page.problems, []);
+  });
+});
+
+describe('loading several files', () => {
+  const open = browserForTests();
+  const [depots, trips] = [`depots_${Date.now()}`, `trips_${Date.now()}`];
+  const file = (table, text) => ({ ...csv(text), name: `${table}.csv` });
+  after(() => Promise.all([depots, trips].map((table) => query(`DROP TABLE IF EXISTS ${table}`))));
+
+  test('gives each file a table, and holds back the one with invalid rows', async () => {
+    const page = await open('/upload');
+    await page
+      .getByLabel('File to load')
+      .setInputFiles([
+        file(depots, 'id,region,opened\n1,North,2020-01-31\n2,NULL,NULL\n'),
+        file(trips, 'id,street\n1,High Street\n2,Quay, 12\n3,Low Street\n4,Pier, 7\n5,Lane\n'),
+      ]);
+    await page
+      .getByRole('region', { name: `${depots}.csv` })
+      .getByText('is read as a missing value')
+      .waitFor();
+    const faulty = page.getByRole('region', { name: `${trips}.csv` });
+    await faulty.getByRole('alert').getByText('2 rows cannot be read.').waitFor();
+    await faulty.getByText('Show the rows').click();
+    await faulty.getByText('4,Pier, 7').waitFor();
+    await checkAccessibility(page, 'upload-several');
+    await page.getByRole('button', { name: 'Load 1 file' }).click();
+    await page.getByText('1 of 2 files loaded').waitFor();
+    await faulty.getByRole('button', { name: 'Skip invalid rows' }).click();
+    await page.getByRole('button', { name: 'Load 1 file' }).click();
+    await faulty.getByText('2 rows were rejected').waitFor();
+    assert.deepEqual(
+      await query(
+        `SELECT count(region), min(typeof(opened)), (SELECT count(*) FROM ${trips}) FROM ${depots}`,
+      ),
+      [[1, 'DATE', 3]],
+    );
     assert.deepEqual(page.problems, []);
   });
 });

@@ -35,7 +35,7 @@ async function receive(socket, messages) {
   }
 }
 
-/** Receives email while `action` runs, and returns the messages as `{ to, source, attachment }`. */
+/** Receives email while `action` runs, and passes and returns the messages as `{ to, source, attachment }`. */
 export async function receivingMail(action) {
   const address = process.env.WEIR_MAIL_SERVER;
   if (!address?.startsWith('smtp://127.0.0.1:')) {
@@ -51,7 +51,7 @@ export async function receivingMail(action) {
   );
   await once(server.listen(Number(new URL(address).port), '127.0.0.1'), 'listening');
   try {
-    await action();
+    await action(messages);
     return messages;
   } finally {
     server.close();

@@ -17,6 +17,7 @@ import {
   uploadFiles,
 } from './modelling.mjs';
 import { shareDashboard } from './sharing.mjs';
+import { signInByEmail } from './signing-in.mjs';
 import { receivePdf, subscribeToPdf } from './subscribing.mjs';
 import { findQueriesOf } from './usage.mjs';
 
@@ -80,5 +81,9 @@ describe('a team in the browser', () => {
     await screenshot(page, 'team-audit');
     await page.getByRole('status').getByRole('link', { name: 'Activity' }).click();
     await page.getByRole('region', { name: 'Queries' }).getByText(user).first().waitFor();
+  });
+
+  test('signs in with a link from an email', async () => {
+    await signInByEmail(await open(null), await open(null, { signedIn: false }), `${name}-visitor`);
   });
 });

@@ -37,10 +37,15 @@ public final class InvitationMail {
     static final Outcome NOT_REQUESTED = new Outcome(null, null);
   }
 
+  /** Returns whether Weir can send email to the user. */
+  boolean canReach(Principal user) {
+    return configured && UserDirectory.emailOf(user).isPresent();
+  }
+
   /** Mails a link. A failure is only reported, because the link can be passed on another way. */
   Outcome send(Caller inviter, Principal user, String url, long expiresEpochMillis) {
     Optional<String> address = UserDirectory.emailOf(user);
-    if (!configured || address.isEmpty()) {
+    if (!canReach(user)) {
       return new Outcome(
           null,
           configured ? "The user has no email address." : "The warehouse has no mail server.");

@@ -117,15 +117,20 @@ public final class InvitationService {
     return new NewInvitationResponse(
         url,
         expires,
-        limit == Long.MAX_VALUE ? List.of() : warnings(name, limit, expires < requested),
+        limit == Long.MAX_VALUE ? List.of() : warnings(user, limit, expires < requested),
         mailed.address(),
         mailed.problem());
   }
 
-  private static List<String> warnings(String name, long limitMillis, boolean linkShortened) {
+  private List<String> warnings(Principal user, long limitMillis, boolean linkShortened) {
     String access =
-        "The access of %s ends when your own token is revoked or expires, at %s. Invitations of the built-in user 'admin' do not have this limit."
-            .formatted(name, Instant.ofEpochSecond(limitMillis / 1000));
+        "The access of %s ends when your own token is revoked or expires, at %s. Invitations of the built-in user 'admin' do not have this limit.%s"
+            .formatted(
+                user.getName(),
+                Instant.ofEpochSecond(limitMillis / 1000),
+                mail.canReach(user)
+                    ? " Neither do the sign-in links that the user can request by email."
+                    : "");
     return linkShortened
         ? List.of(access, "The link expires at the same time, which is earlier than requested.")
         : List.of(access);

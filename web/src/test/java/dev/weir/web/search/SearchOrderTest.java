@@ -32,6 +32,28 @@ class SearchOrderTest {
     assertThat(ordered).containsExactlyElementsOf(expected);
   }
 
+  @Test
+  void shouldFavorCertifiedObjectsAmongEqualMatchesButNotTheirParts() {
+    List<SearchIndex.Match> expected =
+        List.of(
+            match(HitKind.DASHBOARD, "unused", "", "Sales"),
+            match(HitKind.DASHBOARD, "certified", "", "Weekly sales"),
+            match(HitKind.DASHBOARD, "popular", "", "Sales by region"),
+            match(HitKind.CHART, "certified", "total", "Sales total"),
+            match(HitKind.CHART, "popular", "total", "Sales total"));
+
+    List<SearchIndex.Match> ordered =
+        SearchOrder.best(
+            expected.reversed(),
+            "Sales",
+            entry -> entry.object().equals("popular") ? 50 : 0,
+            entry -> entry.object().equals("certified"),
+            0,
+            10);
+
+    assertThat(ordered).containsExactlyElementsOf(expected);
+  }
+
   private static SearchIndex.Match match(HitKind kind, String object, String part, String title) {
     return new SearchIndex.Match(0, new SearchEntry(kind, object, part, title, "", "", "", 0), 1);
   }

@@ -27,6 +27,7 @@ record Operation(String name, int weight, BiConsumer<World, Choices> action) {
     families.put("views", ViewOperations.ALL);
     families.put("dynamicTables", DynamicTableOperations.ALL);
     families.put("content", ContentOperations.ALL);
+    families.put("library", LibraryOperations.ALL);
     families.put("reports", ReportOperations.ALL);
     families.put("guests", GuestOperations.ALL);
     families.put("notebooks", NotebookOperations.ALL);
