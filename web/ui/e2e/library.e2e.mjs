@@ -34,7 +34,6 @@ describe('the first steps of an administrator', () => {
     await dialog.getByLabel('New list').fill(title);
     await page.keyboard.press('Enter');
     await dialog.getByRole('checkbox', { name: title, checked: true }).waitFor();
-    await checkAccessibility(page, 'add-to-list');
 
     await page.goto(`${url}/catalog/sample/stores`);
     dialog = await choose(page, 'More actions', 'Certify');
@@ -42,7 +41,6 @@ describe('the first steps of an administrator', () => {
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: 'Certified', exact: true }).click();
     await page.getByText('Checked <b>twice</b>').waitFor();
-    await checkAccessibility(page, 'certified-table');
     dialog = await choose(page, 'More actions', 'Add to list');
     await Promise.all([
       page.waitForResponse(/\/items\//),

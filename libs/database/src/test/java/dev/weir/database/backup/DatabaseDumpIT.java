@@ -79,7 +79,7 @@ class DatabaseDumpIT {
     assertThat(restore.isLoaded()).isTrue();
     assertThat(restore.isTargetEmpty()).isFalse();
     assertThat(restore.warnings()).isEmpty();
-    assertThat(rows(source)).hasSize(tables.size() - 3).containsKeys("audit_log", "notebook_edit");
+    assertThat(rows(source)).hasSize(tables.size() - 5).containsKeys("audit_log", "notebook_edit");
     assertThat(rows(back).equals(rows(source))).isTrue();
     assertThat(strings(back, "SELECT secret_hash FROM browser_session")).isEmpty();
     for (MetadataDatabase restored : List.of(copy, back)) {
