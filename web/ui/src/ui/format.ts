@@ -231,7 +231,7 @@ const UTC_DAY = { ...day, timeZone: 'UTC' };
 export const dayRange = (first: number, last: number) =>
   dateFormatOf(UTC_DAY)
     .formatRange(first, Math.max(first, last))
-    .replace(/(\d\.?)\s–\s(?=\d\d?\b)/, '$1–');
+    .replace(/(\b\d\d?\.?)\s–\s(?=\d\d?\b)/, '$1–');
 
 /** Formats a number with a chart's format. `short` selects the compact form for axes and labels. */
 export function formatNumber(value: number, format?: NumberFormat | null, short = false): string {

@@ -13,7 +13,7 @@ import {
 } from './data.ts';
 import { chooseMap } from './mapChoice.ts';
 import { regionsOf } from './mapRegions.ts';
-import { type Outlines, outlinesFor, viewOf } from './mapView.ts';
+import { type Outlines, outlinesFor, showsWorld, viewOf } from './mapView.ts';
 import {
   baseOption,
   type ChartInput,
@@ -29,6 +29,9 @@ import { legendOfPieces, pieces, pointSizes, textColorOnStep } from './otherOpti
 
 /** The height reserved for the legend below the map. */
 const LEGEND_PX = 30;
+
+/** The height of the world map as a fraction of its width. */
+const WORLD_ASPECT = 0.48;
 
 const registered = new Set<string>();
 
@@ -50,7 +53,10 @@ function baseMap({ tokens: t }: ChartInput, outlines: Outlines) {
 
 /** Builds the part of the world map that contains `bounds`, leaving `bottom` pixels for a legend. */
 function mapOf(input: ChartInput, bounds: Box | null, bottom: number) {
-  const view = viewOf(bounds, input.width, input.height - bottom);
+  const room = input.height - bottom;
+  // The world does not fill a tall chart. Margins keep Antarctica from appearing above the legend.
+  const margin = showsWorld(bounds) ? Math.max(0, room - input.width * WORLD_ASPECT) / 2 : 0;
+  const view = viewOf(bounds, input.width, room - 2 * margin);
   return {
     ...baseMap(input, outlinesFor(view)),
     boundingCoords: [
@@ -59,8 +65,8 @@ function mapOf(input: ChartInput, bounds: Box | null, bottom: number) {
     ],
     left: 0,
     right: 0,
-    top: 0,
-    bottom,
+    top: margin,
+    bottom: bottom + margin,
     clip: true,
   };
 }

@@ -20,12 +20,14 @@ export const WORLD: Box = { west: -168, south: -56, east: 190, north: 81 };
 /** Data that spans more degrees of longitude than this is on several continents. */
 const CONTINENT_DEGREES = 150;
 
+export const showsWorld = (bounds: Box | null) => !bounds || bounds.east - bounds.west > CONTINENT_DEGREES;
+
 /**
  * Returns the viewport of the given pixel size that contains `bounds` without distortion. Data on several
  * continents gets the whole world, because a view of only the data would look off center.
  */
 export function viewOf(bounds: Box | null, width: number, height: number): Box {
-  if (bounds && bounds.east - bounds.west <= CONTINENT_DEGREES) {
+  if (bounds && !showsWorld(bounds)) {
     const size = Math.max(bounds.east - bounds.west, bounds.north - bounds.south);
     return viewAround(bounds, Math.max(MARGIN_MIN, MARGIN * size), width, height);
   }

@@ -280,6 +280,9 @@ function slices(data: ResultData, x: number, y: number) {
     .sort((a, b) => isLast(a) - isLast(b) || b.value - a.value);
 }
 
+/** The space between a pie and its labels. */
+const LEADER_PX = 22;
+
 /** Builds the option of a Pie: a ring labeled with names and shares. */
 export function pieOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
@@ -313,8 +316,11 @@ export function pieOption(input: ChartInput): Option {
         label: {
           color: t['text-2'],
           fontSize: 11,
-          overflow: 'break',
-          formatter: (p: { name: string; value: number }) => `${p.name} ${percent(p.value / sum)}`,
+          formatter: (p: { name: string; value: number }) => {
+            const parts = [p.name, percent(p.value / sum)];
+            const fits = textWidth(parts.join(' '), 11) <= input.width / 2 - radius - LEADER_PX;
+            return parts.join(fits ? ' ' : '\n');
+          },
         },
         labelLine: { lineStyle: { color: t['line-2'] }, length: 8, length2: 6 },
         data: list.map((s, i) => ({

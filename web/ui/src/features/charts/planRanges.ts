@@ -25,7 +25,8 @@ function axesOf(state: PlanState): AxisValues[] {
   const cells = (columns: number[]) => columns.flatMap((at) => data.rows.map((row) => numberAt(row, at)));
   const writer = (at: number) => (value: number) => {
     const own: RenderSpec = percent ? { ...spec, format: { kind: 'Percent' } } : specOf(spec, data, at);
-    return formatted(own, value);
+    const isPlain = (own.format?.kind ?? 'Number') === 'Number' && !own.format?.compact;
+    return isPlain ? exact(value) : formatted(own, value);
   };
   const x = { name: 'X axis', options: xAxis, values: cells([e.x]), write: String, bars: false };
   if (!['Bar', 'Line', 'Area', 'TimeSeries'].includes(spec.type)) {
