@@ -127,8 +127,8 @@ describe('chart options', () => {
         .locator('tbody tr.total')
         .evaluateAll((rows) => rows.map((row) => [...row.cells].slice(-2).map((cell) => cell.textContent)));
     assert.deepEqual(await totals(), expected);
-    await card('pivot').getByRole('button', { name: 'DFW', expanded: true }).press('Enter');
-    await card('pivot').getByRole('button', { name: 'DFW', expanded: false }).waitFor();
+    await card('pivot').getByRole('button', { name: 'DFW', exact: true, expanded: true }).press('Enter');
+    await card('pivot').getByRole('button', { name: 'DFW', exact: true, expanded: false }).waitFor();
     assert.equal(await card('pivot').getByRole('rowheader', { name: 'Other' }).count(), 2);
     assert.deepEqual(await totals(), expected);
 

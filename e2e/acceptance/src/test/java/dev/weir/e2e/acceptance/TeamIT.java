@@ -45,8 +45,8 @@ class TeamIT {
       byRow.setSortByPosition(true);
       String text = byRow.getText(pdf);
       assertThat(text).contains("Online").doesNotContain("Retail");
-      // The pivot table exceeds its card, so the PDF repeats it in full at the end.
-      String pivot = text.substring(text.indexOf(": tables"));
+      // The pivot table's card grows up to a page. Beyond that, the table is repeated at the end.
+      String pivot = text.substring(Math.max(0, text.indexOf(": tables")));
       assertThat(PERCENTAGE.matcher(pivot).results().map(MatchResult::group))
           .containsExactlyElementsOf(Files.readAllLines(folder.resolve("margins.txt")));
     }
