@@ -103,7 +103,9 @@ describe('charts and models without SQL', () => {
       `SELECT date_trunc('month', ordered), ${measures} FROM ${orders} GROUP BY 1 ORDER BY 1`;
     const inOrder = "OVER (ORDER BY date_trunc('month', ordered))";
     await button(page, 'Compare with the previous period').click();
-    await expectRows(monthly(`sum(revenue), lag(sum(revenue)) ${inOrder}`));
+    // The orders end on 28 August, so that month is compared with the first 28 days of July.
+    const equalPart = 'sum(revenue) FILTER (WHERE month(ordered) <> 7 OR day(ordered) <= 28)';
+    await expectRows(monthly(`sum(revenue), lag(${equalPart}) ${inOrder}`));
     await button(page, 'Undo').click();
     await button(page, 'Options of measure 1').click();
     await select(page, 'Calculation of measure 1', 'RunningTotal');
