@@ -489,6 +489,17 @@ function MissingParameters({ cell, actions }: CellProps) {
 function QueryCell(props: CellProps) {
   const { slug, cell, editable, editing, actions } = props;
   const { query, error } = useOutcome(props, cell.name);
+  const columns = query.data?.columns;
+  const table = useMemo(() => {
+    // The headers are the names that other cells must use, not labels derived from them.
+    const measures = columns?.map(({ name }) => ({ column: name, title: name }));
+    return {
+      name: cell.name,
+      title: `Result of ${cell.name}`,
+      type: 'Table' as const,
+      display: { measures },
+    };
+  }, [cell.name, columns]);
   const bound = useContext(BoundNotebook);
   return (
     <>
@@ -514,11 +525,7 @@ function QueryCell(props: CellProps) {
         </div>
         {query.data && (
           <div className="cell-result" style={{ height: resultHeight(query.data) }}>
-            <ResultChart
-              spec={{ name: cell.name, title: `Result of ${cell.name}`, type: 'Table' }}
-              result={query.data}
-              notebook={bound}
-            />
+            <ResultChart spec={table} result={query.data} notebook={bound} />
           </div>
         )}
       </div>

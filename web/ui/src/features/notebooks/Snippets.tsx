@@ -40,8 +40,7 @@ export function SnippetList({ onInsert }: { onInsert: (sql: string) => void }) {
           <li key={snippet.id}>
             <button
               type="button"
-              aria-label={`Insert ${snippet.title}`}
-              title={`${snippet.title}, by ${snippet.owner}`}
+              title={`Insert ${snippet.title}, by ${snippet.owner}`}
               onClick={() => onInsert(snippet.sql)}
             >
               <b className="ell">{snippet.title}</b>

@@ -207,8 +207,8 @@ export const isShown = (client: QueryClient, slug: string, cell: string, query: 
 export function showResults(client: QueryClient, slug: string, runs: CellRun[]) {
   for (const { name, sql, reads, values, status, rows } of runs) {
     if (!rows) continue;
-    // The server stores a result under the name that the cell had when it ran. After a rename, that name may
-    // belong to another cell.
+    // A scheduled run records the names that the cells had when it ran. After a rename, such a name may belong
+    // to another cell.
     const cached = client.getQueriesData<CellResult>({ queryKey: ['notebook-result', slug] });
     if (cached.some(([, shown]) => shown?.status.id === status.id && shown.sql === sql)) continue;
     const stored = { status, columns: status.columns, rows, sql, reads: reads ?? {}, values: values ?? {} };

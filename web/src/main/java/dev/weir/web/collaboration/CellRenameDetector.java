@@ -1,6 +1,10 @@
 package dev.weir.web.collaboration;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.database.identity.ContentKey;
+import dev.weir.database.jdbc.AdditionalWrite;
+import dev.weir.database.notebook.NotebookCommentRepository;
+import dev.weir.database.notebook.NotebookResultRepository;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,6 +48,13 @@ public final class CellRenameDetector {
         (old, now) ->
             old.index() == now.index() && old.cell().path("type").equals(now.cell().path("type")));
     return names;
+  }
+
+  /** Returns the write that moves the comments and stored results of renamed cells. */
+  public static AdditionalWrite follow(ContentKey notebook, JsonNode before, JsonNode after) {
+    Map<String, String> names = renamed(before, after);
+    return NotebookCommentRepository.renamed(notebook, names)
+        .and(NotebookResultRepository.renamed(notebook, names));
   }
 
   private static void match(

@@ -18,7 +18,6 @@ import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.StoredContent;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
-import dev.weir.database.notebook.NotebookCommentRepository;
 import dev.weir.database.notebook.NotebookDocument;
 import dev.weir.database.notebook.NotebookDocumentRepository;
 import dev.weir.web.collaboration.NotebookScript.Change;
@@ -213,9 +212,7 @@ final class NotebookSynchronizer {
               new ContentChange(
                   OptionalLong.of(document.version()),
                   NotebookDocumentRepository.markSaved(document, state)
-                      .and(
-                          NotebookCommentRepository.renamed(
-                              key(caller, slug), CellRenameDetector.renamed(before, next))),
+                      .and(CellRenameDetector.follow(key(caller, slug), before, next)),
                   authors));
       if (stored.version() == document.version()) {
         // The notebook was unchanged, so put() skipped the write that marks the edits as saved.

@@ -15,6 +15,7 @@ import dev.weir.contracts.query.Ids;
 import dev.weir.crds.schedule.CronSchedule;
 import dev.weir.crds.schedule.Schedule;
 import dev.weir.database.identity.ContentKey;
+import dev.weir.database.notebook.NotebookResult;
 import dev.weir.database.notebook.NotebookResultRepository;
 import dev.weir.database.notebook.NotebookRun;
 import dev.weir.database.notebook.NotebookRunRepository;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads the stored results of background notebook runs and of individual cells. Thread-safe. */
 final class NotebookRuns {
@@ -100,7 +102,7 @@ final class NotebookRuns {
         .flatMap(run -> visibleCells(check, run.owner(), run.document()).stream())
         .forEach(cell -> newest.put(cell.name(), cell));
     results.list(caller.tenant(), slug).stream()
-        .flatMap(result -> visibleCells(check, result.owner(), result.document()).stream())
+        .flatMap(result -> visibleCells(check, result))
         .forEach(cell -> newest.merge(cell.name(), cell, NotebookRuns::newer));
     return List.copyOf(newest.values());
   }
@@ -108,9 +110,7 @@ final class NotebookRuns {
   /** Returns the result of the cell's last individual run, if the caller may see it. */
   List<CellRun> readResult(Caller caller, String slug, String cell) {
     return results.find(caller.tenant(), slug, cell).stream()
-        .flatMap(
-            result ->
-                visibleCells(guard.forViewer(caller), result.owner(), result.document()).stream())
+        .flatMap(result -> visibleCells(guard.forViewer(caller), result))
         .toList();
   }
 
@@ -118,6 +118,15 @@ final class NotebookRuns {
     return one.status().submittedEpochMillis() > other.status().submittedEpochMillis()
         ? one
         : other;
+  }
+
+  /** Returns a result under the current name of its cell, which the document may predate. */
+  private static Stream<CellRun> visibleCells(OutputGuard.Check check, NotebookResult result) {
+    return visibleCells(check, result.owner(), result.document()).stream()
+        .map(
+            run ->
+                new CellRun(
+                    result.cell(), run.sql(), run.reads(), run.values(), run.status(), run.rows()));
   }
 
   private static List<CellRun> visibleCells(

@@ -18,7 +18,6 @@ import dev.weir.database.content.StoredContent;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.database.jdbc.AdditionalWrite;
-import dev.weir.database.notebook.NotebookCommentRepository;
 import dev.weir.web.api.content.VersionResponse;
 import dev.weir.web.api.notebook.CellRun;
 import dev.weir.web.api.notebook.DependentCells;
@@ -317,13 +316,12 @@ public final class NotebookService {
   }
 
   /**
-   * Returns the database write that moves the comments of renamed cells to their new cell names.
+   * Returns the database write that moves the comments and results of renamed cells to their new
+   * cell names.
    */
   private AdditionalWrite renamed(StoredContent old, Notebook next) {
-    return NotebookCommentRepository.renamed(
-        old.key(),
-        CellRenameDetector.renamed(
-            store.document(old).path("spec"), ResourceWriter.toTree(next).path("spec")));
+    return CellRenameDetector.follow(
+        old.key(), store.document(old).path("spec"), ResourceWriter.toTree(next).path("spec"));
   }
 
   /** Validates a notebook again if it was saved with a problem, which may have been fixed since. */

@@ -1,10 +1,13 @@
 package dev.weir.database.notebook;
 
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.identity.ContentKey;
+import dev.weir.database.jdbc.AdditionalWrite;
 import dev.weir.database.jdbc.JdbcStatements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Stores the latest result of each notebook cell. Thread-safe. */
@@ -65,6 +68,51 @@ public final class NotebookResultRepository {
         result.slug(),
         result.cell());
     database.transact(connection -> evictOldest(connection, result));
+  }
+
+  /**
+   * Returns a write that moves results to renamed cells when the notebook is stored. If a cell has
+   * results under both names, the newer one is retained.
+   *
+   * @param names new cell names by old name; no name is both old and new
+   */
+  public static AdditionalWrite renamed(ContentKey notebook, Map<String, String> names) {
+    return (connection, version) -> {
+      for (Map.Entry<String, String> name : names.entrySet()) {
+        rename(connection, notebook, name.getKey(), name.getValue());
+      }
+    };
+  }
+
+  private static int rename(Connection connection, ContentKey notebook, String old, String name)
+      throws SQLException {
+    List<String> oldestFirst =
+        JdbcStatements.list(
+            connection,
+            "SELECT cell FROM notebook_result"
+                + BY_NOTEBOOK
+                + " AND cell IN (?, ?) ORDER BY ended_at",
+            row -> row.getString(1),
+            notebook.tenant(),
+            notebook.slug(),
+            old,
+            name);
+    if (oldestFirst.size() > 1) {
+      int unused =
+          JdbcStatements.update(
+              connection,
+              "DELETE FROM notebook_result" + BY_NOTEBOOK + " AND cell = ?",
+              notebook.tenant(),
+              notebook.slug(),
+              oldestFirst.getFirst());
+    }
+    return JdbcStatements.update(
+        connection,
+        "UPDATE notebook_result SET cell = ?" + BY_NOTEBOOK + " AND cell = ?",
+        name,
+        notebook.tenant(),
+        notebook.slug(),
+        old);
   }
 
   private record Size(String cell, int length) {}
