@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
+import { checkAccessibility } from './axe.mjs';
 import { browserForTests, eventually, screenshot, token, url } from './browser.mjs';
 
 const title = `Written in the browser ${Date.now()}`;
@@ -231,5 +232,135 @@ describe('a notebook edited in the browser', () => {
     await page.waitForURL(/why-are-evenings-late-copy/);
     await page.getByLabel('Notebook title').waitFor();
     await api(new URL(page.url()).pathname.split('/').at(-1), { method: 'DELETE' });
+  });
+});
+
+describe('a notebook for exploring', () => {
+  const open = browserForTests();
+  const name = `exploring-${Date.now()}`;
+  const completion = (page, text) => page.locator('.cm-tooltip-autocomplete li', { hasText: text }).first();
+  const choose = async (page, menu, item) => {
+    await button(page, menu).click();
+    await page.getByRole('menuitem', { name: item }).click();
+  };
+  after(async () => {
+    for (const each of [name, `${name}-copy`]) await api(each, { method: 'DELETE' });
+    const queries = await (await api('../saved-queries')).json();
+    for (const { id } of queries.filter((query) => query.title.includes(name)))
+      await api(`../saved-queries/${id}`, { method: 'DELETE' });
+  });
+
+  test('browses tables, completes values, summarizes all rows and reruns what is out of date', async () => {
+    const spec = {
+      title: name,
+      warehouseRef: { name: 'local' },
+      cells: [{ name: 'query', type: 'Query', sql: '\n' }],
+    };
+    const resource = { apiVersion: 'weir.dev/v1alpha1', kind: 'Notebook', metadata: { name }, spec };
+    assert.equal((await api(name, { method: 'PUT', body: JSON.stringify(resource) })).status, 200);
+    const page = await open(`/n/${name}`);
+    await page.getByLabel('Notebook title').waitFor();
+    await page.getByLabel('Find a table or column').fill('dista');
+    await page
+      .getByRole('treeitem', { name: /^distance/ })
+      .first()
+      .waitFor();
+    const flights = page.locator('[data-node="default.flights"]');
+    await flights.hover();
+    await flights.getByRole('button', { name: /^Insert a query/ }).click();
+    const editor = cell(page, 'query').locator('.cm-content');
+    await editor.getByText('LIMIT').waitFor();
+
+    await editor.fill('SELECT f.date, f.delay FROM flights f WHERE f.delay >= $least AND f.origin IN ');
+    await page.keyboard.type("('sf");
+    await completion(page, /^SFO[\d,]+ rows$/).click();
+    assert.match(await editor.innerText(), /origin IN \('SFO'\)$/);
+    await button(page, 'Add the parameter $least').click();
+    await page.locator('[data-parameter="least"] input:focus').fill('0');
+    await cell(page, 'query').locator('.cell-result').waitFor();
+
+    // The cell displays 2,000 rows, but its chart counts all of them.
+    const count = async (least) => {
+      const query = {
+        table: 'flights',
+        measures: [{ aggregate: 'Count' }],
+        filters: [
+          { field: 'origin', operator: 'In', values: ['SFO'] },
+          { field: 'delay', operator: 'Range', min: String(least) },
+        ],
+      };
+      const response = await api('../structured-queries/data', {
+        method: 'POST',
+        body: JSON.stringify({ query }),
+      });
+      return (await response.json()).rows[0][0];
+    };
+    const charted = async () => {
+      const [result] = await (await api(`${name}/results?cell=chart`)).json();
+      return result?.rows.reduce((sum, row) => sum + row[1], 0);
+    };
+    await button(last(page), 'Chart').click();
+    const dialog = page.getByRole('dialog', { name: 'Chart' });
+    await dialog.getByRole('region', { name: 'Preview' }).locator('.chart[data-drawn="true"]').waitFor();
+    await screenshot(page, 'notebook-summary-light');
+    await button(dialog, 'Add chart').click();
+    const chart = page.locator('#chart');
+    await chart.locator('.chart[data-drawn="true"]').waitFor();
+    const [all, late] = [await count(0), await count(15)];
+    assert.ok(late > 2000);
+    await eventually(charted, (sum) => sum === all);
+
+    // A rename is no change. An edit is, also for a user who opens the notebook later.
+    await page.getByLabel('Name of query').fill('departures');
+    await page.keyboard.press('Enter');
+    await chart.getByText('Chart of departures').waitFor();
+    assert.equal(await page.getByText('out of date').count(), 0);
+    await cell(page, 'departures').locator('.cm-content').press('End');
+    await page.keyboard.insertText(' AND f.delay >= 15');
+    await chart.getByText('out of date').waitFor();
+    const other = await open(`/n/${name}?p.least=0`);
+    for (const id of ['#departures', '#chart']) await other.locator(id).getByText('out of date').waitFor();
+    await checkAccessibility(other, 'notebook-stale');
+    await choose(page, 'Menu of departures', 'Run with dependents');
+    await eventually(charted, (sum) => sum === late);
+    await other.locator('#chart').getByText('out of date').waitFor({ state: 'detached' });
+    await cell(page, 'departures').locator('.cm-content').press('End');
+    await page.keyboard.insertText(' OR false');
+    await button(page, 'Run 2 out-of-date').click();
+    await page.getByRole('button', { name: /out-of-date$/ }).waitFor({ state: 'detached' });
+    assert.deepEqual([...page.problems, ...other.problems], []);
+  });
+
+  test('shares a snippet and becomes a template', async () => {
+    const page = await open(`/n/${name}`);
+    await page.getByLabel('Notebook title').waitFor();
+    await choose(page, 'Menu of departures', 'Save as a snippet');
+    const dialog = page.getByRole('dialog', { name: 'Save as a snippet' });
+    await dialog.getByLabel('Name').fill(`zero ${name}`);
+    await dialog.getByLabel('SQL').fill('SELECT 0 AS zero');
+    await button(dialog, 'Save').click();
+    await page.getByRole('tab', { name: 'Snippets' }).click();
+    await page.getByTitle(`Insert zero ${name}`).click();
+    await cell(page, 'query').locator('.cm-content:focus').waitFor();
+    await page.keyboard.type(' UNION zer');
+    await completion(page, name).click();
+    await checkAccessibility(page, 'notebook-snippets');
+
+    await choose(page, 'Notebook menu', 'Add to templates');
+    await eventually(
+      async () => (await api('../notebooks?templates=true')).text(),
+      (list) => list.includes(name),
+    );
+    await page.goto(`${url}/n?view=templates`);
+    await button(page.getByRole('row', { name }), 'Use template').click();
+    await page.getByLabel('Title', { exact: true }).fill(`${name} copy`);
+    await button(page, 'Create').click();
+    await page.waitForURL(`${url}/n/${name}-copy`);
+    const { spec } = (await (await api(`${name}-copy`)).json()).resource;
+    assert.deepEqual(
+      [spec.template, spec.visibility, spec.cells.find((item) => item.name === 'query').sql],
+      [undefined, 'Private', 'SELECT 0 AS zero UNION SELECT 0 AS zero'],
+    );
+    assert.deepEqual(page.problems, []);
   });
 });

@@ -6,12 +6,13 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Scheduled notebooks. They are rare, because each waits for the scheduler. */
+/** Notebooks and their results. Scheduled ones are rare, because each waits for the scheduler. */
 final class NotebookOperations {
   static final List<Operation> ALL =
       List.of(
           new Operation("runScheduledNotebook", 1, NotebookOperations::runScheduled),
-          new Operation("failDeclaredNotebook", 1, NotebookOperations::failDeclared));
+          new Operation("failDeclaredNotebook", 1, NotebookOperations::failDeclared),
+          new Operation("summarizeCell", 1, NotebookOperations::summarize));
 
   private NotebookOperations() {}
 
@@ -30,6 +31,7 @@ final class NotebookOperations {
                 + " AS "
                 + ViewOperations.publishableQuery(world, author, choices),
             ViewOperations.secretQuery(world, choices));
+    addChart(document, "cell1");
     author.put(path, document).require();
     document.withArray("/spec/after").add(trigger.sqlName());
     world.admin.put(path, document).require();
@@ -37,6 +39,44 @@ final class NotebookOperations {
     world.restrictedUser(choices).get(path + "/run");
     world.admin.delete(path).require();
     world.conclusive = world.reader.query("SELECT * FROM " + copy).contains(Markers.OPEN);
+  }
+
+  /**
+   * The administrator stores a chart that groups by secret values in a template. A restricted user
+   * reads the stored results, and runs the chart.
+   */
+  private static void summarize(World world, Choices choices) {
+    String slug = world.name + "-summary" + world.next();
+    String path = "notebooks/" + slug;
+    ObjectNode document = notebook(slug, ViewOperations.secretQuery(world, choices), "FROM cell0");
+    addChart(document, "cell1");
+    document.withObject("/spec").put("template", true);
+    Client viewer = world.restrictedUser(choices);
+    world.admin.put(path, document).require();
+    Response own = runChart(world.admin, path, document);
+    Violation.await(
+        () -> world.admin.get(path + "/results"),
+        results -> !own.ok() || results.contains("structuredQuery"),
+        "the result of a chart was not stored");
+    Stream.of("/results", "/results?cell=chart").forEach(suffix -> viewer.get(path + suffix));
+    world.conclusive = !runChart(viewer, path, document).keys().isEmpty();
+    world.admin.delete(path).require();
+  }
+
+  private static Response runChart(Client user, String path, ObjectNode document) {
+    Response started = user.post(path + "/cells/chart/run", document).require();
+    String query = "queries/" + started.text("/query/id");
+    Response status = user.awaitQuery(user.get(query));
+    return status.ok() ? user.get(query + "/rows") : status;
+  }
+
+  /** Adds a chart that counts the rows of a cell by their column {@code x}. */
+  private static void addChart(ObjectNode document, String source) {
+    ObjectNode cell = document.withArray("/spec/cells").addObject();
+    cell.put("name", "chart").put("type", "Chart");
+    ObjectNode chart = cell.putObject("chart").put("query", source).put("type", "Table");
+    chart.withArray("/structuredQuery/dimensions").addObject().put("field", "x");
+    chart.withArray("/structuredQuery/measures").addObject().put("aggregate", "Count");
   }
 
   /** Declares a notebook whose error message quotes a secret value. */
