@@ -14,6 +14,7 @@ import dev.weir.operator.component.ComponentAddresses;
 import dev.weir.operator.compute.ComputeClusterReconciler;
 import dev.weir.operator.compute.DemandEvents;
 import dev.weir.operator.config.OperatorConfig;
+import dev.weir.operator.content.CertificationAnnotations;
 import dev.weir.operator.content.ClusterLoadFiles;
 import dev.weir.operator.content.ConnectionReconciler;
 import dev.weir.operator.content.ContentPipeline;
@@ -208,6 +209,10 @@ public final class WeirOperator implements AutoCloseable {
             overrider
                 .withGenerationAware(false)
                 .withOnUpdateFilter(PauseAnnotation::needsReconcile);
+          } else if (CertificationAnnotations.applyTo(reconciler)) {
+            overrider
+                .withGenerationAware(false)
+                .withOnUpdateFilter(CertificationAnnotations::needsReconcile);
           }
           overrider
               .withReconciliationMaxInterval(RESYNC)

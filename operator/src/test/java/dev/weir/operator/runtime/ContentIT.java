@@ -196,6 +196,19 @@ class ContentIT {
                         .at("/resource/spec/title")
                         .asText())
                 .isEqualTo("Sales of today"));
+
+    // When only an annotation changes, which leaves the generation as it is
+    client
+        .resources(Dashboard.class)
+        .inNamespace(namespace)
+        .withName("sales")
+        .patch(MERGE, "{\"metadata\":{\"annotations\":{\"weir.dev/certified\":\"true\"}}}");
+
+    // Then
+    Eventually.holds(
+        () ->
+            assertThat(web.stored().get(PATH + namespace + "~sales").toString())
+                .contains("weir.dev/certified"));
   }
 
   @Test

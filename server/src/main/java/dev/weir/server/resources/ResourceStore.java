@@ -8,6 +8,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.files.FileTrees;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.crds.ApiGroup;
 import dev.weir.datadir.DataDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -81,7 +82,7 @@ public final class ResourceStore {
           "A data directory can hold at most " + RESOURCES_MAX + " resources.",
           "Delete unused resources, or run Weir on Kubernetes.");
     }
-    boolean sameSpec = old != null && old.document().path("spec").equals(document.path("spec"));
+    boolean sameSpec = old != null && desiredState(old.document()).equals(desiredState(document));
     if (sameSpec && java.util.Objects.equals(old.source(), source)) {
       return Outcome.unchanged;
     }
@@ -106,6 +107,15 @@ public final class ResourceStore {
     }
     save(new StoredResource(stored, source));
     return old == null ? Outcome.created : sameSpec ? Outcome.unchanged : Outcome.configured;
+  }
+
+  /** Returns the parts of a resource whose change needs a reconcile. */
+  private static List<JsonNode> desiredState(JsonNode document) {
+    JsonNode annotations = document.at("/metadata/annotations");
+    return List.of(
+        document.path("spec"),
+        annotations.path(ApiGroup.CERTIFIED),
+        annotations.path(ApiGroup.CERTIFIED_NOTE));
   }
 
   /** Replaces the status, unless the resource was deleted or its generation has changed. */

@@ -46,10 +46,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Tests mailed links. The shared process has no mail server, so further services on its database
- * send them.
- */
+/** Tests mailed links, which further services on the shared process's database send. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -164,25 +161,27 @@ class SignInLinksIT {
   void shouldReportWhetherAnInvitationWasMailed() {
     create("mailed");
     Caller inviter = new MetaAuthenticator(meta).authenticate(node.adminToken());
-    InvitationService invitations =
-        new InvitationService(
-            new MetaServiceCalls(meta),
-            new InvitationRepository(database),
-            new InvitationMail(true, mailer),
-            audit,
-            URL,
-            InstantSource.system());
+    InvitationService invitations = invitations(mailer);
 
     assertThat(invitations.create(inviter, "mailed", new InvitationRequest(null, false)).mailedTo())
         .isNull();
     NewInvitationResponse sent = invitations.create(inviter, "mailed", null);
+    NewInvitationResponse failed = invitations(Mailer.NONE).create(inviter, "mailed", null);
 
     assertThat(sent.mailedTo()).isEqualTo("mailed@example.com");
     assertThat(mails).singleElement().asString().contains(sent.url());
-    assertThat(admin.call("POST /users/mailed/invitation", "{}").path("mailProblem").asText())
-        .contains("no mail server");
-    assertThat(admin.as(null).fail("POST /sign-in-links", "{'email': 'mailed@example.com'}"))
-        .contains("need a mail server");
+    assertThat(failed.mailProblem()).contains("no mail server");
+    assertThat(failed.url()).startsWith(URL + "/invite#");
+  }
+
+  private InvitationService invitations(Mailer sender) {
+    return new InvitationService(
+        new MetaServiceCalls(meta),
+        new InvitationRepository(database),
+        new InvitationMail(true, sender),
+        audit,
+        URL,
+        InstantSource.system());
   }
 
   private void create(String name) {

@@ -56,6 +56,7 @@ public class SignInLinkEndpoint {
       operationId = "requestSignInLink",
       summary =
           "Mails a sign-in link if the address belongs to a user; the response is the same either way")
+  @APIResponse(responseCode = "204", description = "The request was accepted")
   public void request(
       @Context HttpServerRequest request, @RequestBody(required = true) SignInLinkRequest body) {
     links.request(body, clientOf(request));
