@@ -150,7 +150,7 @@ describe('dashboard', () => {
     await allRendered(page);
     await card(page, 'late-by-origin').locator('.chart').focus();
     await page.keyboard.press('v');
-    await card(page, 'late-by-origin').getByRole('columnheader', { name: 'late_share' }).waitFor();
+    await card(page, 'late-by-origin').getByRole('columnheader', { name: 'Late share' }).waitFor();
     assert.ok((await card(page, 'late-by-origin').getByRole('row').count()) > 10);
   });
 

@@ -196,7 +196,7 @@ describe('exploring', () => {
     await page.getByRole('group', { name: 'Applies to' }).getByLabel('unrelated').uncheck();
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Filter', exact: true }).click();
-    await page.getByRole('button', { name: /^size/ }).click();
+    await page.getByRole('button', { name: 'Size', exact: true }).click();
     await page.getByRole('button', { name: /^Size/ }).click();
     await page.getByRole('button', { name: /^Default/ }).click();
     await page.getByRole('checkbox', { name: /large/ }).check();

@@ -1,6 +1,7 @@
 package dev.weir.worker.report;
 
 import dev.weir.report.document.Document;
+import dev.weir.report.image.Page;
 import dev.weir.report.rows.ReportRows;
 import java.time.ZoneOffset;
 import java.util.stream.Collectors;
@@ -61,6 +62,8 @@ record ReportMail(
       body.append(
           "<img src=\"%s\" alt=\"%s\" width=\"680\" style=\"width:100%%;height:auto;margin-top:16px\">\n"
               .formatted(MailSender.IMAGE_URL, escape(rows.title())));
+    } else {
+      file.figures().forEach(figure -> body.append(figure(figure)));
     }
     body.append("<p style=\"margin:20px 0 0\">")
         .append(
@@ -81,6 +84,15 @@ record ReportMail(
             subscribed ? " " + link(publicUrl + "/reports", "color:#2a4cc0", "Unsubscribe") : "")
         .append("</p>\n");
     return PAGE.formatted(body);
+  }
+
+  /** Returns a tile that wraps to the next line in a narrow window. */
+  private static String figure(Page.Figure figure) {
+    return "<div style=\"display:inline-block;vertical-align:top;width:200px;margin:16px 16px 0 0\">"
+        + element("div", "font-size:13px;color:#454d5b", figure.title())
+        + element("div", "font-size:22px;font-weight:600", figure.value())
+        + element("div", "font-size:12px;color:#626b7a", figure.note())
+        + "</div>\n";
   }
 
   /** Names the time zone of the page if it is not the report's. */

@@ -93,7 +93,7 @@ public final class DocumentWriter {
     List<String> notices =
         Stream.concat(report.failureNotices().stream(), pages.getFirst().notices().stream())
             .toList();
-    return new Document(name(report, extension), type, bytes, notices);
+    return new Document(name(report, extension), type, bytes, notices, pages.getFirst().figures());
   }
 
   /** Renders the top of a dashboard as a small PNG without a title. */
