@@ -101,6 +101,7 @@ export function DashboardMenu({
           <Link
             className="btn edit-link"
             href={copy}
+            aria-disabled={noCopy ? true : undefined}
             title={noCopy ?? 'Save your own copy (e)'}
             onClick={(event) => {
               if (!noCopy) return;

@@ -41,6 +41,7 @@ export function FilterBar({
   const { charts } = dashboard.resource.spec;
   const grains = grainsOf(charts);
   const calendar = describeCalendar(dashboard.calendar);
+  const [zoneName = ''] = calendar.split(' · ');
   const hasDates = hasTimes || grains.length > 0 || filters.some(({ type }) => type === 'DateRange');
   // A viewer assumes the browser's time zone, and ISO weeks and years.
   const namesCalendar = hasDates && calendar !== zone().replaceAll('_', ' ');
@@ -79,7 +80,12 @@ export function FilterBar({
       {hasHint && (
         <span className="sm mut filter-hint">Select a mark in a chart to filter the other charts.</span>
       )}
-      {namesCalendar && <span className="sm mut calendar-note">Dates in {calendar}</span>}
+      {namesCalendar && (
+        <span className="sm mut calendar-note" title={calendar}>
+          Dates in {zoneName}
+          <span className="not-on-phone">{calendar.slice(zoneName.length)}</span>
+        </span>
+      )}
     </div>
   );
 }
