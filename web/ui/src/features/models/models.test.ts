@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { CatalogRelation } from '../structured-query/tables.ts';
 import { constantOf, constantText, expressionOf, FORMULAS, parseFormula } from './formulas.ts';
-import { joinTo, likeliestTable } from './joinKeys.ts';
+import { joinTo, likeliestTable, suggestJoins, withSuggestedJoins } from './joinKeys.ts';
 import { addAggregate, addRatio, withMeasure } from './measureEdits.ts';
-import { followColumn, followJoin, type ModelSpec, namesOf, newModel } from './modelSpec.ts';
+import { followColumn, followJoin, type ModelSpec, namesOf, newModel, withField, withoutLostFields } from './modelSpec.ts';
 import { parseProblems } from './problems.ts';
+import { type Rename, trackRename } from './renames.ts';
 
 const table = (name: string, columns: string): CatalogRelation => ({
   path: `default.${name}`,
@@ -30,6 +31,59 @@ describe('a join', () => {
     expect(likeliestTable(fields, [table('logs', 'id name'), table('customers', 'id')])?.name).toBe(
       'customers',
     );
+  });
+});
+
+describe('suggested joins', () => {
+  const tables = [
+    table('order_details', 'orderID productID amount'),
+    table('orders', 'orderID customerID employeeID'),
+    table('products', 'productID categoryID'),
+    table('categories', 'categoryID name'),
+    table('customers', 'customerID name'),
+    table('employees', 'employeeID name'),
+    table('employee_territories', 'employeeID territoryID'),
+    table('territories', 'territoryID name'),
+  ];
+  const keysOf = (joins: ModelSpec['joins']) => joins?.map(({ name, keys }) => `${name} by ${keys[0]?.field}`);
+
+  it('should follow the keys through every table that they name', () => {
+    expect(keysOf(withSuggestedJoins(newModel('local', 'default.order_details'), tables).joins)).toEqual([
+      'order by orderID',
+      'product by productID',
+      'customer by order.customerID',
+      'employee by order.employeeID',
+      'category by product.categoryID',
+    ]);
+  });
+
+  it.each(['customers', 'territories', 'employees'])('should not lead from %s to many rows', (name) => {
+    expect(suggestJoins(newModel('local', `default.${name}`), tables)).toEqual([]);
+  });
+});
+
+describe('renames', () => {
+  const withMeasures = (...names: string[]): ModelSpec => ({
+    ...newModel('local', 'default.orders'),
+    measures: names.map((name) => ({ name, aggregate: 'Count' })),
+  });
+  const stored = withMeasures('a', 'b');
+  const rename = (from: string, to: string): Rename => ({ kind: 'measure', from, to });
+
+  it('should lead from the stored names to the latest ones', () => {
+    const first = trackRename([], stored, withMeasures('x', 'b'), rename('a', 'x'));
+    const second = trackRename(first, stored, withMeasures('x', 'a'), rename('b', 'a'));
+    expect(trackRename(second, stored, withMeasures('b', 'a'), rename('x', 'b'))).toEqual([
+      rename('a', 'b'),
+      rename('b', 'a'),
+    ]);
+    expect(trackRename(first, stored, stored, rename('x', 'a'))).toEqual([]);
+  });
+
+  it('should omit new and removed measures', () => {
+    const first = [rename('a', 'x')];
+    expect(trackRename(first, stored, withMeasures('x', 'b', 'y'), rename('a', 'y'))).toEqual(first);
+    expect(trackRename(first, stored, withMeasures('b'))).toEqual([]);
   });
 });
 
@@ -99,6 +153,15 @@ describe('a model', () => {
       columns: [{ expression: "a.a || z || 'a' || a(1)" }],
       measures: [{ field: 'a.a', filters: [{ field: 'z' }] }],
     });
+  });
+
+  it('should retain the label of a field only while the field exists', () => {
+    const tables = [table('orders', 'id'), table('customers', 'id name')];
+    const joins = [{ name: 'c', table: 'customers', keys: [] }];
+    const labeled = withField({ ...blank, joins }, { name: 'c.name', title: 'Customer' });
+    expect(followJoin(labeled, 'c', 'd').fields).toEqual([{ name: 'd.name', title: 'Customer' }]);
+    expect(withoutLostFields(labeled, { ...labeled, joins: [] }, tables).fields).toEqual([]);
+    expect(withField(labeled, { name: 'C.name' }).fields).toEqual([]);
   });
 
   it('should place problems beside their fields', () => {

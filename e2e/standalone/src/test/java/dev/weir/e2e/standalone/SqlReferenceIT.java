@@ -1,5 +1,8 @@
 package dev.weir.e2e.standalone;
 
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import dev.weir.client.testing.TestingApi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.e2e.standalone.RunningWeir.Outcome;
@@ -20,14 +23,23 @@ class SqlReferenceIT {
 
   @Test
   void shouldRunSqlReferenceVerbatim(RunningWeir weir) throws Exception {
+    TestingApi api = weir.api();
+    ManualPage page = ManualPage.read("docs/reference/sql.md");
+    HttpResponse<String> model =
+        TestingApi.send(
+            api.request("/api/v1/models/routes")
+                .header("Content-Type", "application/json")
+                .PUT(BodyPublishers.ofString(page.blocks("yaml").getFirst().text())));
+    assertThat(model.statusCode()).as(model.body()).isEqualTo(200);
     String statements =
-        ManualPage.read("docs/reference/sql.md").blocks("sql").stream()
+        page.blocks("sql").stream()
             .map(block -> block.text() + ";\n")
             .collect(Collectors.joining());
 
     Outcome outcome = weir.succeed("sql", "-f", script(statements), "--format", "json");
 
     assertThat(outcome.out()).hasSizeGreaterThan(1_000);
+    assertThat(api.delete("/api/v1/models/routes").statusCode()).isEqualTo(204);
   }
 
   @Test

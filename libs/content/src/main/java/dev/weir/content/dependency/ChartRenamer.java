@@ -57,12 +57,11 @@ final class ChartRenamer {
     before.stream()
         .filter(name -> after.get(before.indexOf(name)).equals(name))
         .forEach(taken::add);
-    taken.addAll(fixed);
     boolean pinned = false;
     for (int i = 0; i < items.size(); i++) {
       pinned |=
           !after.get(i).equals(before.get(i))
-              && (taken.contains(before.get(i)) || !taken.add(after.get(i)));
+              && (fixed.stream().anyMatch(before.get(i)::equalsIgnoreCase) || !taken.add(after.get(i)));
     }
     Map<String, String> columns = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     for (int i = 0; i < items.size(); i++) {
