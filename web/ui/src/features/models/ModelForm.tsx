@@ -103,13 +103,19 @@ function Effects({ draft: { warnings, updates } }: { draft: ModelDraft }) {
 }
 
 /** The result of the latest check. */
-export function CheckStatus({ draft: { spec, problems, isChecking, error } }: { draft: ModelDraft }) {
+export function CheckStatus({
+  draft: { spec, problems, warnings, isChecking, error },
+}: {
+  draft: ModelDraft;
+}) {
   const count = problems.length;
   const [tone, text] = isChecking
     ? ['', 'Checking']
     : count > 0
       ? ['bad', `${count} ${count === 1 ? 'problem' : 'problems'}`]
-      : ['ok', 'No problems'];
+      : warnings.length > 0
+        ? ['warn', `${warnings.length} ${warnings.length === 1 ? 'warning' : 'warnings'}`]
+        : ['ok', 'No problems'];
   return (
     <span role="status">
       {spec.table !== '' && (count > 0 || !error) && <span className={`tag ${tone}`}>{text}</span>}

@@ -3,7 +3,15 @@ import type { CatalogRelation } from '../structured-query/tables.ts';
 import { constantOf, constantText, expressionOf, FORMULAS, parseFormula } from './formulas.ts';
 import { joinTo, likeliestTable, suggestJoins, withSuggestedJoins } from './joinKeys.ts';
 import { addAggregate, addRatio, withMeasure } from './measureEdits.ts';
-import { followColumn, followJoin, type ModelSpec, namesOf, newModel, withField, withoutLostFields } from './modelSpec.ts';
+import {
+  followColumn,
+  followJoin,
+  type ModelSpec,
+  namesOf,
+  newModel,
+  withField,
+  withoutLostFields,
+} from './modelSpec.ts';
 import { parseProblems } from './problems.ts';
 import { type Rename, trackRename } from './renames.ts';
 
@@ -45,7 +53,8 @@ describe('suggested joins', () => {
     table('employee_territories', 'employeeID territoryID'),
     table('territories', 'territoryID name'),
   ];
-  const keysOf = (joins: ModelSpec['joins']) => joins?.map(({ name, keys }) => `${name} by ${keys[0]?.field}`);
+  const keysOf = (joins: ModelSpec['joins']) =>
+    joins?.map(({ name, keys }) => `${name} by ${keys[0]?.field}`);
 
   it('should follow the keys through every table that they name', () => {
     expect(keysOf(withSuggestedJoins(newModel('local', 'default.order_details'), tables).joins)).toEqual([

@@ -48,7 +48,7 @@ export function UnsharedModels({ kind, slug, models }: UnsharedModelsProps) {
             </span>{' '}
             <span className="t2">
               {model.inSql
-                ? 'Queries with SQL on it fail for them.'
+                ? 'The SQL queries on it fail for them.'
                 : 'They see its charts, but cannot explore or copy them.'}{' '}
               {model.managed
                 ? 'It is managed by a file, Git or kubectl: share it there.'

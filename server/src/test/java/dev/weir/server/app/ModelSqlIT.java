@@ -220,7 +220,8 @@ class ModelSqlIT {
     String own = access.put(access.user, "Dashboard", "#", CHARTS);
     String foreign = access.put(admin, "Dashboard", "#-foreign", CHARTS);
     access.put(admin, "Notebook", "#", TestingAccess.cell(REVENUE));
-    access.put(admin, "Notebook", "#-fine", TestingAccess.cell(REVENUE.replace("revenue", "orders")));
+    access.put(
+        admin, "Notebook", "#-fine", TestingAccess.cell(REVENUE.replace("revenue", "orders")));
     String bars = "{`filters`: {`state`: {`values`: [`TX`, `OH`]}}}";
     JsonNode before = ok(post(admin, own + "/charts/bars/data", bars)).path("rows");
     String next =

@@ -1,12 +1,12 @@
 package dev.weir.e2e.standalone;
 
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import dev.weir.client.testing.TestingApi;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.client.testing.TestingApi;
 import dev.weir.e2e.standalone.RunningWeir.Outcome;
 import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;

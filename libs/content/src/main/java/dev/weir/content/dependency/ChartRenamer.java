@@ -61,7 +61,8 @@ final class ChartRenamer {
     for (int i = 0; i < items.size(); i++) {
       pinned |=
           !after.get(i).equals(before.get(i))
-              && (fixed.stream().anyMatch(before.get(i)::equalsIgnoreCase) || !taken.add(after.get(i)));
+              && (fixed.stream().anyMatch(before.get(i)::equalsIgnoreCase)
+                  || !taken.add(after.get(i)));
     }
     Map<String, String> columns = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     for (int i = 0; i < items.size(); i++) {

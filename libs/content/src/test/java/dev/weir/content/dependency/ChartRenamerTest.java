@@ -71,10 +71,12 @@ class ChartRenamerTest {
   @Test
   void shouldSwapTwoNames() {
     ModelRenames swap =
-        new ModelRenames(Map.of(new Name(Kind.MEASURE, "a"), "b", new Name(Kind.MEASURE, "b"), "a"));
+        new ModelRenames(
+            Map.of(new Name(Kind.MEASURE, "a"), "b", new Name(Kind.MEASURE, "b"), "a"));
     String chart =
         "{'structuredQuery': {'measures': [{'measure': '%1$s'}, {'measure': '%2$s'}]}, 'encoding': {'value': '%1$s'}}";
 
-    assertThat(renamed(chart.formatted("a", "b"), swap)).isEqualTo(chart(chart.formatted("b", "a")));
+    assertThat(renamed(chart.formatted("a", "b"), swap))
+        .isEqualTo(chart(chart.formatted("b", "a")));
   }
 }

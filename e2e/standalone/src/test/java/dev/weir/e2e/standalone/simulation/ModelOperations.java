@@ -50,7 +50,9 @@ final class ModelOperations {
     List<?> charts = List.of(Map.of("name", Content.PART, "type", "Table", "sql", select(slug)));
     world
         .admin
-        .put(dashboard, Resources.document("Dashboard", slug, Map.of("title", "Model", "charts", charts)))
+        .put(
+            dashboard,
+            Resources.document("Dashboard", slug, Map.of("title", "Model", "charts", charts)))
         .require();
     String url =
         world
@@ -60,10 +62,13 @@ final class ModelOperations {
                 Map.of("role", world.principal("auditor"), "sites", List.of("https://example.com")))
             .require()
             .text("/url");
-    Client guest = new Client(world.server, "guest", url.substring(url.lastIndexOf('/') + 1), true, world.log);
+    Client guest =
+        new Client(world.server, "guest", url.substring(url.lastIndexOf('/') + 1), true, world.log);
 
     world.conclusive =
-        guest.post(dashboard + "/charts/" + Content.PART + "/data", Map.of()).contains(Markers.OPEN);
+        guest
+            .post(dashboard + "/charts/" + Content.PART + "/data", Map.of())
+            .contains(Markers.OPEN);
 
     world.admin.delete(dashboard).require();
     world.admin.delete("models/" + slug).require();
