@@ -36,7 +36,8 @@ class ModelSqlIT {
   private static final String PRIVATE = "\"visibility\": \"Private\", ";
   private static final String CHARTS =
       """
-      "filters": [{"name": "state", "type": "Values", "targets": [{"model": "#", "column": "customer.state"}]}],
+      "filters": [{"name": "state", "type": "Values", "targets": [{"model": "#", "column": "customer.state"}]},
+        {"name": "amount", "type": "Range", "targets": [{"table": "#_orders", "column": "amount"}]}],
       "charts": [
         {"name": "bars", "type": "Bar", "encoding": {"x": "customer.state", "y": ["revenue"]},
          "structuredQuery": {"model": "#", "dimensions": [{"field": "customer.state"}],
@@ -128,8 +129,12 @@ class ModelSqlIT {
 
     // The dashboard's filter restricts the facts, although the SQL does not use the joined field.
     String dashboard = access.put(admin, "Dashboard", "#", CHARTS);
-    for (String filter : List.of("`values`: [`TX`]", "`values`: [`TX`], `exclude`: true")) {
-      String body = "{`filters`: {`state`: {" + filter + "}}}";
+    for (String filter :
+        List.of(
+            "`state`: {`values`: [`TX`]}",
+            "`state`: {`values`: [`TX`], `exclude`: true}",
+            "`amount`: {`max`: 9}")) {
+      String body = "{`filters`: {" + filter + "}}";
       assertThat(ok(post(admin, dashboard + "/charts/sql/data", body)).path("rows"))
           .isEqualTo(ok(post(admin, dashboard + "/charts/total/data", body)).path("rows"))
           .isNotEqualTo(ok(post(admin, dashboard + "/charts/sql/data", "{}")).path("rows"));

@@ -6,7 +6,6 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ModelCatalog;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.SqlModel;
-import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.model.ModelExpansion;
@@ -87,8 +86,7 @@ final class ModelExpander {
         context
             .request()
             .withSql(expansion.text())
-            .withCaller(findReader(context, expansion, onlyModels))
-            .withFilters(listFilters(context, expansion, onlyModels));
+            .withCaller(findReader(context, expansion, onlyModels));
     try {
       return action.apply(context.withRequest(expanded));
     } catch (WeirException e) {
@@ -114,18 +112,6 @@ final class ModelExpander {
           "with the definitions of its models, the statement is longer than " + charsMax + " bytes",
           "Use fewer measures and calculated columns in one statement.");
     }
-  }
-
-  /** Omits the filters that the models' relations have already applied. */
-  private static List<TableFilter> listFilters(
-      QueryContext context, ModelExpansion expansion, boolean onlyModels) {
-    return context.request().filters().stream()
-        .filter(
-            filter ->
-                !onlyModels
-                    || expansion.parts().stream()
-                        .anyMatch(part -> part.relation().filters().contains(filter)))
-        .toList();
   }
 
   /**

@@ -85,15 +85,14 @@ public record ModelRelation(
       String sql = fields.measure(new QueryMeasure(null, null, name, null, null, List.of(), null));
       aggregates.put(name, "(" + qualify(sql, alias) + ")");
     }
+    // The gateway applies the filters too, but only to the joins that the statement has.
     StructuredQuery rows =
         new StructuredQuery(
             null, source.model(), List.of(), List.of(), List.of(), List.of(), null, null, true);
     TableFilters.Filtered filtered = TableFilters.apply(rows, source, filters, namespace, false);
     String where = new QueryTerms(filtered.query(), fields).where(0);
     return new Relation(
-        fields.with(Map.of()) + QueryTerms.select(columns) + fields.from() + where,
-        aggregates,
-        filtered.filters());
+        fields.with(Map.of()) + QueryTerms.select(columns) + fields.from() + where, aggregates);
   }
 
   private void requireMeasure(String name) {

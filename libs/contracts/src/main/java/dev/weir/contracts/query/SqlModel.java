@@ -12,9 +12,8 @@ public interface SqlModel {
    *
    * @param sql a query with one row for each base row that passes the request's table filters
    * @param measures an aggregate expression over these rows for each requested measure
-   * @param filters the request's table filters that the gateway must still apply to the tables
    */
-  record Relation(String sql, Map<String, String> measures, List<TableFilter> filters) {}
+  record Relation(String sql, Map<String, String> measures) {}
 
   /** Returns the caller who reads the model's tables: its authors limit unattended work. */
   Caller reader();
