@@ -195,7 +195,7 @@ class ModelSqlIT {
     assertThat(sql(query)).hasToString("[[\"TX\",91]]");
 
     // The administrator's report reads the model with the policies of its author.
-    assertThat(runReport("SELECT error('rows: ' || MEASURE(orders)) FROM MODEL('#-own')"))
+    assertThat(runReport("SELECT ('rows: ' || MEASURE(orders))::INTEGER FROM MODEL('#-own')"))
         .contains("rows: 3");
     assertThat(runReport("SELECT n FROM (" + query + "), #")).contains("cannot also use other");
     // The author may not read the other table, which is not read through the model.
@@ -207,7 +207,7 @@ class ModelSqlIT {
             "{\"members\": [\"#\"], \"grants\": [{\"object\": \"default.#_orders\", \"privileges\": [\"SELECT\"]}]}"));
     assertThat(
             runReport(
-                "SELECT error('rows: ' || (orders + one)) FROM (SELECT MEASURE(orders) FROM MODEL('#-own')), #_other"))
+                "SELECT ('rows: ' || (orders + one))::INTEGER FROM (SELECT MEASURE(orders) FROM MODEL('#-own')), #_other"))
         .contains("rows: 92");
   }
 

@@ -26,8 +26,8 @@ final class ModelQueries {
 
   private ModelQueries() {}
 
-  static void queryAndRename(AcceptanceSuite suite) throws Exception {
-    AcceptanceRestClient admin = suite.admin;
+  static void queryAndRename(
+      AcceptanceRestClient admin, String token, int postgresPort, int flightPort) throws Exception {
     admin.sql("CREATE TABLE yards AS FROM (VALUES (1, 'Aix'), (2, 'Bonn')) t(id, town)");
     admin.sql("CREATE TABLE hires AS FROM (VALUES (1, 1), (1, 2), (2, 6)) t(yard_id, hours)");
     admin.call("PUT", "/api/v1/models/hires", MODEL.formatted("longest"));
@@ -36,13 +36,12 @@ final class ModelQueries {
     admin.sql("INSERT INTO hires SELECT 2, MEASURE(longest) + 1 FROM MODEL('hires')");
 
     assertThat(admin.sql(LONGEST)).hasToString("[[7]]");
-    String token = suite.cli("token").strip();
     requirePreparedQuery(
         "jdbc:postgresql://127.0.0.1:%d/weir?user=admin&password=%s"
-            .formatted(suite.target.postgresPort(), token));
+            .formatted(postgresPort, token));
     requirePreparedQuery(
         "jdbc:arrow-flight-sql://127.0.0.1:%d?useEncryption=false&token=%s"
-            .formatted(suite.target.flightPort(), token));
+            .formatted(flightPort, token));
 
     admin.call("PUT", "/api/v1/models/hires?renames=measure:longest:most", MODEL.formatted("most"));
 
