@@ -195,8 +195,8 @@ class ModelSqlIT {
     assertThat(sql(query)).hasToString("[[\"TX\",91]]");
 
     // The administrator's report reads the model with the policies of its author.
-    assertThat(runReport("SELECT ('rows: ' || MEASURE(orders))::INTEGER FROM MODEL('#-own')"))
-        .contains("rows: 3");
+    assertThat(runReport("SELECT if(MEASURE(orders) = 3, '1', 'x')::INTEGER FROM MODEL('#-own')"))
+        .isEmpty();
     assertThat(runReport("SELECT n FROM (" + query + "), #")).contains("cannot also use other");
     // The author may not read the other table, which is not read through the model.
     access.sql("CREATE TABLE #_other AS SELECT 1 AS one");
@@ -207,15 +207,15 @@ class ModelSqlIT {
             "{\"members\": [\"#\"], \"grants\": [{\"object\": \"default.#_orders\", \"privileges\": [\"SELECT\"]}]}"));
     assertThat(
             runReport(
-                "SELECT ('rows: ' || (orders + one))::INTEGER FROM (SELECT MEASURE(orders) FROM MODEL('#-own')), #_other"))
-        .contains("rows: 92");
+                "SELECT if(orders + one = 92, '1', 'x')::INTEGER FROM (SELECT MEASURE(orders) FROM MODEL('#-own')), #_other"))
+        .isEmpty();
   }
 
-  /** Returns the finished job, whose error shows the values that the query read. */
+  /** Returns the error of a run, or an empty string. */
   private String runReport(String sql) {
     String spec =
         TestingAccess.report("\"sql\": \"" + sql + "\"", "\"bucket\": {\"prefix\": \"reports/#\"}");
-    return access.runReport(access.put(admin, "Report", "#", spec)).toString();
+    return access.runReport(access.put(admin, "Report", "#", spec)).at("/error/message").asText();
   }
 
   @Test
