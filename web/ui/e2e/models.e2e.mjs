@@ -78,7 +78,8 @@ describe('a model', () => {
     await viewer.context().request.post(`${url}/api/v1/session`, { data: { token } });
     await viewer.goto(`${url}/d/${id}`);
     await viewer.locator('[data-chart="rows"]').getByText('731').waitFor();
-    await viewer.getByRole('button', { name: 'Save a copy', disabled: true }).waitFor();
+    await button(viewer, 'Dashboard menu').click();
+    await viewer.getByRole('menuitem', { name: /^Duplicate.*not shared with you/, disabled: true }).waitFor();
 
     await page.goto(`${url}/d/${id}`);
     const dialog = await openSharing(page);
@@ -86,8 +87,7 @@ describe('a model', () => {
     await checkAccessibility(page, 'share-models');
     await button(dialog, `Share the model ${id}`).click();
     await dialog.getByText('is now shared').waitFor();
-    await viewer.reload();
-    await viewer.locator('[data-chart="rows"]').getByText('731').waitFor();
-    await viewer.getByRole('link', { name: 'Save a copy' }).waitFor();
+    const models = await viewer.context().request.get(`${url}/api/v1/models`);
+    assert.ok((await models.json()).some(({ slug }) => slug === id));
   });
 });
