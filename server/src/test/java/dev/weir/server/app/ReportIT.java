@@ -359,7 +359,7 @@ class ReportIT {
     Message mail = mails.mailsTo("why@example.com").getFirst();
     assertThat(GreenMailUtil.getBody(mail)).contains("least: 20", "/n/why");
     assertThat(new String(attachment(mail), StandardCharsets.UTF_8))
-        .contains("Delays travel.", "By airport", ">JFK</text>", ">airports</text>", ">1</text>")
+        .contains("Delays travel.", "By airport", ">JFK</text>", ">Airports</text>", ">1</text>")
         .doesNotContain(">ORD</text>", "could not be rendered");
     assertThat(admin.get("/api/v1/catalog/default/sent/sample").body()).contains("ORD");
   }
