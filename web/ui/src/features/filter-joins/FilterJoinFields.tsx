@@ -142,7 +142,7 @@ function Roles({ label, filter, entries, onChange }: RolesProps) {
     <fieldset>
       <legend className="sm t2">{label}</legend>
       {[...roles, ...chosen.filter((role) => !roles.some(isSame(role)))].map((role) => (
-        <label key={role} className="option">
+        <label key={role} className="slot check">
           <input
             type="checkbox"
             checked={chosen.some(isSame(role))}
