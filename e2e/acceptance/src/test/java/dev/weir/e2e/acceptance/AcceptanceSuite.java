@@ -48,7 +48,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class AcceptanceSuite {
+abstract class AcceptanceSuite implements ContentSteps {
   static final ObjectMapper JSON = new ObjectMapper();
 
   private static final int ORDERS = 300;
@@ -72,11 +72,16 @@ abstract class AcceptanceSuite {
   AcceptanceTarget target;
   AcceptanceRestClient admin;
   Path folder;
-  private String adminToken;
+  String adminToken;
   private String analystToken;
 
   /** Starts the Weir installation under test, with its files in {@code folder}. */
   abstract AcceptanceTarget start(Path folder) throws IOException;
+
+  @Override
+  public AcceptanceSuite suite() {
+    return this;
+  }
 
   @BeforeAll
   void install(@TempDir Path temporary) throws Exception {
@@ -169,24 +174,6 @@ abstract class AcceptanceSuite {
         .hasToString(BY_CITY_ROWS);
     assertThat(new String(admin.download("/api/v1/dashboards"), StandardCharsets.UTF_8))
         .contains("Quarterly sales");
-  }
-
-  @Test
-  @Order(140)
-  void shouldCountTheRowsOfATruncatedChart() throws Exception {
-    TruncatedCharts.verify(admin);
-  }
-
-  @Test
-  @Order(141)
-  void shouldValidateAndRenderDisplayOptions() throws Exception {
-    ChartOptions.verify(admin);
-  }
-
-  @Test
-  @Order(142)
-  void shouldFilterAndDrillIntoChartsWithSql() throws Exception {
-    ExploredCharts.verify(admin);
   }
 
   @Test
@@ -532,12 +519,6 @@ abstract class AcceptanceSuite {
   @Order(145)
   void shouldSendOnlyTheNotebookThatAReportWasCreatedFor() throws Exception {
     ReusedNames.check(this);
-  }
-
-  @Test
-  @Order(146)
-  void shouldServeAChartOnAModel() throws Exception {
-    ModelCharts.applyAndQuery(this);
   }
 
   @Test
