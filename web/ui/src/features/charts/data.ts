@@ -22,6 +22,8 @@ export interface ResultData {
   calendar?: Calendar | undefined;
   /** The incomplete periods of a column: the last day that each covers, by its cell. */
   incomplete?: { column: string; lastDays: Map<unknown, number> };
+  /** The last day with data of a compared date range, if the range is incomplete. */
+  rangeThrough?: number;
   /** The local start times of the periods on the x axis that have no row. */
   emptyPeriods?: number[];
 }

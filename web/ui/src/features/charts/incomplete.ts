@@ -25,7 +25,10 @@ export function withoutIncompleteColumn<Data extends ResultData>(data: Data): Da
   });
   // Of a year and its months, the months are incomplete: the year also has complete rows.
   const [incomplete] = candidates.sort((a, b) => a.complete - b.complete);
-  return incomplete ? { ...rest, incomplete } : rest;
+  if (incomplete) return { ...rest, incomplete };
+  // A result without periods compares a date range.
+  const rangeThrough = marked[0] ? toTime(marked[0][last]) : null;
+  return rangeThrough === null ? rest : { ...rest, rangeThrough };
 }
 
 /** Returns the index of the column that has incomplete periods; -1 if there is none. */
@@ -65,6 +68,12 @@ export function coveredLabel(data: ResultData, row: unknown[], at: number): stri
   const days = at === incompleteColumn(data) && coveredDays(data, row);
   return days ? dayRange(...days) : tooltipLabel(data, row, at);
 }
+
+/** Returns the notice of an incomplete date range; empty for any other result. */
+export const rangeNotices = ({ rangeThrough }: ResultData) =>
+  rangeThrough === undefined
+    ? []
+    : [`The data ends on ${dataTime(rangeThrough, 'day')}, so equal parts are compared.`];
 
 /** Returns a sentence for each incomplete period among the rows. */
 export function incompleteNotes(data: ResultData, starred: boolean): string[] {

@@ -2,6 +2,7 @@ import { dayRange, exact, toNumber, toTime } from '../../ui/format.ts';
 import { inSentence } from '../../ui/labels.ts';
 import { type Encoded, encoded, measureName, numberAt, type RenderSpec, type ResultData } from './data.ts';
 import { isOther, isTotalRow, withGroupLabels } from './grouping.ts';
+import { rangeNotices } from './incomplete.ts';
 import { withColumnLabels, withFormats } from './measures.ts';
 
 /** A row of a chart plan. */
@@ -48,7 +49,7 @@ export function initialState(chart: RenderSpec, result: ResultData): PlanState {
     data,
     e: encoded(spec, data),
     rows: showsTotals || !data.total ? rows : rows.filter(({ cells }) => !isTotalRow(data, cells)),
-    notices: (chart.notices ?? []).map(withLocalDates),
+    notices: [...(chart.notices ?? []).map(withLocalDates), ...rangeNotices(data)],
   };
 }
 

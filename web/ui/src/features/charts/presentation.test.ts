@@ -80,6 +80,25 @@ describe('an incomplete period', () => {
     expect(caption(plan)).toBe('May 1–6, 1998 · −25.0% vs the same days of Apr 1998 ($100.00)');
   });
 
+  it('should be named on a number card that compares a date range', () => {
+    const card = chart(
+      'BigNumber',
+      { value: 'revenue', compare: 'previous_revenue' },
+      query({ dimensions: [] }),
+    );
+    const captionOf = (mark: string | null) =>
+      caption(
+        planChart(
+          card,
+          result({ revenue: 'DOUBLE', previous_revenue: 'DOUBLE', _incomplete: 'VARCHAR' }, [
+            [75, 100, mark],
+          ]),
+        ),
+      );
+    expect(captionOf('1998-05-06')).toMatch(/The data ends on .*1998, so equal parts are compared/);
+    expect(captionOf(null)).not.toContain('equal parts');
+  });
+
   it('should be dashed in a line, and lighter as a bar', () => {
     const line = draw(chart('Line', trend, query({})), months);
     expect(line.series.map(({ name, data }) => [name, ends(data)])).toEqual([

@@ -52,7 +52,9 @@ interface ContentSteps {
   @Test
   @Order(153)
   default void shouldQueryAModelInSqlAndRenameItsMeasure() throws Exception {
-    AcceptanceSuite suite = suite(); ModelQueries.queryAndRename(suite.admin, suite.adminToken, suite.target.postgresPort(), suite.target.flightPort());
+    AcceptanceSuite suite = suite();
+    ModelQueries.queryAndRename(
+        suite.admin, suite.adminToken, suite.target.postgresPort(), suite.target.flightPort());
   }
 
   @Test
