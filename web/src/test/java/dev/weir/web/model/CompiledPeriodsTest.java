@@ -95,6 +95,17 @@ class CompiledPeriodsTest {
   }
 
   @Test
+  void shouldIgnoreAFutureRowAfterTheDateRange() {
+    createSeries("2026-01-01", "2026-12-06", "1 day", "true");
+    database.execute("INSERT INTO t VALUES ('2062-01-01', 10)");
+    String december =
+        ", 'filters': [{'field': 'd', 'operator': 'DateRange', 'min': '2026-12-01', 'max': '2026-12-31'}]";
+
+    assertThat(run("", calculated("Change"), december, TABLE)).hasToString("[[0.0, 2026-12-06]]");
+    assertThat(column(run(by("Month"), calculated("Change"), december, TABLE), 1)).isEqualTo("0");
+  }
+
+  @Test
   void shouldCompareARangeWithTheRangeBefore() {
     createSeries("2024-01-01", "2026-12-28", "1 day", "true");
     String measures = SUM + ", " + calculated("PreviousPeriod");

@@ -1,6 +1,7 @@
 package dev.weir.content.query;
 
 import dev.weir.crds.query.StructuredQuery;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,13 +91,14 @@ final class ExtentSql {
                 .toList(),
             0);
     String filter = others.isEmpty() ? "" : " FILTER (WHERE " + String.join(" AND ", others) + ")";
-    return slots(", min(" + time() + ")" + filter + " AS _start", fields.from(), List.of());
+    return slots(
+        ", min(" + time() + ")" + filter + " AS _start", fields.from(), notInLaterFuture());
   }
 
   /** Reads only the dates around the range, so that a date filter still prunes files. */
   private String slotsNearRange() {
     TimeRange range = axis.range();
-    List<String> bounds = new ArrayList<>();
+    List<String> bounds = new ArrayList<>(notInLaterFuture());
     if (range.start() != null) {
       bounds.add(time() + " >= " + TimeRange.sql(range.start().minusDays(sampleDays())));
     }
@@ -104,6 +106,15 @@ final class ExtentSql {
       bounds.add(time() + " < " + TimeRange.sql(range.end().plusDays(sampleDays())));
     }
     return slots("", fields.fromFor(axis.field()), bounds);
+  }
+
+  /** A future row after the date range, such as a mistyped year, does not complete a period. */
+  private List<String> notInLaterFuture() {
+    LocalDateTime end = axis.range().end();
+    LocalDateTime tomorrow = axis.calendar().today().plusDays(1).atStartOfDay();
+    return end == null
+        ? List.of()
+        : List.of(time() + " < " + TimeRange.sql(end.isAfter(tomorrow) ? end : tomorrow));
   }
 
   private String slots(String further, String from, List<String> bounds) {
