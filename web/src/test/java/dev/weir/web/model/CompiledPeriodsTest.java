@@ -138,6 +138,15 @@ class CompiledPeriodsTest {
   }
 
   @Test
+  void shouldMarkAComparisonOfEqualPartsInAFile() {
+    createSeries("2026-01-01", "2026-05-06", "1 day", "true");
+
+    assertThat(column(run(by("Month"), calculated("Change"), "", ResultOptions.FILE), 2))
+        .isEqualTo("null null null null 2026-05-06");
+    assertThat(run(by("Month"), SUM, "", ResultOptions.FILE).getFirst()).hasSize(2);
+  }
+
+  @Test
   void shouldKeepTheRepeatedHourAndMidnightApart() {
     zone = ZoneId.of("America/Havana");
     database.execute(

@@ -22,6 +22,9 @@ final class ResultSql {
   private static final String GROUPS = "_groups";
   private static final String POSITIONS = "_positions";
 
+  /** A file has no notices, so this column shows which comparisons read only a part of a period. */
+  private static final String INCOMPLETE_IN_FILE = "incomplete_through";
+
   private final StructuredQuery query;
   private final QueryTerms terms;
   private final SourceSql fields;
@@ -74,6 +77,10 @@ final class ResultSql {
     List<String> columns = columns(measures);
     if (extent != null && options.markIncomplete()) {
       columns.add(extent.incomplete(value(axis.dimension())) + " AS " + CompiledQuery.INCOMPLETE);
+    } else if (extent != null
+        && options.labels()
+        && !QueryRules.listComparedPeriods(query).isEmpty()) {
+      columns.add(extent.incomplete(value(axis.dimension())) + " AS " + INCOMPLETE_IN_FILE);
     }
     List<String> order = order(measures);
     return fields.with(tables)
