@@ -166,6 +166,8 @@ class CompiledPeriodsTest {
     assertThat(column(run(by("Hour"), SUM, "", LINE), 1)).isEqualTo("1 0 0 1 1");
     assertThat(column(run(by("Hour"), calculated("RunningTotal"), "", LINE), 1))
         .isEqualTo("1 1 1 2 3");
+    assertThat(column(run(by("Hour"), calculated("PreviousPeriod"), "", LINE), 1))
+        .startsWith("null 1 0 0 0");
     assertThatThrownBy(() -> run(by("Hour"), calculated("MovingAverage"), "", LINE))
         .rootCause()
         .hasMessageContaining(QueryCompiler.GRID_TOO_LARGE);

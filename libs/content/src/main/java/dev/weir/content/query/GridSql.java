@@ -180,7 +180,9 @@ final class GridSql {
           "_periods",
           "SELECT DISTINCT %s FROM %s%s"
               .formatted(
-                  keys(along), ROWS, generatesPeriods() ? "\nUNION " + generatedPeriods() : ""));
+                  keys(along),
+                  ROWS,
+                  generatesPeriods() ? "\nUNION " + generatedPeriods(earlier) : ""));
       // The window enforces the limit before the product is built.
       String periods = "(SELECT * FROM _periods QUALIFY " + productFits() + ")";
       added.add(keysOf(all, series.isEmpty() ? periods : periods + ", _series"));
@@ -192,7 +194,7 @@ final class GridSql {
         + QueryTerms.clause("WHERE", "\n  AND ", possibleCells());
   }
 
-  private String generatedPeriods() {
+  private String generatedPeriods(List<String> earlier) {
     String complete = PeriodSql.fits(axis, "_low", "_limit", seriesCount(), filledMax());
     String period = "_d" + axis.dimension();
     List<String> conditions = new ArrayList<>();
@@ -213,7 +215,9 @@ final class GridSql {
             PeriodSql.instants(axis, "_low", "_limit", complete),
             axis.shift(period, -1),
             axis.shift(period, 1),
-            ROWS,
+            Stream.concat(Stream.of(ROWS), earlier.stream())
+                .map(pass -> "SELECT " + period + " FROM " + pass)
+                .collect(Collectors.joining(" UNION ", "(", ")")),
             complete,
             QueryTerms.clause("WHERE", "\n  AND ", conditions));
   }
