@@ -138,6 +138,8 @@ class CompiledQueryTest {
         "(paid-void)/paid | 1.0",
         "void / paid | 0.0",
         "paid / void | null",
+        "paid / abs(void) | null",
+        "paid / -void | null",
         "paid / (void + void) | null",
         "coalesce(void, -1) + paid | 0.0",
         "CASE WHEN void IS NULL THEN 7 END | 7.0",

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class MeasureTraits {
   private static final Set<String> NULL_FUNCTIONS = Set.of("coalesce", "ifnull", "nullif");
   private static final Set<String> LOGARITHMS = Set.of("ln", "log", "log2", "log10");
+  private static final Set<String> UNGUARDED = Set.of("nullif", "case");
   private static final Set<String> BEFORE_OPERAND = Set.of("when", "then", "else");
   private static final Set<FormatKind> QUANTITIES =
       Set.of(FormatKind.MONEY, FormatKind.BYTES, FormatKind.DURATION);
@@ -103,9 +104,12 @@ public final class MeasureTraits {
     TreeMap<Integer, String> insertions = new TreeMap<>();
     for (int i = 0; i < tokens.size(); i++) {
       int operand = findOperand(tokens, i, index);
-      boolean divisor = tokens.at(i - 1).isSymbolIn("/%");
-      if (divisor && tokens.is(i, "(")) {
-        wrap(insertions, "nullif", tokens.get(i), tokens.get(tokens.closing(i)));
+      boolean divisor = tokens.at(tokens.at(i - 1).isSymbol('-') ? i - 2 : i - 1).isSymbolIn("/%");
+      int open = tokens.get(i).isName() && !tokens.get(i).isWordIn(UNGUARDED) ? i + 1 : i;
+      if (divisor && tokens.is(open, "(")) {
+        wrap(insertions, "nullif", tokens.get(i), tokens.get(tokens.closing(open)));
+      } else if (divisor && operand >= 0 && source.measures().get(operand).aggregate() == null) {
+        wrap(insertions, "nullif", tokens.get(i), tokens.get(i));
       } else if (operand >= 0 && !divisor && !handlesNull(tokens, i) && needsZero(operand, adds)) {
         wrap(insertions, "coalesce", tokens.get(i), tokens.get(i));
       }
