@@ -1,5 +1,6 @@
 package dev.weir.content.dashboard;
 
+import dev.weir.content.query.ResultOptions;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -8,6 +9,8 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.dashboard.Chart;
+import dev.weir.crds.query.Calculation;
+import dev.weir.crds.query.StructuredQuery;
 import dev.weir.crds.reference.ObjectRef;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -67,8 +70,26 @@ public final class ChartQuery {
    * rendering code applies it after the fetch.
    */
   public static int rowsToRender(Chart chart) {
+    if (drawsGrid(chart)) {
+      return ROWS_MAX;
+    }
     return Math.max(
         isPivot(chart) ? PIVOT_CELLS_MAX : ROWS_DEFAULT, chart.limit() == null ? 0 : chart.limit());
+  }
+
+  /**
+   * Returns whether a chart has a row for every period of several series, however few have data.
+   */
+  private static boolean drawsGrid(Chart chart) {
+    StructuredQuery query = chart.structuredQuery();
+    return query != null
+        && ResultOptions.forDisplay(chart.type()).fillPeriods()
+        && query.dimensions().size() > 1
+        && query.measures().stream()
+            .anyMatch(
+                measure ->
+                    measure.calculation() == Calculation.RUNNING_TOTAL
+                        || measure.calculation() == Calculation.MOVING_AVERAGE);
   }
 
   /** Parses a request's {@code asOf} field. Returns null, meaning now, if it is absent. */
