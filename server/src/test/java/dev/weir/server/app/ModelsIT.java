@@ -209,6 +209,30 @@ class ModelsIT {
   }
 
   @Test
+  void shouldCountMaskedJoinedRowsOnceAndHideAGeneratedKey() {
+    setUp("joinmask", "");
+    TestingApi reader = admin.asNewUser("joinmaskreader", meta);
+    String role =
+        """
+        {"members": ["#reader"], "grants": [{"object": "default.#_orders", "privileges": ["Select"]},
+          {"object": "default.#_customers", "privileges": ["Select"], "columnMasks": {"%s": "7"}}]}""";
+    String data = "/api/v1/structured-queries/data";
+    String rebates =
+        "{`query`: {`model`: `#`, `measures`: [{`aggregate`: `Sum`, `field`: `customer.rebate`}]}}";
+
+    ok(access.tryPut(admin, "/api/v1/roles/#reader", role.formatted("rebate")));
+
+    assertThat(rows(data, rebates).at("/0/0").asInt()).isEqualTo(10);
+    assertThat(ok(post(reader, data, rebates)).at("/rows/0/0").asInt()).isEqualTo(4 * 7);
+
+    access.sql("CREATE TABLE #_keyed PRIMARY KEY (row_id) AS SELECT 1 AS row_id, 2 AS v");
+    String keyed = access.put(admin, "Model", "#-keyed", "\"table\": \"#_keyed\"");
+    assertThat(ok(admin.get(keyed + "/fields")).path("fields"))
+        .map(field -> field.path("hidden").asBoolean())
+        .containsExactly(true, false);
+  }
+
+  @Test
   void shouldShowChartsOfAPrivateModelWithoutOpeningIt() {
     setUp("reserved", "\"visibility\": \"Private\", ");
     assertThat(ok(post(access.user, "count/data", "{}")).path("rows")).hasToString("[[91]]");

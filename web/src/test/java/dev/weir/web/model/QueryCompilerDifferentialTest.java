@@ -35,7 +35,7 @@ class QueryCompilerDifferentialTest {
   private static final long SEED = Long.getLong("weir.seed", 42);
   private static final int QUERIES = Integer.getInteger("weir.queries", 15);
 
-  // The clock is set back or forward on the days of the hourly data, in Havana at midnight.
+  // The clock is set back or forward on the days of the hourly data, and in Sao Paulo at midnight.
   @ParameterizedTest
   @CsvSource({
     "SPARSE, DATE, UTC, 2023-11-01",
