@@ -175,6 +175,18 @@ class ConvertedChartsIT {
   }
 
   @Test
+  void shouldReportSeveralRolesOfModelInSql() {
+    LoadedDashboard dashboard =
+        dashboard("", "measures: [{aggregate: Count}]", "SELECT sum(v) FROM MODEL('trips')");
+    ChartDataRequest request =
+        new ChartDataRequest(Map.of("city", values(false, "Oslo")), null, null, null, List.of());
+
+    assertThat(compiler.view(ADMIN, dashboard, request).chart("converted").findings())
+        .extracting(FilterFinding::topic)
+        .containsExactly(Topic.SEVERAL_ROLES);
+  }
+
+  @Test
   void shouldSayThatDateFilterRemovesEarlierPeriod() {
     LoadedDashboard dashboard =
         dashboard(

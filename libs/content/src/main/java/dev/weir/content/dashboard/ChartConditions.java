@@ -88,6 +88,16 @@ final class ChartConditions {
     return !filters.isEmpty();
   }
 
+  /** Records the doubts about the filters on a model that the chart's SQL reads. */
+  void inspect(QuerySource model) {
+    for (TableFilter filter : tableFilters) {
+      new ModelRoles(model, TableName.of(filter.table(), choices.namespace()))
+          .choose(filter.reach()).findings().stream()
+              .filter(finding -> finding.notice().isPresent())
+              .forEach(findings::add);
+    }
+  }
+
   List<TableFilter> tableFilters() {
     return tableFilters;
   }

@@ -26,6 +26,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -251,6 +252,16 @@ public final class DashboardView {
           "Read the chart's 'text' field from the dashboard.");
     }
     ChartConditions conditions = conditions(chart, null);
+    // The gateway turns these filters into conditions of the model, and then has no findings.
+    if (!conditions.tableFilters().isEmpty()
+        && statement.toUpperCase(Locale.ROOT).contains("MODEL")) {
+      for (String name : ChartJoins.listModels(statement)) {
+        sources
+            .models()
+            .findReferenced(dashboard.referrer(), name)
+            .ifPresent(model -> conditions.inspect(model.parsed()));
+      }
+    }
     return conditions.prepared(request(chart, statement, conditions.tableFilters()), null);
   }
 
