@@ -121,6 +121,7 @@ class JoinFiltersIT {
         "SELECT sum(v) FROM trip LEFT JOIN LATERAL (SELECT land FROM city WHERE id = src) ON true",
         "SELECT sum(v) FROM trip LEFT JOIN (city LEFT JOIN land ON code = land) ON id = src",
         "SELECT sum(v) FROM trip LEFT JOIN places ON id = src LEFT JOIN (SELECT 1 AS src) ON true",
+        "SELECT sum(v) FROM trip CROSS JOIN (SELECT count(*) AS n FROM city) LEFT JOIN city ON id = src",
         "SELECT sum(v) FROM all_starts"
       })
   void shouldRestrictFactsLikeConditionInWhere(String sql) {

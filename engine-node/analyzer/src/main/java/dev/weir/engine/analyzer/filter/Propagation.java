@@ -104,7 +104,8 @@ final class Propagation {
     }
     // A generated series, or a join of filtered rows with their own summary, needs no change.
     if (!in.readsRelation(preserved)
-        || (filtered.contains(other) && (summaries.contains(side) || summaries.contains(other)))) {
+        || (filtered.contains(other) && summaries.contains(side))
+        || (summaries.contains(other) && !hasUnfilteredRows(in, preserved))) {
       return false;
     }
     if (effect == Effect.ROWS) {
@@ -124,6 +125,26 @@ final class Propagation {
         yield restrict(side, join);
       }
     };
+  }
+
+  /** Returns whether a FROM item or query passes on the rows of a table that is not filtered. */
+  private boolean hasUnfilteredRows(Expansion in, Node node) {
+    Reference reference = in.reference(node);
+    if (reference != null) {
+      Expansion target = reference.target();
+      boolean restricted = filtered.contains(new Place(in, node));
+      return target == null
+          ? reference.key() != null && !restricted
+          : hasUnfilteredRows(target, target.query());
+    }
+    if (node instanceof Query.Select select) {
+      return !Aggregates.summarizes(select) && hasUnfilteredRows(in, select.from());
+    }
+    List<? extends Node> inputs =
+        node instanceof FromItem.Join join ? FromColumns.items(join) : node.children();
+    return inputs.stream()
+        .filter(input -> input instanceof FromItem || input instanceof Query)
+        .anyMatch(input -> hasUnfilteredRows(in, input));
   }
 
   private boolean restrict(Place side, FromItem.Join join) {
