@@ -259,6 +259,17 @@ class JoinFiltersIT {
   }
 
   @Test
+  void shouldReportFilterInConditionOfOuterJoin() {
+    assertResult(
+        run(
+            "SELECT sum(v) FROM trip LEFT JOIN city ON id = src"
+                + " AND city.land IN (SELECT code FROM land)",
+            filter("land.zone", Operator.IN, "N")),
+        sumWhere("true"),
+        Topic.UNMATCHED_RETAINED);
+  }
+
+  @Test
   void shouldFollowChoiceOfRows() {
     TableFilter rows = filter("trip.src", Operator.EQ, 2L).withReach(chosen(Effect.ROWS));
     assertResult(run("SELECT count(*) FROM city LEFT JOIN trip ON id = src", rows), "[[1]]");

@@ -80,6 +80,12 @@ final class Propagation {
             case FromItem.Join join
                 when join.type() == FromItem.JoinType.ANTI && step.child() == join.right() ->
                 stop(Topic.ANTI_JOIN);
+            case FromItem.Join join when step.child() == join.condition() ->
+                switch (join.type()) {
+                  case INNER, SEMI -> true;
+                  case ANTI -> stop(Topic.ANTI_JOIN);
+                  case LEFT, RIGHT, FULL, OTHER -> stop(Topic.UNMATCHED_RETAINED);
+                };
             case Expr.Subquery subquery -> throughSubquery(step.in(), subquery);
             case Query.SetOperation operation
                 when step.child() != operation.operands().getFirst()
