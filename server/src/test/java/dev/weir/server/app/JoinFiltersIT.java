@@ -292,6 +292,17 @@ class JoinFiltersIT {
   }
 
   @Test
+  void shouldReportLostRowsOfGeneratedSeries() {
+    String from = "SELECT count(*) FROM range(5) r(i) LEFT JOIN ";
+    assertResult(
+        run(from + "trip ON i = nr LEFT JOIN city ON id = src", oslo(NO_CHOICE)),
+        "[[2]]",
+        Topic.UNMATCHED_REMOVED);
+    assertResult(
+        run(from + "(trip LEFT JOIN city ON id = src) ON i = nr", oslo(NO_CHOICE)), "[[5]]");
+  }
+
+  @Test
   void shouldLeaveJoinsUnchangedWithoutReach() {
     assertResult(run(TWO_ROLES, oslo(NO_CHOICE).withReach(null)), sumWhere("true"));
   }

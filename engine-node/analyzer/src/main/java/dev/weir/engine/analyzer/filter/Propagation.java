@@ -123,7 +123,16 @@ final class Propagation {
     }
     OuterJoin outer = new OuterJoin(columns, in, join, (FromItem) step.child());
     return switch (outer.purpose(summaries.contains(side))) {
-      case DIMENSION -> restrict(side, join);
+      case DIMENSION -> {
+        // The rows of a generated series that have no facts are lost too.
+        if (Expansion.listOwn(preserved, FromItem.Join.class).stream()
+            .anyMatch(
+                inner ->
+                    inner.type() == FromItem.JoinType.LEFT && !in.readsRelation(inner.left()))) {
+          doubts.add(Topic.UNMATCHED_REMOVED);
+        }
+        yield restrict(side, join);
+      }
       case FACTS -> stop(Topic.UNMATCHED_RETAINED);
       case EXCLUSION -> stop(Topic.ANTI_JOIN);
       case UNKNOWN -> {
