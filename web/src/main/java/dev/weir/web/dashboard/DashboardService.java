@@ -169,7 +169,8 @@ public final class DashboardService {
     ObjectNode spec = (ObjectNode) document.path("spec");
     spec.remove(List.of("queries", "visibility", "grants"));
     spec.path("charts")
-        .forEach(chart -> ((ObjectNode) chart).remove(List.of("sql", "query", "links")));
+        .forEach(
+            chart -> ((ObjectNode) chart).remove(List.of("sql", "query", "links", "filterJoins")));
     spec.findValues("structuredQuery")
         .forEach(query -> ((ObjectNode) query).remove(List.of("table", "model", "filters")));
   }
