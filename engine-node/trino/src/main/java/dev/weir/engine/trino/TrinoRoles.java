@@ -72,6 +72,12 @@ final class TrinoRoles {
     List<String> names = reused && labels(chosen).size() == 1 ? cteAliases : labels(chosen);
     if (reach.roles().isEmpty() && names.size() > 1) {
       topics.add(Topic.SEVERAL_ROLES);
+    } else if (reach.roles().isEmpty()
+        && reach.effect() == null
+        && !reach.otherRoles().isEmpty()
+        && references.size() > 1
+        && reach.compareRole(names, List.of()) <= 0) {
+      topics.add(Topic.UNKNOWN_ROLE);
     }
     if (reach.effect() != FilterReach.Effect.MATCHES && chosen.stream().anyMatch(Table::optional)) {
       topics.add(Topic.UNSUPPORTED);

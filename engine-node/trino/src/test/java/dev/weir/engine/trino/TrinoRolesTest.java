@@ -65,6 +65,21 @@ class TrinoRolesTest {
   }
 
   @Test
+  void shouldReportUnrecognizedRoleOfModel() {
+    FilterReach origin =
+        new FilterReach(
+            "f",
+            List.of(),
+            null,
+            new FilterReach.ModelRole("origin", List.of("src")),
+            List.of(new FilterReach.ModelRole("dest", List.of("dst"))));
+
+    assertThat(roles(PARSER.parse("SELECT 1 FROM trip JOIN city ON id = dst"), origin).findings())
+        .extracting(FilterFinding::topic)
+        .containsExactly(Topic.UNKNOWN_ROLE);
+  }
+
+  @Test
   void shouldFollowChoiceOfAuthor() {
     TrinoStatement statement = PARSER.parse("SELECT 1 FROM city a LEFT JOIN city b ON a.id = b.id");
     TrinoRoles roles =
