@@ -68,7 +68,7 @@ class UnsavedChartsIT {
         .extracting(row -> row.path(0).asText())
         .containsExactlyInAnyOrder("Bonn", "Cork");
     assertThat(post(admin, "csv", "{" + TOP_SHOP + "}").body().lines().skip(1))
-        .containsExactly("'=Aix,10", "Other,3");
+        .containsExactly("'=Aix,10,v", "Other,3,o");
     assertThat(
             post(admin, "excel?title=Shops", "{" + TOP_SHOP + "}")
                 .headers()

@@ -19,7 +19,7 @@ final class UnsavedCharts {
     admin.sql(
         "CREATE TABLE ferries AS FROM (VALUES ('Kiel', 90), ('Kiel', 10), ('Oslo', 7)) t(port, seats)");
 
-    assertThat(csv(admin, CHART).lines().skip(1)).containsExactly("Kiel,100", "Other,7");
+    assertThat(csv(admin, CHART).lines().skip(1)).containsExactly("Kiel,100,v", "Other,7,o");
     assertThat(csv(admin, "{\"sourceSql\": \"SELECT count(*) FROM ferries\"}").lines().skip(1))
         .containsExactly("3");
     String drill =
