@@ -7,6 +7,7 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.sql.EditedText;
+import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenSpan;
@@ -114,8 +115,24 @@ public record CellStatement(
   /**
    * Returns a statement in which {@code name} is a table with the rows of {@code query}. Because
    * {@code query} becomes a subquery, the statement is invalid if it would modify data.
+   *
+   * @throws WeirException SYNTAX_ERROR if {@code query} would not stay within its parentheses
    */
   public static String withTable(String statement, String name, String query) {
+    int depth = 0;
+    for (Token token : SqlLexer.tokenizeWithComments(query)) {
+      if (token.isSymbol('(')) {
+        depth++;
+      } else if (token.isSymbol(')')) {
+        depth--;
+      }
+      if (depth < 0 || token.kind() == Token.Kind.UNTERMINATED) {
+        throw new WeirException(
+            ErrorCode.SYNTAX_ERROR,
+            "The chart's source query has an unmatched parenthesis, quote or comment.",
+            "Correct the query.");
+      }
+    }
     return StatementText.withTables(
         statement,
         SqlText.name(name) + " AS (SELECT * FROM (" + StatementText.inOneLine(query) + "))");

@@ -197,6 +197,15 @@ class CellStatementTest {
   }
 
   @Test
+  void shouldRefuseAQueryThatLeavesItsSubquery() {
+    for (String query : List.of("SELECT 1)) INSERT INTO t WITH x AS ((SELECT 1", "SELECT '")) {
+      assertThatThrownBy(() -> CellStatement.withTable("FROM r", "r", query))
+          .hasMessageContaining("unmatched");
+    }
+    assertThat(CellStatement.withTable("FROM r", "r", "SELECT (')') -- )")).endsWith("FROM r");
+  }
+
+  @Test
   void shouldHandleLongStringLiterals() {
     String literal = "'" + "x''".repeat(30_000) + "'";
 
