@@ -46,6 +46,7 @@ export function QueryPanel({ builder, query }: QueryPanelProps) {
           filters={query.filters ?? []}
           fields={source.fields}
           titles={source.titles}
+          calendar={builder.spec.calendar}
           measures={Object.fromEntries(plainMeasures(query).map((name) => [name, labelOf(name)]))}
           valuesOf={valuesOf}
           onChange={(filters) => setQuery({ ...query, filters })}

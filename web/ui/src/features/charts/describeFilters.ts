@@ -3,7 +3,7 @@ import type { ChartSpec } from '../../api/types.ts';
 import { dataTime, dayRange, exact, formatNumber, toNumber, toTime } from '../../ui/format.ts';
 import { fieldLabel, humanize, inSentence, type Titles } from '../../ui/labels.ts';
 import { asPeriod, type Calendar, periodLabel } from '../../ui/periods.ts';
-import { describePeriod, periodOf } from '../structured-query/periods.ts';
+import { describePeriod, periodOf } from '../../ui/relativePeriods.ts';
 import { columnLabels } from './columnLabels.ts';
 
 const VALUES_SHOWN = 5;
@@ -72,6 +72,13 @@ function conditionText(filter: QueryFilter, calendar: Calendar | undefined): str
   return `${VERBS[operator]} ${all.slice(0, VALUES_SHOWN).join(', ')}${more}`.trimEnd();
 }
 
+/** Describes a complete filter on the field or measure whose label is `subject`. */
+export function filterSentence(subject: string, filter: QueryFilter, calendar: Calendar | undefined): string {
+  const { grain } = filter;
+  const cycle = grain && !asPeriod(grain) ? ` (${inSentence(humanize(grain))})` : '';
+  return `${subject}${cycle} ${conditionText(filter, calendar)}`;
+}
+
 /**
  * Describes the filters of a chart's structured query, such as `Ship country is not USA`. All entries hold;
  * filters that are combined with OR are one entry.
@@ -83,11 +90,10 @@ export function describeFilters(
   const labels = new Map(Object.entries(columnLabels(chart, titles)));
   const groups = new Map<unknown, string[]>();
   for (const filter of chart.structuredQuery?.filters ?? []) {
-    const { field, measure = '', grain, group } = filter;
+    const { field, measure = '', group } = filter;
     const subject = field ? fieldLabel(field, titles) : (labels.get(measure) ?? humanize(measure));
-    const cycle = grain && !asPeriod(grain) ? ` (${inSentence(humanize(grain))})` : '';
     const earlier = groups.get(group ?? filter) ?? [];
-    const text = `${subject}${cycle} ${conditionText(filter, chart.calendar)}`;
+    const text = filterSentence(subject, filter, chart.calendar);
     groups.set(group ?? filter, [...earlier, earlier.length > 0 ? inSentence(text) : text]);
   }
   return [...groups.values()].map((texts) => texts.join(' or '));

@@ -2,6 +2,7 @@ import { Fragment, useRef, useState } from 'react';
 import type { QueryFilter } from '../../api/structured.ts';
 import { ChevronDown } from '../../ui/icons.ts';
 import type { Titles } from '../../ui/labels.ts';
+import type { Calendar } from '../../ui/periods.ts';
 import { canCombine, clausesOf, filtersOf, withConnective } from './alternatives.ts';
 import { AddButton, RemoveButton } from './controls.tsx';
 import { FieldPicker, pickablesOf } from './FieldPicker.tsx';
@@ -17,6 +18,7 @@ interface FilterListProps {
   filters: QueryFilter[];
   fields: Field[];
   titles?: Titles | undefined;
+  calendar?: Calendar | undefined;
   /** The labels of the measures that can be filtered, by their names. */
   measures?: Record<string, string>;
   valuesOf: (field: string) => ValueSource | null;
@@ -28,6 +30,7 @@ export function FilterList({
   filters: given,
   fields,
   titles,
+  calendar,
   measures = {},
   valuesOf,
   onChange,
@@ -92,7 +95,9 @@ export function FilterList({
                   aria-expanded={open === i}
                   onClick={() => setOpen(open === i ? null : i)}
                 >
-                  <span className="grow">{describeFilter(filter, filter.measure ? measures : titles)}</span>
+                  <span className="grow">
+                    {describeFilter(filter, filter.measure ? measures : titles, calendar)}
+                  </span>
                   <ChevronDown size={14} aria-hidden="true" />
                 </button>
                 <RemoveButton

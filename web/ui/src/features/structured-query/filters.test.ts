@@ -11,6 +11,12 @@ describe('a filter', () => {
     expect(variants.map(isComplete)).toEqual([false, true, true]);
   });
 
+  it('should name its dates in the locale of the viewer', () => {
+    const from = (min: string) => describeFilter({ field: 'day', operator: 'DateRange', min });
+    expect(from('2025-03-04')).toBe('Day is on or after 4 Mar 2025');
+    expect(from('today-3d')).toBe('Day is on or after 3 days before today');
+  });
+
   it('should retain its values only for a related condition', () => {
     const filter = { ...newFilter({ name: 'state', type: 'VARCHAR' }), values: ['TX', ''], withNull: true };
     expect(describeFilter(withCondition(filter, 'NotIn'))).toBe("State is not TX, '', null");

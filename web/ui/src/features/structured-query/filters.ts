@@ -1,7 +1,9 @@
 import type { QueryFilter } from '../../api/structured.ts';
 import { type TypeKind, typeKind } from '../../ui/format.ts';
 import { fieldLabel, type Titles } from '../../ui/labels.ts';
-import { describePeriod, periodOf, rangeOf } from '../../ui/relativePeriods.ts';
+import type { Calendar } from '../../ui/periods.ts';
+import { periodOf, rangeOf } from '../../ui/relativePeriods.ts';
+import { filterSentence } from '../charts/describeFilters.ts';
 import type { Field } from './fields.ts';
 import { patched } from './patch.ts';
 
@@ -78,22 +80,8 @@ export function isComplete({ operator, values = [], withNull, min, max }: QueryF
 export const valueTitle = (value: string | null) =>
   value === null ? 'null' : value.trim() ? value : `'${value}'`;
 
-const VALUES_SHOWN = 3;
-
-/** Describes a filter in a few words, such as "origin is ORD, JFK". */
-export function describeFilter(filter: QueryFilter, titles?: Titles): string {
-  const { operator, values = [], min, max, grain, binWidth } = filter;
-  const bucket = grain ? ` (${grain})` : binWidth ? ` (bins of ${binWidth})` : '';
-  const subject = `${fieldLabel(filter.field ?? filter.measure ?? '', titles)}${bucket}`;
-  if (!isComplete(filter)) return `${subject}: not set`;
-  const period = operator === 'DateRange' && periodOf(filter);
-  if (period) return `${subject} is ${describePeriod(period)}`;
-  if (operator === 'Range' || operator === 'DateRange') {
-    const [from, to] = operator === 'Range' ? ['at least', 'at most'] : ['on or after', 'on or before'];
-    if (min !== undefined && max !== undefined) return `${subject} is between ${min} and ${max}`;
-    return `${subject} is ${min === undefined ? `${to} ${max}` : `${from} ${min}`}`;
-  }
-  const all = [...values, ...(filter.withNull ? [null] : [])].map(valueTitle);
-  const more = all.length > VALUES_SHOWN ? ` and ${all.length - VALUES_SHOWN} more` : '';
-  return `${subject} ${CONDITIONS[operator]} ${all.slice(0, VALUES_SHOWN).join(', ')}${more}`.trimEnd();
+/** Describes a filter in a few words, such as "Origin is ORD, JFK". */
+export function describeFilter(filter: QueryFilter, titles?: Titles, calendar?: Calendar): string {
+  const subject = fieldLabel(filter.field ?? filter.measure ?? '', titles);
+  return isComplete(filter) ? filterSentence(subject, filter, calendar) : `${subject}: not set`;
 }

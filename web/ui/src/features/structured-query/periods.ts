@@ -1,1 +1,0 @@
-export { describePeriod, periodOf } from '../../ui/relativePeriods.ts';
