@@ -5,6 +5,9 @@ const HALF = 6;
 const THIRD = 4;
 /** More numbers in one row would leave no room for a long amount beside its sparkline. */
 const NUMBERS_PER_ROW = 4;
+const PLAIN_NUMBERS_PER_ROW = 6;
+/** The characters of a title that fit a sixth of the grid. */
+const SHORT_TITLE_LENGTH = 15;
 const NUMBER_ROWS = 5;
 const CHART_ROWS = 17;
 /** A pivot table also has two header rows and its totals. */
@@ -44,9 +47,19 @@ export function sizeOf(chart: ChartSpec): { w: number; h: number } {
 
 const widthOf = (row: ChartSpec[]) => row.reduce((sum, chart) => sum + sizeOf(chart).w, 0);
 
+/** Whether a number shows only its value and a short title. */
+const isPlain = ({ name, title = name, subtitle, encoding, structuredQuery }: ChartSpec) =>
+  title.length <= SHORT_TITLE_LENGTH &&
+  !subtitle &&
+  !encoding?.x &&
+  !encoding?.compare &&
+  !structuredQuery?.filters?.length;
+
 /** Distributes numbers evenly over as few rows as possible. */
 function numberRows(numbers: ChartSpec[]): ChartSpec[][] {
-  const count = Math.ceil(numbers.length / NUMBERS_PER_ROW);
+  const count = Math.ceil(
+    numbers.length / (numbers.every(isPlain) ? PLAIN_NUMBERS_PER_ROW : NUMBERS_PER_ROW),
+  );
   const start = (row: number) => Math.ceil((row * numbers.length) / count);
   return Array.from({ length: count }, (_, row) => numbers.slice(start(row), start(row + 1)));
 }
@@ -82,9 +95,12 @@ function placeRow(row: ChartSpec[], y: number): LayoutItem[] {
   const widest = Math.max(...sizes.map((size) => size.w));
   const extra = (COLUMNS - widthOf(row)) / sizes.filter((size) => size.w === widest).length;
   let x = 0;
-  return row.map((chart) => {
+  return row.map((chart, i) => {
     const needed = sizeOf(chart).w;
-    const item = { chart: chart.name, x, y, w: needed === widest ? needed + extra : needed, h };
+    const stretched = needed === widest ? needed + extra : needed;
+    // Only plain numbers exceed a row. They share it as equally as whole columns allow.
+    const w = extra < 0 ? Math.ceil((COLUMNS - x) / (row.length - i)) : stretched;
+    const item = { chart: chart.name, x, y, w, h };
     x += item.w;
     return item;
   });

@@ -70,6 +70,18 @@ describe('charts without positions', () => {
     ]);
   });
 
+  it('should have five numbers in one row, unless they need more room', () => {
+    const numbers = (more: Partial<ChartSpec>) =>
+      rowsOf(
+        completeLayout(
+          ['a', 'b', 'c', 'd', 'e'].map((name) => chart(name, 'BigNumber', more)),
+          [],
+        ),
+      );
+    expect(numbers({})).toEqual(['a 3, b 3, c 2, d 2, e 2']);
+    expect(numbers({ title: 'Revenue in the latest month' })).toEqual(['a 4, b 4, c 4', 'd 6, e 6']);
+  });
+
   it('should give an unshared row to a trend, and keep charts below their text', () => {
     const charts = [
       chart('intro', 'Text'),
@@ -98,7 +110,7 @@ describe('charts without positions', () => {
       expect(coverage(items)).toEqual(new Set([1]));
       for (const one of charts) {
         const w = items.find((item) => item.chart === one.name)?.w ?? 0;
-        expect(Number.isInteger(w) && w >= sizeOf(one).w).toBe(true);
+        expect(Number.isInteger(w) && w >= (one.type === 'BigNumber' ? 2 : sizeOf(one).w)).toBe(true);
       }
       expect(narrowWidths(items).reduce((sum, w) => sum + w) % 6).toBe(0);
     }
