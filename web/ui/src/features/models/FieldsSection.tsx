@@ -95,7 +95,7 @@ function Group({ title, startsOpen, spec, fields, onChange }: GroupProps) {
       </summary>
       {isOpen && (
         <>
-          <div className="field-row head sm t2" aria-hidden="true">
+          <div className="model-field-row head sm t2" aria-hidden="true">
             {['Field', 'Label', 'Description', 'Format', 'Hidden'].map((header) => (
               <span key={header}>{header}</span>
             ))}
@@ -137,7 +137,7 @@ function Row({ spec, field, onChange }: Pick<SectionProps, 'spec' | 'onChange'> 
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out like the header row.
     <div
-      className={`field-row ${isHidden(spec, field) ? 'off' : ''}`}
+      className={`model-field-row ${isHidden(spec, field) ? 'off' : ''}`}
       role="group"
       aria-label={`Field ${name}`}
     >
