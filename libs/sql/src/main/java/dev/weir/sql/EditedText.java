@@ -42,7 +42,7 @@ public final class EditedText {
       return new EditedText(original, List.of());
     }
     List<Edit> ordered = new ArrayList<>(edits);
-    ordered.sort(Comparator.comparingInt(Edit::start));
+    ordered.sort(Comparator.comparingInt(Edit::start).thenComparingInt(Edit::end));
     StringBuilder edited = new StringBuilder(original.length() + 64);
     int copied = 0;
     for (Edit edit : ordered) {
