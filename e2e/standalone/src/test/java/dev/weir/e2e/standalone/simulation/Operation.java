@@ -34,6 +34,7 @@ record Operation(String name, int weight, BiConsumer<World, Choices> action) {
     families.put("managedTables", ManagedTableOperations.ALL);
     families.put("managedRoles", ManagedRoleOperations.ALL);
     families.put("managedDashboards", ManagedDashboardOperations.ALL);
+    families.put("models", ModelOperations.ALL);
     return families;
   }
 
