@@ -297,10 +297,12 @@ export function columnFormat(
 
 const FLOATING = /^(DOUBLE|FLOAT|REAL)/i;
 const DECIMALS_MAX = 4;
+/** Smaller values are usually the error of floating-point arithmetic. */
+const SIZE_MIN = 1e-9;
 
 /**
  * Gives all numbers of a column the same decimal places, unless the format sets them: as many as they have, up
- * to four. Longer fractions of large numbers are rounded to two.
+ * to four. Longer fractions of large numbers are rounded to two, and no value is rounded to zero.
  */
 export function withDecimals<Format extends NumberFormat>(
   format: Format | null | undefined,
@@ -310,12 +312,17 @@ export function withDecimals<Format extends NumberFormat>(
   let [decimals, smallest, largest] = [0, Infinity, 0];
   for (const cell of cells) {
     const size = Math.abs(toNumber(cell) ?? 0);
-    if (size === 0 || size === Infinity) continue;
+    if (size < SIZE_MIN || size === Infinity) continue;
     [smallest, largest] = [Math.min(smallest, size), Math.max(largest, size)];
     while (decimals <= DECIMALS_MAX && Math.abs(Number(size.toFixed(decimals)) - size) > size * 1e-13)
       decimals++;
   }
-  if (decimals > DECIMALS_MAX) decimals = largest >= 10 && smallest >= 0.1 ? 2 : DECIMALS_MAX;
+  if (decimals > DECIMALS_MAX) {
+    const isTiny = largest < 0.01 || Number(smallest.toFixed(DECIMALS_MAX)) === 0;
+    // The smallest of tiny values gets two significant digits.
+    if (isTiny) decimals = 1 - Math.floor(Math.log10(smallest));
+    else decimals = largest >= 10 && smallest >= 0.1 ? 2 : DECIMALS_MAX;
+  }
   return decimals === 0 ? format : ({ ...format, decimals } as Format);
 }
 
@@ -330,7 +337,7 @@ export function tableFormat(
 ) {
   const format = columnFormat(configured, name, type, cells);
   if (!format && !FLOATING.test(type)) return null;
-  return !format && COORDINATE.test(name)
+  return !format && COORDINATE.test(name.replace(/([a-z])([A-Z])/g, '$1_$2'))
     ? { decimals: DECIMALS_MAX }
     : (withDecimals(format, cells) ?? null);
 }

@@ -59,6 +59,15 @@ it.each([
   expect(texts.join('|').replace(/\s/g, ' ')).toBe(expected);
 });
 
+it('should not round a small value to zero', () => {
+  const first = (...cells: number[]) => formatNumber(cells[0] ?? 0, withDecimals(null, cells));
+  expect([first(0.00001234, 0.5), first(0.00012345, 0.00014), first(0.5, 1e-17)]).toEqual([
+    '0.000012',
+    '0.00012',
+    '0.5',
+  ]);
+});
+
 it('should give the numbers of a column the same decimal places', () => {
   const columns = [[1, 2], [1.5, 2], [596.79, 1055.67512], [0.00123456, 50], [0.1 + 0.2]];
   expect(columns.map((cells) => withDecimals(null, cells)?.decimals)).toEqual([undefined, 1, 2, 4, 1]);
