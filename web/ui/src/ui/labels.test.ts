@@ -9,6 +9,8 @@ it.each([
   ['origin.name', 'Origin name'],
   ['customerID', 'Customer ID'],
   ['ORDER_DATE', 'Order date'],
+  ['EBITDA', 'EBITDA'],
+  ['iPhone', 'iPhone'],
   ['größe_qm', 'Größe qm'],
   ['Net Revenue', 'Net Revenue'],
   ['sum(a_b)', 'sum(a_b)'],

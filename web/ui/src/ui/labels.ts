@@ -32,11 +32,15 @@ function qualified(join: string[], column: string[]): string {
 
 const IDENTIFIER = /^[\p{L}_][\p{L}\p{N}_]*(\.[\p{L}_][\p{L}\p{N}_ ]*)?$/u;
 
+/** A single word whose case has a meaning, such as `EBITDA`, `iPhone` or `kWh`. */
+const CASED_WORD = /^(\p{Lu}[\p{Lu}\d]+|\p{Ll}\p{Lu}\p{Ll}*)$/u;
+
 /**
  * Derives a label from the name of a column or field: `category.categoryName` is `Category name`. A name that
  * is not an identifier, such as `Net revenue` or `sum(x)`, is already a label.
  */
 export function humanize(name: string): string {
+  if (CASED_WORD.test(name)) return name;
   if (!IDENTIFIER.test(name)) return /^\p{Ll}+ /u.test(name) ? capitalized(name) : name;
   const [column = '', join = ''] = name.split('.').reverse();
   return qualified(wordsOf(join), wordsOf(column)) || name;
