@@ -123,10 +123,23 @@ function planLines(state: PlanState): number[] {
   return planSeries(state, (cells) => measured(cells[x]));
 }
 
+/** Whether the plan has removed a period that lies between those it shows, as the limit of a ranking does. */
+function skipsPeriods({ data, rows, e }: PlanState): boolean {
+  if (!isTime(data, e.x)) return false;
+  const shown = new Set(rows.flatMap(({ cells }) => toTime(cells[e.x]) ?? []));
+  const sorted = [...shown].sort((a, b) => a - b);
+  const [first = 0, last = 0] = [sorted[0], sorted.at(-1)];
+  return data.rows.some((cells) => {
+    const time = toTime(cells[e.x]);
+    return time !== null && time > first && time < last && !shown.has(time);
+  });
+}
+
 function planBars(state: PlanState, viewport: Viewport): number[] {
   const { spec, e } = state;
   const shown = planSeries(state, byColumns(e.x));
   // The periods that a limit has removed are not empty.
+  if (skipsPeriods(state)) return shown;
   if (spec.structuredQuery?.limit || spec.structuredQuery?.dimensions?.[e.x]?.top || sqlLimit(spec))
     return shown;
   const data = resultOf(state);

@@ -140,6 +140,11 @@ describe('series', () => {
     expect(values(['2025-01-06', '2025-01-09', '2025-01-27'])).toEqual([1, 1, 1]);
   });
 
+  it('should not show the periods beyond the limit as empty', () => {
+    const ranked = sums(['2025-01-01', '2025-05-01', '2025-02-01', '2025-03-01', '2025-04-01']);
+    expect(ends(draw(chart('Bar', xy, { limit: 2 }), ranked).series[0]?.data ?? [])).toEqual([1, 1]);
+  });
+
   it('should say when the empty periods of a bar chart do not fit', () => {
     const { notices } = draw(chart('Bar', xy), sums(['1925-01-01', '1925-01-02', '2025-01-01']));
     expect(notices).toEqual(['Periods without rows are left out, because there is no room for them.']);
