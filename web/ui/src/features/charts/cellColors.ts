@@ -1,7 +1,7 @@
 import { toNumber } from '../../ui/format.ts';
 import type { Tokens } from '../../ui/theme.ts';
 import { mixColors } from './colors.ts';
-import { columnAt, measureName, type RenderSpec, type ResultData, withUnit } from './data.ts';
+import { columnAt, constantText, measureName, type RenderSpec, type ResultData, withUnit } from './data.ts';
 import { isTotalRow } from './grouping.ts';
 import { specOf } from './measures.ts';
 
@@ -81,11 +81,11 @@ export const cellColorNotes = (spec: RenderSpec, data: ResultData) =>
   coloredColumns(spec, data).flatMap(({ at, column, rules = [], scale, low, high }) => {
     const listed = spec.columns?.find(({ name }) => name === column);
     const own = specOf({ name: spec.name, type: spec.type, formats: spec.formats }, data, at);
-    const write = (value: number) =>
-      withUnit(listed?.format ? { ...own, format: listed.format } : own, value);
+    const styled = listed?.format ? { ...own, format: listed.format } : own;
+    const write = (value: number) => withUnit(styled, value);
     const parts = rules.map(
       ({ color, operator, value, text }) =>
-        `${color.toLowerCase()} if ${text ?? `${OPERATORS[operator]} ${write(value ?? 0)}`}`,
+        `${color.toLowerCase()} if ${text ?? `${OPERATORS[operator]} ${constantText(styled, value ?? 0)}`}`,
     );
     if (scale === 'Diverging') parts.push('blue above zero and orange below');
     else if (scale && low < high) parts.push(`shaded from ${write(low)} to ${write(high)}`);

@@ -180,6 +180,16 @@ export function withUnit(spec: ChartSpec, value: number | null): string {
   return formatted(spec, value) + (unit && value !== null ? ` ${unit}` : '');
 }
 
+/** Like `withUnit`, for a number that the author has entered: adds the decimal places that it needs. */
+export function constantText(spec: ChartSpec, value: number): string {
+  const { kind = 'Number', decimals, compact } = spec.format ?? {};
+  if (compact || (kind !== 'Number' && kind !== 'Percent' && kind !== 'Money')) return withUnit(spec, value);
+  const shown = kind === 'Percent' ? value * 100 : value;
+  const needed = shown.toFixed(8).replace(/0+$/, '').split('.')[1]?.length ?? 0;
+  const usual = decimals ?? { Number: 4, Percent: 1, Money: 2 }[kind];
+  return withUnit(needed > usual ? { ...spec, format: { ...spec.format, decimals: needed } } : spec, value);
+}
+
 /** One line or group of bars: its name, its measure column and the row index of each point. */
 export interface Series {
   name: string;

@@ -1,5 +1,6 @@
 import { percent } from '../../ui/format.ts';
 import {
+  constantText,
   encoded,
   formatted,
   labelOf,
@@ -68,7 +69,8 @@ type Plan = Pick<ChartInput, 'spec' | 'data'>;
 
 function describe({ spec, data }: Plan, cells: unknown[]) {
   const { value, target, share } = progressOf(spec, data, cells);
-  const progress = share === null ? '' : `${shareText(share)} of ${withUnit(spec, target)}`;
+  const write = spec.encoding?.compare ? withUnit : constantText;
+  const progress = share === null || target === null ? '' : `${shareText(share)} of ${write(spec, target)}`;
   return { value, target, share, amount: withUnit(spec, value), progress };
 }
 

@@ -211,6 +211,12 @@ describe('a gauge', () => {
     expect(reportTexts(spec, goals(['a', 9999, 0]))).toEqual(['c', '9,999', '99.9% of 10,000']);
   });
 
+  it('should not round its target', () => {
+    const display = { gauge: { target: 0.9995 } };
+    const spec = chart('Gauge', { value: 'n' }, { format: { kind: 'Percent' }, display });
+    expect(reportTexts(spec, result({ n: 'DOUBLE' }, [[0.5]]))).toContain('50.0% of 99.95%');
+  });
+
   it('should show a bar for each row, and report the targets that it cannot use', () => {
     const spec = chart('Gauge', { x: 'team', value: 'n', compare: 'goal' });
     const { series, notices } = draw(spec, goals(['a', 5, 10], ['b', 30, 20], ['c', 1, 0], ['d', 1, null]));
