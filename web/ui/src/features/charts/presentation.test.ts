@@ -297,6 +297,12 @@ describe('a PDF', () => {
     expect(pages.map(({ svg }) => />(\d \/ \d)</.exec(svg)?.[1])).toEqual(['1 / 3', '2 / 3', '3 / 3']);
   });
 
+  it('should repeat a table whose strings do not fit its card', () => {
+    const long = 'x'.repeat(55);
+    const data = result({ a: 'VARCHAR', b: 'VARCHAR', c: 'VARCHAR', d: 'VARCHAR' }, [Array(4).fill(long)]);
+    expect(pagesOf([chart('Table', {})], data).at(-1)?.svg).toContain(`>${long}<`);
+  });
+
   it('should cut no total in a narrow card', () => {
     const data = result({ k: 'VARCHAR', revenue: 'DOUBLE', _grouping: 'VARCHAR' }, [
       ['a', 1_354_458.59, 'v'],

@@ -1,3 +1,4 @@
+import type { DashboardSpec } from '../../api/types.ts';
 import { exact } from '../../ui/format.ts';
 import { newColorMemory } from '../charts/colors.ts';
 import type { RenderSpec } from '../charts/data.ts';
@@ -6,11 +7,13 @@ import { planChart } from '../charts/plan.ts';
 import { tableColumns } from '../charts/tableColumns.ts';
 import { textWidth } from '../charts/textWidth.ts';
 import { withGrain } from '../dashboard-model/grainSwitch.ts';
+import { layoutOn } from '../dashboard-model/layout.ts';
 import type { ChartRows } from './card.ts';
 import { type Figure, figuresOf } from './figures.ts';
 import {
   APPENDIX_ROWS,
   CONTENT,
+  cardWidth,
   IMAGE_ROWS_MAX,
   numbered,
   type Page,
@@ -104,6 +107,12 @@ function overflows(chart: RenderSpec, result: ChartRows, onCards: CardNotices): 
   return (onCards.get(chart.name) ?? []).some((notice) => !inherent.includes(notice));
 }
 
+/** Whether a table is wider than its card, which then shortens its strings without a notice. */
+const isSqueezed = (table: Table, { spec }: RenderRequest) =>
+  (spec.tabs?.length ? spec.tabs : [{ name: '' }])
+    .flatMap(({ name }) => layoutOn(spec as DashboardSpec, name))
+    .some((item) => item.chart === table.chart.name && columnGroups(table, cardWidth(item)).length > 1);
+
 /** Returns an appendix with the tables and pivot tables that overflow their cards; null if there are none. */
 function appendixOf(request: RenderRequest, onCards: CardNotices): RenderRequest | null {
   const answers: RenderRequest['answers'] = {};
@@ -114,7 +123,7 @@ function appendixOf(request: RenderRequest, onCards: CardNotices): RenderRequest
       return true;
     }
     const table = tableOf(chart, request);
-    if (!table || !overflows(chart, table.result, onCards)) return false;
+    if (!table || !(overflows(chart, table.result, onCards) || isSqueezed(table, request))) return false;
     const { rows, truncated, totalRows } = table.result;
     answers[chart.name] = {
       ...table.result,
@@ -137,7 +146,7 @@ function omission(chart: RenderSpec, request: RenderRequest, onCards: CardNotice
   const total = result.truncated ? result.totalRows : result.rows.length;
   const of = total == null ? `more than ${exact(result.rows.length)}` : exact(total);
   const table = tableOf(chart, request);
-  if (table && !flow && !paged && overflows(chart, result, onCards))
+  if (table && !flow && !paged && (overflows(chart, result, onCards) || isSqueezed(table, request)))
     return [`${name}: of ${of} rows, the image has only the rows and columns that fit.`];
   const room = paged ? (flow ? Infinity : APPENDIX_ROWS) : IMAGE_ROWS_MAX;
   const shown = table ? Math.min(rowsWithinLimit(table), room) : result.rows.length;

@@ -80,12 +80,14 @@ interface Block {
   svg: string;
 }
 
+export const cardWidth = ({ w }: { w: number }) => Math.round(w * COLUMN - GAP);
+
 /** Renders the charts of a tab at their dashboard positions, on pages. */
 function gridBlocks({ spec, answers, paged, onNotices, colors }: RenderRequest, tab: string): Block[][] {
   const cards = layoutOn(spec as DashboardSpec, tab).flatMap((item, i) => {
     const chart = spec.charts.find((other) => other.name === item.chart);
     if (!chart) return [];
-    const [result, width] = [answers[chart.name] ?? NO_ROWS, Math.round(item.w * COLUMN - GAP)];
+    const [result, width] = [answers[chart.name] ?? NO_ROWS, cardWidth(item)];
     const needs = heightNeeded(chart, result, width, ROOM - HEADING);
     const h = Math.min(item.h, Math.floor((ROOM - HEADING + GAP) / ROW));
     return {
