@@ -66,6 +66,9 @@ function isRanking(spec: ChartSpec, data: ResultData, e: Encoded): boolean {
   return e.series < 0 && (spec.horizontal === true || names);
 }
 
+/** The height at which a horizontal bar chart has room for `count` categories. */
+export const heightOfBars = (count: number) => count * ROW_PX_MIN + 16;
+
 /** How many categories a bar chart has room for. */
 export function barsThatFit(spec: ChartSpec, data: ResultData, { width = 0, height }: Viewport): number {
   if (spec.horizontal) return height ? Math.max(3, Math.floor((height - 16) / ROW_PX_MIN)) : BARS_MAX;

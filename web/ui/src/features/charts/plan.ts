@@ -58,7 +58,8 @@ export const limitsCategories = (type: ChartSpec['type']) => type in CATEGORIES;
  */
 export function planChart(spec: RenderSpec, data: ResultData, viewport: Viewport = {}): ChartPlan {
   const state = initialState(spec, data);
-  applyLimits(state, viewport);
+  const notes: string[] = [];
+  applyLimits(state, viewport, notes);
   reportSqlLimit(state);
   const planner = PLANNERS[spec.type];
   if (planner) {
@@ -76,7 +77,7 @@ export function planChart(spec: RenderSpec, data: ResultData, viewport: Viewport
     data: planned,
     sourceRows: state.rows.map((row) => row.source),
     notices: state.notices,
-    notes: notesOf(state.spec, planned),
+    notes: [...notes, ...notesOf(state.spec, planned)],
   };
 }
 
@@ -94,11 +95,18 @@ function firstRows(shown: number, { rows, truncated, totalRows }: ResultData): s
   return `Showing the first ${exact(shown)} of ${of} rows.`;
 }
 
+/** Whether a chart lists its categories from the highest value of the measure that it shows. */
+function isTopList({ spec, data, e }: PlanState): boolean {
+  const [sort] = spec.structuredQuery?.sort ?? [];
+  if (spec.type !== 'Bar' || !sort?.descending || data.truncated) return false;
+  return columnAt(data, sort.total ?? sort.by) === e.y[0] && (sort.total != null || e.series < 0);
+}
+
 /**
  * Drops the rows that exceed the chart's `limit` or do not fit the viewport. Adds a notice for them, and for
- * a result that the server truncated.
+ * a result that the server truncated. The limit of a ranking is intended, so it is added to `notes`.
  */
-function applyLimits(state: PlanState, viewport: Viewport) {
+function applyLimits(state: PlanState, viewport: Viewport, notes: string[]) {
   const { spec, data, e } = state;
   // The limit does not cut a pie, which sums the remaining slices into Other instead.
   const limit = spec.type === 'Pie' ? Infinity : (spec.limit ?? Infinity);
@@ -123,7 +131,10 @@ function applyLimits(state: PlanState, viewport: Viewport) {
     return;
   }
   if (data.truncated) state.notices.push(firstRows(data.rows.length, data));
-  if (isCut) state.notices.push(`Showing the first ${exact(max)} of ${exact(categories.length)} ${noun}.`);
+  if (!isCut) return;
+  const shown = `${exact(max)} of ${exact(categories.length)} ${noun}.`;
+  if (max === limit && isTopList(state)) notes.push(`Top ${shown}`);
+  else state.notices.push(`Showing the first ${shown}`);
 }
 
 /**

@@ -183,6 +183,21 @@ describe('series', () => {
     );
   });
 
+  it('should not warn of the limit of a ranking', () => {
+    const data = result(
+      { product: 'VARCHAR', revenue: 'DOUBLE' },
+      ['a', 'b', 'c'].map((name, i) => [name, 3 - i]),
+    );
+    const sorted = query({
+      dimensions: [{ field: 'product' }],
+      measures: [revenue],
+      sort: [{ by: 'revenue', descending: true }],
+    });
+    const spec = chart('Bar', { x: 'product', y: ['revenue'] }, { ...sorted, horizontal: true, limit: 2 });
+    const { notices, notes } = draw(spec, data);
+    expect([notices, notes]).toEqual([[], ['Top 2 of 3 categories.']]);
+  });
+
   it('should center the world if the data is on several continents', () => {
     const { west, east } = viewOf({ west: -141, south: -55, east: 31, north: 71 }, 570, 260);
     expect((west + east) / 2).toBeCloseTo((WORLD.west + WORLD.east) / 2);

@@ -2,6 +2,7 @@ import { init, use } from 'echarts/core';
 import { SVGRenderer } from 'echarts/renderers';
 import { polyline } from '../../ui/polyline.ts';
 import tokens from '../../ui/tokens.json';
+import { heightOfBars } from '../charts/barOption.ts';
 import { caption, downsample, splitUnit, trendOf } from '../charts/bigNumberText.ts';
 import { buildOption, usesECharts } from '../charts/build.ts';
 import { encoded, measureText, numberAt, type RenderSpec, type ResultData } from '../charts/data.ts';
@@ -289,6 +290,12 @@ export function heightNeeded(spec: RenderSpec, result: ChartRows, width: number,
     noticesHeight(noticeLines(table, width - 2)) +
     4;
   return needed <= max ? needed : 0;
+}
+
+/** Returns the height below which the card of a horizontal bar chart loses bars; 0 for other charts. */
+export function rankingHeight(spec: RenderSpec, { rows }: ChartRows, width: number): number {
+  if (spec.type !== 'Bar' || !spec.horizontal) return 0;
+  return headOf(spec, width).height + 2 + heightOfBars(Math.min(rows.length, spec.limit ?? Infinity));
 }
 
 /** Renders a chart card as an SVG fragment. `id` must be unique within the enclosing SVG. */

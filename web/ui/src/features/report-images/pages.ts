@@ -13,6 +13,7 @@ import {
   LIGHT,
   linesIn,
   linesOf,
+  rankingHeight,
   tableCards,
   textHeight,
   textSvg,
@@ -98,7 +99,8 @@ function gridBlocks({ spec, answers, paged, onNotices, colors }: RenderRequest, 
       width,
       id: `${tab}c${i}`,
       flexible: usesECharts(chart.type),
-      needs,
+      // A ranking does not shrink if it would lose bars that the dashboard shows.
+      needs: Math.max(needs, Math.min(h * ROW - GAP, rankingHeight(chart, result, width))),
     };
   });
   const pages = gridPages(cards, (page) => (paged ? ROOM - (page === 0 ? HEADING : 0) : Infinity));
