@@ -265,7 +265,7 @@ describe('exploring', () => {
     );
 
     await page.getByRole('button', { name: 'Save', exact: true }).click();
-    await page.getByLabel('Name').fill('Explored orders');
+    await page.getByLabel('Name', { exact: true }).fill('Explored orders');
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: 'Saved', exact: true }).waitFor();
     const saved = (await api('GET', '/saved-queries')).find(({ title }) => title === 'Explored orders');
