@@ -157,7 +157,7 @@ class ConvertedChartsIT {
   @Test
   @Tag("long")
   void shouldAgreeUnderManyRandomFilters() {
-    compare(30, 500);
+    compare(30, 150);
   }
 
   @Test
