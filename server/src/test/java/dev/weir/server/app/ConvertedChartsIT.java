@@ -152,6 +152,8 @@ class ConvertedChartsIT {
   @Test
   void shouldAgreeUnderRandomFilters() {
     compare(0, 30);
+    // Exclusions under a top-N join and totals, on which DuckDB's optimizer can fail.
+    assertThat(agree(141)).isTrue();
   }
 
   @Test

@@ -253,16 +253,19 @@ final class FilterEdits {
     return edits;
   }
 
-  /** Returns the condition that a row of a join has a match in a copy of one side. */
+  /**
+   * Returns the condition that a row of a join has a match in a copy of one side. With EXISTS in
+   * its place, DuckDB's optimizer fails on some queries with GROUPING SETS.
+   */
   private String hasMatch(Expansion in, FromItem.Join join, FromItem side, Scope scope) {
     String from = copy(tokens(in).side(join, side), edits(in, side, scope).all());
     if (join.condition() != null) {
       String condition = copy(tokens(in).condition(join), edits(in, join.condition(), scope).all());
-      return "EXISTS (SELECT 1 FROM %s WHERE %s)".formatted(from, condition);
+      return "(SELECT count(*) > 0 FROM %s WHERE %s)".formatted(from, condition);
     }
     // The side's columns are renamed, so that their names refer to the merged columns.
     List<String> names = plan.mergedColumns(in, join).stream().map(SqlText::name).toList();
-    return "EXISTS (SELECT 1 FROM (SELECT %s FROM %s) WHERE %s)"
+    return "(SELECT count(*) > 0 FROM (SELECT %s FROM %s) WHERE %s)"
         .formatted(
             eachKey(names, "%s AS \"@key%d\"", ", "),
             from,
