@@ -11,6 +11,7 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Caller;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
+import dev.weir.database.audit.AuditRepository;
 import dev.weir.database.session.InvitationRepository;
 import dev.weir.database.session.SignInLinkRepository;
 import dev.weir.web.AccessServices;
@@ -134,6 +135,10 @@ class SignInLinksIT {
       }
     }
     assertThat(mails).isEmpty();
+    assertThat(audit.list("default", new AuditRepository.Page(null, null, 1_000)))
+        .filteredOn(stored -> stored.entry().action().equals("request-link"))
+        .extracting(stored -> stored.entry().tenant())
+        .containsOnly(AuditRepository.ANONYMOUS_TENANT);
   }
 
   @Test

@@ -126,7 +126,7 @@ public final class SignInLinkService implements AutoCloseable {
       LOG.warn("cannot mail a sign-in link: code={}", e.code());
       outcome = e.code().name();
     }
-    audit.record(TENANT, "", "request-link", object, outcome);
+    audit.record(AuditRepository.ANONYMOUS_TENANT, "", "request-link", object, outcome);
   }
 
   private void send(Principal user, String address) {
