@@ -142,6 +142,20 @@ class SignInLinksIT {
   }
 
   @Test
+  void shouldSendNoLinkToTheBuiltInAdministrator() throws Exception {
+    admin.call("PATCH /users/admin", "{'email': 'built-in@example.com'}");
+    try {
+      service(Duration.ZERO).request(new SignInLinkRequest("built-in@example.com"), client);
+      while (admin.audit("action=request-link&object=built-in").isEmpty()) {
+        Thread.sleep(20);
+      }
+      assertThat(mails).isEmpty();
+    } finally {
+      admin.call("PATCH /users/admin", "{'email': ''}");
+    }
+  }
+
+  @Test
   void shouldLimitRequestsAcrossServersWhetherOrNotTheUserExists() {
     create("limited");
     for (String address : List.of("limited@example.com", "absent@example.com")) {

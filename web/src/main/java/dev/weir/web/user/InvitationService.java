@@ -128,7 +128,7 @@ public final class InvitationService {
             .formatted(
                 user.getName(),
                 Instant.ofEpochSecond(limitMillis / 1000),
-                mail.canReach(user)
+                mail.canReach(user) && !user.getName().equals(Ids.BUILT_IN_ADMIN)
                     ? " Neither do the sign-in links that the user can request by email."
                     : "");
     return linkShortened

@@ -259,7 +259,8 @@ public final class SignInLinkService implements AutoCloseable {
 
   /** Returns the user's address if it has this hash and the user may sign in with a link. */
   private static Optional<String> findRecipient(Principal user, String addressHash) {
-    return user.getDisabled() || user.getSingleSignOn()
+    // The built-in administrator cannot be disabled, and its sessions cannot be revoked.
+    return user.getDisabled() || user.getSingleSignOn() || user.getName().equals(Ids.BUILT_IN_ADMIN)
         ? Optional.empty()
         : UserDirectory.emailOf(user).filter(address -> hash(address).equals(addressHash));
   }
