@@ -35,6 +35,7 @@ export function TargetFields({ catalog, targets, target, proposed, onChange }: T
           onChange={(event) => choose(event.target.value)}
         >
           {targets.namespaces.length > 0 && <option value="">a new table</option>}
+          {targets.namespaces.length === 0 && !target.columns && <option value="">select a table</option>}
           {namespaces.map((ns) => (
             <optgroup key={ns.name} label={ns.name}>
               {ns.tables.map((table) => (
@@ -46,7 +47,7 @@ export function TargetFields({ catalog, targets, target, proposed, onChange }: T
           ))}
         </select>
       </div>
-      {!target.columns && (
+      {!target.columns && targets.namespaces.length > 0 && (
         <>
           <div>
             <span aria-hidden="true">Namespace</span>

@@ -32,18 +32,26 @@ export function newTableIn(
   return { namespace: allowed ?? namespaces[0] ?? DEFAULT_NAMESPACE, name, columns: null };
 }
 
-/** Chooses the open table, else a new table, else the first table that the user may append to. */
+/**
+ * Chooses the open table, else a new table. A user who may create none gets the table with the proposed name,
+ * or else, for a single file, the first table that the user may append to.
+ */
 export function defaultTarget(
   catalog: Catalog,
   targets: UploadTargets,
-  open: { namespace: string | undefined; table: string | undefined; proposed: string },
+  open: { namespace: string | undefined; table: string | undefined; proposed: string; queue?: string },
 ): Target {
   const existing: Target[] = writableTables(catalog, targets).flatMap(({ name: namespace, tables }) =>
     tables.map(({ name, columns }) => ({ namespace, name, columns: columns.map((column) => column.name) })),
   );
+  const named = existing.filter(({ name }) => name.toLowerCase() === open.proposed.toLowerCase());
+  const fallback =
+    named.find(({ namespace }) => namespace === open.namespace) ??
+    named[0] ??
+    (open.queue ? undefined : existing[0]);
   return (
     existing.find(({ namespace, name }) => namespace === open.namespace && name === open.table) ??
-    (targets.namespaces.length === 0 ? existing[0] : undefined) ??
+    (targets.namespaces.length === 0 ? fallback : undefined) ??
     newTableIn(targets, open.namespace, open.proposed)
   );
 }

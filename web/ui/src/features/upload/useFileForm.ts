@@ -50,7 +50,10 @@ export function useFileForm(setting: FileSetting, onLoaded?: (loaded: Loaded, ta
   const notes = (found?.notes ?? []).map((note) =>
     note.option === 'onError' && options.onError === 'report' ? { ...note, refuses: false } : note,
   );
-  const problem = problemOf(columns, target, catalog);
+  const problem =
+    !target.columns && targets.namespaces.length === 0
+      ? 'You cannot create tables. Select an existing table in the options.'
+      : problemOf(columns, target, catalog);
   const valid = !preview.isFetching && !preview.error && !problem && !notes.some((note) => note.refuses);
   return {
     setting,
