@@ -61,6 +61,13 @@ function LinkDialog(props: { title: string; invitation: NewInvitation; onClose: 
   const local = LOOPBACK.test(window.location.hostname)
     ? [`${window.location.hostname} is this computer. For a colleague elsewhere, change the link's host.`]
     : [];
+  const { origin } = new URL(url);
+  const mailed =
+    mailedTo && origin !== window.location.origin
+      ? [
+          `The emailed link starts with ${origin}. If your colleague cannot reach that address, send this link.`,
+        ]
+      : [];
   return (
     <FormDialog title={props.title} onClose={props.onClose}>
       {mailedTo && (
@@ -78,7 +85,7 @@ function LinkDialog(props: { title: string; invitation: NewInvitation; onClose: 
         can sign in as the user. It is shown only now, and expires on {dateTime(expiresEpochMillis)}.
       </p>
       <SecretField label="Invitation link" value={link} />
-      <Warnings warnings={[...warnings, ...local]} />
+      <Warnings warnings={[...warnings, ...mailed, ...local]} />
     </FormDialog>
   );
 }
