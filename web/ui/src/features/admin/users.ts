@@ -68,7 +68,7 @@ export function confirmationsFor(user: User, isSelf: boolean): Confirmation[] {
   };
   const revoke: Confirmation = {
     title: `Revoke the tokens and sessions of ${name}?`,
-    text: `${stopped}${issued} The user needs ${user.singleSignOn ? 'to sign in again' : 'a new link to sign in'}.${user.singleSignOn ? '' : ' With a mail server and an address, the user can request one; disable the user to prevent that.'}`,
+    text: `${stopped}${issued} The user needs ${user.singleSignOn ? 'to sign in again' : 'a new link to sign in'}.`,
     verb: 'Revoke tokens and sessions',
     run: () => revokeUserTokens(name),
   };

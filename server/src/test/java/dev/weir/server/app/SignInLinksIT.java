@@ -128,7 +128,8 @@ class SignInLinksIT {
           .as(name)
           .contains("was revoked");
     }
-    for (String name : List.of("readdressed", "suspended", "unknown")) {
+    admin.api().succeed("CREATE USER \"recipient@example.com\"");
+    for (String name : List.of("readdressed", "revoked", "suspended", "recipient", "unknown")) {
       service(Duration.ZERO).request(new SignInLinkRequest(name + "@example.com"), client);
       while (admin.audit("action=request-link&outcome=FAILED&object=" + name).isEmpty()) {
         Thread.sleep(20);

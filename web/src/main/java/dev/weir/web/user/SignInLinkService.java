@@ -115,7 +115,7 @@ public final class SignInLinkService implements AutoCloseable {
     try {
       for (Principal user : records.listUsers(TENANT)) {
         Optional<String> recipient = findRecipient(user, hash(address));
-        if (recipient.isPresent()) {
+        if (recipient.isPresent() && hasAccess(user)) {
           object = "Sign-in link of " + user.getName() + " to " + recipient.get();
           send(user, recipient.get());
           outcome = AuditLog.OK;
@@ -127,6 +127,13 @@ public final class SignInLinkService implements AutoCloseable {
       outcome = e.code().name();
     }
     audit.record(AuditRepository.ANONYMOUS_TENANT, "", "request-link", object, outcome);
+  }
+
+  /** A link must not restore access that was revoked, also by a release without sign-in links. */
+  private boolean hasAccess(Principal user) {
+    return links.isPermitted(user.getTenant(), user.getId())
+        || records.listValidTokens(user.getTenant(), clock.millis()).stream()
+            .anyMatch(token -> token.getPrincipal().equals(user.getName()));
   }
 
   private void send(Principal user, String address) {

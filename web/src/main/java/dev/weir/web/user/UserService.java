@@ -3,6 +3,7 @@ package dev.weir.web.user;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
+import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
 import dev.weir.contracts.meta.v1.ChangeRoleRequest;
 import dev.weir.contracts.meta.v1.DeletePrincipalRequest;
@@ -98,6 +99,7 @@ public final class UserService {
         "create",
         "User " + name + (user.getAdmin() ? " as administrator" : ""),
         AuditLog.OK);
+    permitLinks(records.requireUser(caller.tenant(), name));
     roles.forEach(role -> changeMembership(caller, name, role, true));
     return read(caller, name);
   }
@@ -124,6 +126,10 @@ public final class UserService {
     List<String> added = editableRoles(caller, change.addRoles());
     List<String> removed = editableRoles(caller, change.removeRoles());
     changeFields(caller, name, change);
+    if (change.email() != null
+        && !UserFields.email(change.email()).equalsIgnoreCase(user.getEmail())) {
+      permitLinks(records.requireUser(caller.tenant(), name));
+    }
     if (disables) {
       endSessions(user);
       auditRetainedTokens(caller, name);
@@ -211,6 +217,12 @@ public final class UserService {
     endSessions(user);
     meta.call(stub -> stub.changePrincipal(changeOf(caller, name).setRevokeTokens(true).build()));
     audit.record(caller, "revoke", "Tokens and sessions of " + name, AuditLog.OK);
+  }
+
+  private void permitLinks(Principal user) {
+    if (UserDirectory.emailOf(user).isPresent()) {
+      links.permit(user.getTenant(), user.getId());
+    }
   }
 
   private void endSessions(Principal user) {

@@ -64,9 +64,32 @@ public final class SignInLinkRepository {
         > 0;
   }
 
-  /** Revokes the user's pending links. */
+  /** Lets a user who holds no token request links, until {@link #revoke}. */
+  public void permit(String tenant, String userId) {
+    if (!isPermitted(tenant, userId)) {
+      int unused =
+          update("INSERT INTO sign_in_permit (tenant, user_id) VALUES (?, ?)", tenant, userId);
+    }
+  }
+
+  public boolean isPermitted(String tenant, String userId) {
+    return database
+        .transact(
+            connection ->
+                JdbcStatements.find(
+                    connection,
+                    "SELECT user_id FROM sign_in_permit WHERE tenant = ? AND user_id = ?",
+                    row -> row.getString(1),
+                    tenant,
+                    userId))
+        .isPresent();
+  }
+
+  /** Revokes the user's permit and pending links. */
   public void revoke(String tenant, String userId) {
     int unused =
+        update("DELETE FROM sign_in_permit WHERE tenant = ? AND user_id = ?", tenant, userId);
+    unused =
         update(
             "UPDATE sign_in_link SET state = 'REVOKED' WHERE tenant = ? AND user_id = ? AND state = 'PENDING'",
             tenant,

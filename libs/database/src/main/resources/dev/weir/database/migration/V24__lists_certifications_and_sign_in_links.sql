@@ -54,6 +54,13 @@ CREATE TABLE sign_in_link (
   CONSTRAINT sign_in_link_key PRIMARY KEY (secret_hash)
 );
 
+-- The users whose address an administrator set, and whose access was not revoked afterwards.
+CREATE TABLE sign_in_permit (
+  tenant        VARCHAR(63)  NOT NULL,
+  user_id       VARCHAR(300) NOT NULL,
+  CONSTRAINT sign_in_permit_key PRIMARY KEY (tenant, user_id)
+);
+
 -- Recent requests for sign-in links, which all web servers count for the rate limits.
 CREATE TABLE sign_in_request (
   id            VARCHAR(36) NOT NULL,

@@ -49,6 +49,12 @@ CREATE TABLE IF NOT EXISTS sign_in_link (
   PRIMARY KEY (secret_hash)
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC COLLATE = ${collation};
 
+CREATE TABLE IF NOT EXISTS sign_in_permit (
+  tenant        VARCHAR(63)  NOT NULL,
+  user_id       VARCHAR(300) NOT NULL,
+  CONSTRAINT sign_in_permit_key PRIMARY KEY (tenant, user_id)
+) ENGINE = InnoDB ROW_FORMAT = DYNAMIC COLLATE = ${collation};
+
 CREATE TABLE IF NOT EXISTS sign_in_request (
   id            VARCHAR(36) NOT NULL,
   address_hash  VARCHAR(64) NOT NULL,
