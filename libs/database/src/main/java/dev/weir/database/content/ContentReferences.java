@@ -121,7 +121,7 @@ public final class ContentReferences {
     String kind = name.kind().label();
     String subject =
         "The %s '%s' of this %s".formatted(kind, name.name(), referrer.key().kind().label());
-    String id = referrer.references().get(name);
+    String id = referrer.findId(name).orElse(null);
     List<ContentKey> keys = name.listKeys(referrer.key());
     if (id != null && contents.isInTrash(referrer.key().tenant(), id)) {
       return notFound(
