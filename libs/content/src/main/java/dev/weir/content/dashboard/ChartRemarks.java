@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  * What users must know about the rows of a chart.
  *
  * @param notices caveats of the query and of its filters
- * @param ambiguousTables the tables whose filters have a notice until the author chooses
+ * @param ambiguousTables the tables whose filters have a notice until the author chooses; empty for
+ *     guests
  * @param joinFilters names of the filters that did more than restrict their table
  */
 public record ChartRemarks(
@@ -24,13 +25,14 @@ public record ChartRemarks(
   /** Collects the remarks on a chart whose query has succeeded. */
   public static ChartRemarks of(PreparedChart chart, QueryStatus status) {
     FilterFindings findings = chart.findings(status);
+    boolean guest = chart.request().caller().hasGuestName();
     List<String> compiled =
         chart.structured() == null ? List.of() : chart.structured().compiled().notices();
     return new ChartRemarks(
         IgnoredFilters.of(chart, status),
-        Stream.concat(findings.notices().stream(), compiled.stream()).toList(),
+        Stream.concat(findings.noticesFor(guest).stream(), compiled.stream()).toList(),
         findings.all().stream()
-            .filter(finding -> finding.notice().isPresent())
+            .filter(finding -> !guest && finding.notice().isPresent())
             .map(FilterFinding::table)
             .distinct()
             .toList(),

@@ -16,7 +16,7 @@ final class RenderedFilters {
     FilterFindings findings = new FilterFindings(chart.findings());
     for (FilterFinding finding : chart.findings()) {
       finding
-          .notice()
+          .noticeFor(chart.request().caller().hasGuestName())
           .ifPresent(
               text ->
                   FilterNotices.addIf(

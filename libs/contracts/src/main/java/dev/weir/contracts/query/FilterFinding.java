@@ -41,6 +41,25 @@ public record FilterFinding(String selection, String table, Topic topic, List<St
     this(selection, table, topic, List.of());
   }
 
+  /** Returns the notice for a caller. Guests cannot see the query, so theirs quotes no name. */
+  public Optional<String> noticeFor(boolean guest) {
+    if (!guest) {
+      return notice();
+    }
+    return Optional.ofNullable(
+        switch (topic) {
+          case SEVERAL_ROLES, UNKNOWN_ROLE, MISSING_ROLE ->
+              "A filter can apply to this chart in several ways, and may not apply as intended.";
+          case UNSUPPORTED, UNMATCHED_RETAINED ->
+              "This chart may include rows that do not match a filter.";
+          case ANTI_JOIN -> "This chart selects rows without a match, so a filter can add rows.";
+          case UNMATCHED_REMOVED -> "A filter also removes the rows that lose their match.";
+          case FIXED_PERIODS ->
+              "A filter also applies to other periods, so comparisons or empty periods can be missing.";
+          case SKIPPED, REWRITTEN -> null;
+        });
+  }
+
   /** Returns the text that users must see with the result; empty if nothing is in doubt. */
   public Optional<String> notice() {
     String name = table.substring(table.lastIndexOf('.') + 1);

@@ -9,12 +9,17 @@ import java.util.Set;
 public record FilterFindings(List<FilterFinding> all) {
   /** Returns the most important notice about each filter on each table. */
   public List<String> notices() {
+    return noticesFor(false);
+  }
+
+  /** Like {@link #notices}; see {@link FilterFinding#noticeFor}. */
+  public List<String> noticesFor(boolean guest) {
     Set<List<String>> reported = new HashSet<>();
     return all.stream()
         .filter(finding -> finding.notice().isPresent())
         .sorted(Comparator.comparing(FilterFinding::topic))
         .filter(finding -> reported.add(List.of(finding.selection(), finding.table())))
-        .flatMap(finding -> finding.notice().stream())
+        .flatMap(finding -> finding.noticeFor(guest).stream())
         .distinct()
         .toList();
   }

@@ -47,11 +47,11 @@ public final class FilterNotices {
   }
 
   /** Adds the notices that the status of a chart's query calls for. Modifies {@code spec}. */
-  static void complete(JsonNode spec, String name, QueryStatus status) {
+  static void complete(JsonNode spec, String name, QueryStatus status, boolean guest) {
     FilterFindings findings = new FilterFindings(status.filterFindings());
     for (JsonNode chart : spec.path("charts")) {
       if (chart instanceof ObjectNode json && chart.path("name").asText().equals(name)) {
-        List<String> notices = new ArrayList<>(findings.notices());
+        List<String> notices = new ArrayList<>(findings.noticesFor(guest));
         for (JsonNode pending : chart.path(PENDING)) {
           String selection = pending.path("selection").asText();
           boolean reached =

@@ -197,7 +197,7 @@ public final class ReportReader {
         ErrorBody.Detail error = status.error();
         if (status.state() == QueryState.SUCCEEDED) {
           rows.put(query.getKey(), rowsOf.apply(request, query.getValue()));
-          FilterNotices.complete(spec, query.getKey(), status);
+          FilterNotices.complete(spec, query.getKey(), status, request.caller().hasGuestName());
           status.stats().tables().forEach(table -> tables.add(table.name()));
           continue;
         }
