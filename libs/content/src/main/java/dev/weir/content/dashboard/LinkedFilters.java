@@ -7,6 +7,7 @@ import dev.weir.crds.dashboard.Filter;
 import dev.weir.crds.dashboard.FilterType;
 import dev.weir.crds.dashboard.LinkFilter;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The filter values with which a link opens its target. Created by a pure function.
@@ -115,10 +117,31 @@ record LinkedFilters(Map<Filter, FilterValue> values, List<String> omitted) {
     }
   }
 
-  /** Combines two values. Ranges intersect; of two lists, the first is the more specific. */
+  /** Restricts a list to the values that an exclusion, such as the mark "Other", leaves. */
+  private static FilterValue without(FilterValue exclusion, FilterValue list) {
+    Set<Optional<String>> excluded = new HashSet<>();
+    for (Object value : exclusion.selected()) {
+      excluded.add(text(value));
+    }
+    List<@Nullable Object> values = new ArrayList<>(list.selected());
+    values.removeIf(value -> excluded.contains(text(value)));
+    if (list.excludes()) {
+      values.addAll(exclusion.selected());
+    }
+    return values.isEmpty() ? exclusion : new FilterValue(values, null, null, list.excludes());
+  }
+
+  private static Optional<String> text(@Nullable Object value) {
+    return Optional.ofNullable(value).map(Object::toString);
+  }
+
+  /** Intersects two values. A first list that excludes nothing is a subset of the next. */
   private static FilterValue both(Filter filter, FilterValue first, FilterValue next) {
     if (filter.type() == FilterType.VALUES) {
-      return first.restricts() ? first : next;
+      if (!first.restricts()) {
+        return next;
+      }
+      return first.excludes() ? without(first, next) : first;
     }
     // ISO dates sort as strings.
     Comparator<Object> order =
