@@ -175,6 +175,20 @@ class ModelSqlIT {
         .forEach(
             (statement, error) ->
                 assertThat(admin.fail(access.named(statement)).toString()).contains(error));
+    String orders = "(SELECT MEASURE(orders) FROM MODEL('#') WHERE customer_id = customer.id)";
+    for (String correlated :
+        List.of(
+            "SELECT " + orders + " FROM #_customers customer",
+            "SELECT * FROM #_customers customer, LATERAL " + orders,
+            "UPDATE #_customers AS customer SET rebate = " + orders)) {
+      assertThat(admin.fail(access.named(correlated)).toString())
+          .contains("also a name in the outer");
+    }
+    assertThat(
+            sql("SELECT " + orders.replace("customer.", "c.") + " FROM #_customers c ORDER BY id"))
+        .isEqualTo(
+            sql(
+                "SELECT count(*) FROM #_orders WHERE customer_id < 4 GROUP BY customer_id ORDER BY customer_id"));
     JsonNode misspelled = admin.fail(access.named(REVENUE + "\nWHERE amont > 1"));
     assertThat(misspelled.path("hint").asText()).contains("amount", "net", "\"customer.state\"");
     assertThat(List.of(misspelled.path("line").asInt(), misspelled.path("column").asInt()))

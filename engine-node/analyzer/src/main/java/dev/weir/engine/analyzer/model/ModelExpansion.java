@@ -10,6 +10,7 @@ import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlText;
+import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,10 +60,11 @@ public record ModelExpansion(String sql, List<Part> parts) {
     List<Part> parts = new ArrayList<>();
     for (ParsedStatement query : queries) {
       QueryText text = new QueryText(query);
+      TokenSpan command = findCommandAround(query, sql);
       for (FromItem.TableFunction item : query.root().findAll(FromItem.TableFunction.class)) {
         if (isModel(item)) {
           String name = nameOf(item, text);
-          ModelUse use = new ModelUse(text, item, name, load(models, name, item, text));
+          ModelUse use = new ModelUse(text, item, name, load(models, name, item, text), command);
           query.root().findAll(Expr.Call.class).stream()
               .filter(ModelUse::isMeasure)
               .forEach(call -> requireModelAlone(call, text));
@@ -71,6 +73,15 @@ public record ModelExpansion(String sql, List<Part> parts) {
       }
     }
     return new ModelExpansion(sql, parts);
+  }
+
+  /** Returns the tokens of a command around its subquery; none for any other query. */
+  private static TokenSpan findCommandAround(ParsedStatement query, String sql) {
+    String padded = query.sql();
+    String before = sql.substring(0, padded.length() - padded.stripLeading().length());
+    TokenSpan head = TokenSpan.of(before);
+    return TokenSpan.of(
+        head.is(head.size() - 1, "(") ? before + sql.substring(padded.length()) : "");
   }
 
   private static boolean isModel(FromItem item) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** One {@code MODEL('name')} of a query, with the fields and measures that its SELECT uses. */
@@ -27,12 +28,19 @@ final class ModelUse {
   private final String name;
   private final SqlModel model;
   private final String alias;
+  private final TokenSpan command;
   private final Set<String> names = new LinkedHashSet<>();
   private final List<Expr.Call> measures = new ArrayList<>();
   private final List<Edit> edits = new ArrayList<>();
   private boolean allFields;
 
-  ModelUse(QueryText text, FromItem.TableFunction item, String name, SqlModel model) {
+  /**
+   * @param command the remainder of the command whose subquery has the model; empty if there is
+   *     none
+   */
+  ModelUse(
+      QueryText text, FromItem.TableFunction item, String name, SqlModel model, TokenSpan command) {
+    this.command = command;
     this.text = text;
     this.item = item;
     this.select = Objects.requireNonNull(findSelect(item));
@@ -85,6 +93,14 @@ final class ModelUse {
   private void addColumn(Expr.Column column) {
     int join = indexOfJoin(column);
     List<String> path = column.path();
+    if (join == 0 && isOuterTable(path.getFirst())) {
+      throw text.refuse(
+          item,
+          "%s is ambiguous: it is a join of the model '%s', and also a name in the outer statement"
+              .formatted(SqlText.name(path.getFirst()), name),
+          "Write %s in quotes for the model's field, or give the outer table another alias."
+              .formatted(SqlText.name(fieldOf(column))));
+    }
     if (join >= 0) {
       TokenSpan tokens = text.from(column);
       String field = fieldOf(column);
@@ -125,6 +141,31 @@ final class ModelUse {
       }
     }
     return false;
+  }
+
+  /** Returns whether a correlated or lateral subquery could mean a table outside it by a name. */
+  private boolean isOuterTable(String label) {
+    boolean inExpression = false;
+    Node inner = select;
+    for (Node outer = select.parent(); outer != null; outer = outer.parent()) {
+      inExpression |= outer instanceof Expr;
+      if (outer instanceof FromItem.Join join
+          && join.right() == inner
+          && hasLabel(join.left(), label)) {
+        return true;
+      }
+      if (outer instanceof Query.Select scope) {
+        if (inExpression && hasLabel(scope.from(), label)) {
+          return true;
+        }
+        inExpression = false;
+      }
+      inner = outer;
+    }
+    // A command has no syntax tree, so any name may be a table unless it is a qualifier or
+    // assigned.
+    return IntStream.range(0, command.size())
+        .anyMatch(i -> command.get(i).isNamed(label) && !command.at(i + 1).isSymbolIn(".="));
   }
 
   private boolean hasLabel(FromItem from, String label) {
