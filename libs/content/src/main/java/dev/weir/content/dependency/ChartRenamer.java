@@ -74,6 +74,7 @@ final class ChartRenamer {
       }
     }
     replace(query, "filters/field", renames::field);
+    replace(chart, "filterJoins/roles", renames::join);
     // Without dimensions and measures, the result columns are fields.
     UnaryOperator<String> column =
         items.isEmpty() ? renames::field : name -> columns.getOrDefault(name, name);

@@ -89,6 +89,10 @@ public record ModelRenames(Map<Name, String> names) {
     return names.getOrDefault(new Name(Kind.MEASURE, name), name);
   }
 
+  String join(String name) {
+    return names.getOrDefault(new Name(Kind.JOIN, name), name);
+  }
+
   String field(String name) {
     int dot = name.indexOf('.');
     String join = dot < 0 ? null : names.get(new Name(Kind.JOIN, name.substring(0, dot)));

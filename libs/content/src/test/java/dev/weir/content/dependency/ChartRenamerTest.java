@@ -41,6 +41,7 @@ class ChartRenamerTest {
          'encoding': {'x': 'j#.x', 'y': ['m#', 'share_m#'], 'series': 'own'},
          'columns': [{'name': 'm#', 'title': 'm1'}], 'crossFilter': {'filter': 'm1', 'field': 'j#.x'},
          'display': {'measures': [{'column': 'm#'}], 'cellColors': [{'column': 'sum_c#'}]},
+         'filterJoins': [{'table': 'j1', 'filter': 'j1', 'roles': ['j#', 'm1']}],
          'links': [{'dashboard': 'm1', 'filters': [{'filter': 'm1', 'field': 'j#.x'}]}]}""";
 
     assertThat(renamed(template.replace('#', '1'), RENAMES))
