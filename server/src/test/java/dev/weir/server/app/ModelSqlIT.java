@@ -147,6 +147,32 @@ class ModelSqlIT {
   }
 
   @Test
+  void shouldUseTheCalendarOfADashboard() {
+    setUp("fiscalsql");
+    access.sql(
+        "CREATE TABLE #_days AS FROM (VALUES (DATE '2026-02-01'), (DATE '2026-05-01')) t(d)");
+    access.put(
+        admin,
+        "Model",
+        "#",
+        """
+        "table": "#_days", "measures": [{"name": "n", "aggregate": "Count",
+          "filters": [{"field": "d", "grain": "Year", "operator": "In", "values": ["2026-04-01"]}]}]""");
+    String dashboard =
+        access.put(
+            admin,
+            "Dashboard",
+            "#",
+            """
+        "calendar": {"fiscalYearStartMonth": 4},
+        "charts": [{"name": "sql", "type": "Table", "sql": "SELECT MEASURE(n) FROM MODEL('#')"}]""");
+
+    assertThat(ok(post(admin, dashboard + "/charts/sql/data", "{}")).path("rows"))
+        .hasToString("[[1]]");
+    assertThat(sql("SELECT MEASURE(n) FROM MODEL('#')")).hasToString("[[0]]");
+  }
+
+  @Test
   void shouldRefuseWhatCouldBeWrong() {
     setUp("refusing");
     access.put(admin, "Model", "#", MODEL);

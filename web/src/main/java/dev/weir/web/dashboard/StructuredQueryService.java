@@ -269,6 +269,7 @@ public final class StructuredQueryService {
         .withDefaultNamespace(request.namespace())
         .withCluster(request.cluster())
         .withTimeZone(calendar.now().getZone())
+        .withPeriodStarts(calendar.periodStarts())
         .withRowsMax(ChartQuery.rowsMax(request.rowsMax(), null));
   }
 }

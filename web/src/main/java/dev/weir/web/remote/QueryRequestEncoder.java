@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.PeriodStarts;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.query.v1.CallerName;
@@ -45,6 +46,10 @@ final class QueryRequestEncoder {
     }
     if (request.writeId() != null) {
       builder.setWriteId(request.writeId());
+    }
+    PeriodStarts starts = request.periodStarts();
+    if (starts != null) {
+      builder.setWeekStart(starts.week().getValue()).setFiscalYearStart(starts.year().getValue());
     }
     return builder.build();
   }

@@ -321,7 +321,7 @@ public final class DashboardView {
     QueryRequest query =
         ChartQuery.of(
             sources.reader(caller, dashboard, model), dashboard, chart, request, sql, filters);
-    return zone.equals(query.timeZone()) ? query : query.withTimeZone(zone);
+    return query.withTimeZone(zone).withPeriodStarts(calendar.periodStarts());
   }
 
   private static void requireAtMost(List<?> list, int max, String field) {

@@ -11,6 +11,7 @@ import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.ModelCatalog;
+import dev.weir.contracts.query.PeriodStarts;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.SqlModel;
 import dev.weir.database.MetadataDatabase;
@@ -52,12 +53,14 @@ public final class StoredModels implements ModelCatalog {
     ContentSummary summary = model.stored().summary();
     caller.limitedBy().forEach(author -> requireReader(summary, author));
     Instant now = Objects.requireNonNullElseGet(request.asOf(), Instant::now);
-    QueryCalendar warehouse = Calendars.at(open().calendars().load(caller.tenant()), now);
+    PeriodStarts starts =
+        Objects.requireNonNullElseGet(
+            request.periodStarts(),
+            () -> Calendars.at(open().calendars().load(caller.tenant()), now).periodStarts());
     return new ModelRelation(
         model.parsed(),
         summary.authorship().limit(caller),
-        new QueryCalendar(
-            now.atZone(request.timeZone()), warehouse.weekStart(), warehouse.fiscalYearStart()),
+        new QueryCalendar(now.atZone(request.timeZone()), starts.week(), starts.year()),
         request.filters(),
         Objects.requireNonNullElse(request.defaultNamespace(), "default"));
   }

@@ -1,5 +1,6 @@
 package dev.weir.content.query;
 
+import dev.weir.contracts.query.PeriodStarts;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.Month;
@@ -21,6 +22,10 @@ public record QueryCalendar(ZonedDateTime now, DayOfWeek weekStart, Month fiscal
   /** Returns the ISO calendar at the start of a day in UTC. */
   public static QueryCalendar iso(LocalDate today) {
     return iso(today.atStartOfDay(ZoneOffset.UTC));
+  }
+
+  public PeriodStarts periodStarts() {
+    return new PeriodStarts(weekStart, fiscalYearStart);
   }
 
   public LocalDate today() {

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     between TIMESTAMPTZ and a local date or time
  * @param onlyIfRunning true to fail with UNAVAILABLE instead of resuming a suspended cluster; a
  *     cached result is still returned
+ * @param periodStarts the calendar of the models in the statement; null for the warehouse's
  */
 public record QueryRequest(
     Caller caller,
@@ -47,7 +48,8 @@ public record QueryRequest(
     @Nullable String parameterRows,
     @Nullable String writeId,
     ZoneId timeZone,
-    boolean onlyIfRunning) {
+    boolean onlyIfRunning,
+    @Nullable PeriodStarts periodStarts) {
 
   /** Creates a request in UTC, without a parameter file or write ID. */
   public QueryRequest(
@@ -77,7 +79,8 @@ public record QueryRequest(
         null,
         null,
         ZoneOffset.UTC,
-        false);
+        false,
+        null);
   }
 
   /** Creates a request with default settings and no parameters or filters. */
@@ -122,6 +125,10 @@ public record QueryRequest(
 
   public QueryRequest withTimeZone(ZoneId zone) {
     return with(copy -> copy.timeZone = zone.normalized());
+  }
+
+  public QueryRequest withPeriodStarts(@Nullable PeriodStarts replacement) {
+    return with(copy -> copy.periodStarts = replacement);
   }
 
   public QueryRequest withOrigin(Origin replacement) {
@@ -175,7 +182,8 @@ public record QueryRequest(
         copy.parameterRows,
         copy.writeId,
         copy.timeZone,
-        copy.onlyIfRunning);
+        copy.onlyIfRunning,
+        copy.periodStarts);
   }
 
   /** The components that a copy can change. */
@@ -195,5 +203,6 @@ public record QueryRequest(
     @Nullable String writeId = writeId();
     ZoneId timeZone = timeZone();
     boolean onlyIfRunning = onlyIfRunning();
+    @Nullable PeriodStarts periodStarts = periodStarts();
   }
 }

@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.PeriodStarts;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.query.v1.CallerName;
@@ -14,9 +15,11 @@ import dev.weir.contracts.query.v1.StatementRequest;
 import dev.weir.contracts.query.v1.Value;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.Month;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -47,6 +50,11 @@ final class QueryRequestDecoder {
               message.getRowsMax(),
               message.getUseCache())
           .withOnlyIfRunning(message.getOnlyIfRunning())
+          .withPeriodStarts(
+              message.getWeekStart() == 0
+                  ? null
+                  : new PeriodStarts(
+                      DayOfWeek.of(message.getWeekStart()), Month.of(message.getFiscalYearStart())))
           .withWriteId(message.hasWriteId() ? message.getWriteId() : null)
           .withTimeZone(message.hasTimeZone() ? ZoneId.of(message.getTimeZone()) : ZoneOffset.UTC);
     } catch (DateTimeException | IllegalArgumentException e) {

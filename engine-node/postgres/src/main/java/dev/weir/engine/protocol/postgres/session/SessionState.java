@@ -142,7 +142,8 @@ public final class SessionState implements PgSession {
         null,
         null,
         timeZone(),
-        false);
+        false,
+        null);
   }
 
   @Override
