@@ -123,6 +123,47 @@ class ScheduledNotebookIT {
   }
 
   @Test
+  void shouldContinueAfterAChartThatDoesNotCompile() throws InterruptedException {
+    // Given a chart of an unfinished cell
+    TestingApi admin = new TestingApi(base, node.adminToken());
+    admin.succeed("CREATE TABLE triggers_draft (id BIGINT)");
+    String draft =
+        """
+        apiVersion: weir.dev/v1alpha1
+        kind: Notebook
+        metadata: { name: draft }
+        spec:
+          warehouseRef: { name: local }
+          title: Draft
+          after: [triggers_draft]
+          cells:
+            - { name: unfinished, type: Query, sql: "SELECT 1 AS n)" }
+            - name: counted
+              type: Chart
+              chart:
+                query: unfinished
+                type: Table
+                structuredQuery: { measures: [{ aggregate: Count }] }
+            - { name: later, type: Query, sql: "SELECT 2" }
+        """;
+    assertThat(apply(admin, WAREHOUSE).statusCode()).isEqualTo(200);
+    assertThat(apply(admin, draft).statusCode()).isEqualTo(200);
+    await(admin, "/api/v1/resources/notebook/draft", nb -> !nb.at("/status/url").isMissingNode());
+
+    // When
+    JsonNode run;
+    do {
+      admin.succeed("INSERT INTO triggers_draft VALUES (1)");
+      run = TestingApi.json(admin.get("/api/v1/notebooks/draft/run"));
+    } while (!run.has("cells"));
+
+    // Then
+    assertThat(run.at("/cells/1/status/error/code").asText()).isEqualTo("SYNTAX_ERROR");
+    assertThat(run.at("/cells/2/rows").toString()).isEqualTo("[[2]]");
+    assertThat(admin.delete("/api/v1/resources/notebook/draft").statusCode()).isEqualTo(200);
+  }
+
+  @Test
   void shouldRejectInvalidFields() {
     TestingApi admin = new TestingApi(base, node.adminToken());
 

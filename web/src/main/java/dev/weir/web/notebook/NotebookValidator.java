@@ -80,7 +80,10 @@ final class NotebookValidator implements ContentStore.Validator<Notebook> {
               rows.get(cell.chart().query())
                   .flatMap(_ -> queries.describeCompiled(path + STRUCTURED, owner, () -> sql)));
         } catch (WeirException e) {
-          problems.add(QueryChecks.toProblem(path + STRUCTURED, owner + ": ", e));
+          // A syntax error is in the query cell, whose unfinished SQL must not prevent saving.
+          if (e.code() != ErrorCode.SYNTAX_ERROR) {
+            problems.add(QueryChecks.toProblem(path + STRUCTURED, owner + ": ", e));
+          }
         }
       }
       problems.addAll(encoding(path, cell, rows));

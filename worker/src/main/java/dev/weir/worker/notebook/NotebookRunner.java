@@ -15,6 +15,7 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.query.QueryStats;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.crds.notebook.Cell;
 import dev.weir.crds.notebook.CellPreparer;
@@ -37,6 +38,7 @@ import dev.weir.worker.run.JobRun;
 import dev.weir.worker.run.ResumableQuery;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -103,7 +105,19 @@ public final class NotebookRunner implements JobHandler {
       Cell cell = cells.get(i);
       run.progress(
           100.0 * i / cells.size(), "cell " + (i + 1) + " of " + cells.size() + ": " + cell.name());
-      PreparedCell prepared = preparer.prepare(author, spec, cell, origin(name, cell), tables);
+      PreparedCell prepared;
+      try {
+        prepared = preparer.prepare(author, spec, cell, origin(name, cell), tables);
+      } catch (WeirException e) {
+        if (e.code().httpStatus() >= 500) {
+          throw e;
+        }
+        QueryStatus rejected = rejected(execution + "/" + i, author, origin(name, cell), e);
+        document.add(
+            new RunDocument.ExecutedCell(cell.name(), "", Map.of(), Map.of(), 0), rejected, null);
+        failed = failed == null ? rejected : failed;
+        continue;
+      }
       CellStatement statement = prepared.statement();
       QueryRequest request = prepared.request().withWriteId(execution + "/" + i);
       ResumableQuery.Outcome outcome =
@@ -179,6 +193,23 @@ public final class NotebookRunner implements JobHandler {
 
   private static Origin origin(String name, Cell cell) {
     return new Origin(Origin.Kind.NOTEBOOK, name, cell.name());
+  }
+
+  /** Returns the status of a cell that did not compile. Its error quotes no data. */
+  private QueryStatus rejected(String id, Caller author, Origin origin, WeirException failure) {
+    return new QueryStatus(
+        id,
+        "",
+        author.principal(),
+        origin,
+        QueryState.FAILED,
+        null,
+        List.of(),
+        QueryStats.ofProgress(0, -1),
+        ErrorBody.of(failure, null).error(),
+        clock.millis(),
+        List.of(),
+        OutputAccess.PUBLIC);
   }
 
   /** Waits for the query to finish, cancelling it if the job is interrupted. */

@@ -108,7 +108,16 @@ public final class NotebookChartSource implements ChartSource {
       CellChart chart = cell.chart();
       if (cell.hasResult() && (chart == null || cells.containsKey(chart.query()))) {
         Origin origin = new Origin(Origin.Kind.NOTEBOOK, Slug.parse(slug).label(), cell.name());
-        CompiledCell compiled = compiler.compile(context, cell, origin, view.output());
+        CompiledCell compiled;
+        try {
+          compiled = compiler.compile(context, cell, origin, view.output());
+        } catch (WeirException e) {
+          if (chart == null || e.code() != ErrorCode.SYNTAX_ERROR) {
+            throw e;
+          }
+          // The query cell fails too, and the report shows that error in place of the chart.
+          compiled = Objects.requireNonNull(cells.get(chart.query()));
+        }
         if (chart != null || isQuery(compiled.prepared().request().withAsOf(asOf.toInstant()))) {
           cells.put(cell.name(), compiled);
         }
