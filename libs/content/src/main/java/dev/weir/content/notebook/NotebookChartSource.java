@@ -39,7 +39,6 @@ import dev.weir.report.rows.ReportView.Output;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -139,17 +138,12 @@ public final class NotebookChartSource implements ChartSource {
     return new ReportCharts(spec.title(), note, link(slug, spec), charts, true, queries);
   }
 
-  /**
-   * Returns the warehouse's calendar. Unless it has a time zone other than UTC, the report's
-   * applies.
-   */
+  /** Returns the warehouse's weeks and years in the report's time zone. */
   private static EffectiveCalendar calendar(EffectiveCalendar warehouse, ZoneId reportZone) {
-    return warehouse.zone().equals(ZoneOffset.UTC)
-        ? new EffectiveCalendar(
-            EffectiveCalendar.iso(reportZone).timeZone(),
-            warehouse.weekStart(),
-            warehouse.fiscalYearStartMonth())
-        : warehouse;
+    return new EffectiveCalendar(
+        EffectiveCalendar.iso(reportZone).timeZone(),
+        warehouse.weekStart(),
+        warehouse.fiscalYearStartMonth());
   }
 
   /**
