@@ -41,12 +41,12 @@ export function ResultChart({ spec, result, notebook }: ResultChartProps) {
               namespace: notebook.namespace ?? null,
               cluster: notebook.computeClusterRef?.name ?? null,
               asOf: new Date(status.submittedEpochMillis).toISOString(),
+              timeZone,
             },
             signal,
           )
         : null,
-    // The count runs in UTC, in which the query could return other rows than in the notebook's time zone.
-    enabled: status.stats.truncated && own && timeZone === 'UTC' && Boolean(notebook),
+    enabled: status.stats.truncated && own && timeZone !== undefined && Boolean(notebook),
     staleTime: Infinity,
   }).data;
   const data = useMemo(() => {

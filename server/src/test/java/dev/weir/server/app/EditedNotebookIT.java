@@ -112,6 +112,22 @@ class EditedNotebookIT {
   }
 
   @Test
+  void shouldSubmitAStatementInTheTimeZoneOfANotebook() {
+    TestingApi admin = new TestingApi(base, node.adminToken());
+    ObjectNode request =
+        TestingApi.JSON
+            .createObjectNode()
+            .put("sql", "SELECT hour(TIMESTAMPTZ '2001-01-01 00:00:00+00')")
+            .put("timeZone", "Asia/Tokyo");
+
+    JsonNode started = TestingApi.json(admin.post("/api/v1/queries", request.toString()));
+
+    String id = admin.await(started.path("id").asText()).path("id").asText();
+    JsonNode result = TestingApi.json(admin.get("/api/v1/queries/" + id + "/rows"));
+    assertThat(result.at("/rows/0/0").asInt()).isEqualTo(9);
+  }
+
+  @Test
   void shouldAcceptAThousandCellsAndRejectOversizedNotebooks() {
     TestingApi admin = new TestingApi(base, node.adminToken());
     ObjectNode notebook = notebook();

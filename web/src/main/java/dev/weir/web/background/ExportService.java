@@ -143,10 +143,11 @@ public final class ExportService {
   }
 
   /**
-   * Sanitizes a file name. Letters of any script are allowed; characters that are special in paths
-   * or HTTP headers are replaced.
+   * Parses the {@code timeZone} of a request, which defaults to UTC.
+   *
+   * @throws WeirException BAD_REQUEST
    */
-  private static ZoneId zone(@Nullable String name) {
+  public static ZoneId zone(@Nullable String name) {
     try {
       return name == null ? ZoneOffset.UTC : ZoneId.of(name);
     } catch (DateTimeException e) {
@@ -158,6 +159,10 @@ public final class ExportService {
     }
   }
 
+  /**
+   * Sanitizes a file name. Letters of any script are allowed; characters that are special in paths
+   * or HTTP headers are replaced.
+   */
   private static String fileName(@Nullable String requested) {
     String name =
         Objects.requireNonNullElse(requested, "")

@@ -8,6 +8,7 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.script.SqlScript;
+import dev.weir.web.background.ExportService;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -72,17 +73,18 @@ final class QueryRequests {
       requireNoSession(body);
     }
     return new QueryRequest(
-        inSession(caller, body.session(), body.transaction()),
-        requireSql(body.sql()),
-        JsonParameters.convert(body.parameters()),
-        List.of(),
-        body.namespace(),
-        origin(body.origin()),
-        body.cluster(),
-        instant(body.asOf()),
-        notNegative("timeoutMillis", body.timeoutMillis()),
-        notNegative("rowsMax", body.rowsMax()),
-        body.cache() == null || body.cache());
+            inSession(caller, body.session(), body.transaction()),
+            requireSql(body.sql()),
+            JsonParameters.convert(body.parameters()),
+            List.of(),
+            body.namespace(),
+            origin(body.origin()),
+            body.cluster(),
+            instant(body.asOf()),
+            notNegative("timeoutMillis", body.timeoutMillis()),
+            notNegative("rowsMax", body.rowsMax()),
+            body.cache() == null || body.cache())
+        .withTimeZone(ExportService.zone(body.timeZone()));
   }
 
   static QueryRequest of(Caller caller, DescribeStatement body) {

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param session a random ID that the client generates, which scopes temporary tables; required for
  *     BEGIN
  * @param transaction the ID that BEGIN returned; null to commit the statement on its own
+ * @param timeZone the session time zone, such as {@code Europe/Oslo}; null for UTC
  */
 @Schema(description = "A statement to run")
 public record SubmitQuery(
@@ -38,4 +39,5 @@ public record SubmitQuery(
     @Schema(enumeration = {"CONSOLE", "CLI", "REST", "PREVIEW"}) @Nullable String origin,
     @Nullable Boolean async,
     @Nullable String session,
-    @Nullable String transaction) {}
+    @Nullable String transaction,
+    @Nullable String timeZone) {}
