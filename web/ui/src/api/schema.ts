@@ -2092,6 +2092,7 @@ export interface SubmitQuery {
   async?: boolean | null;
   session?: string | null;
   transaction?: string | null;
+  timeZone?: string | null;
 }
 
 export interface SubscriberCheck {
