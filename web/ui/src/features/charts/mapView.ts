@@ -7,7 +7,7 @@ import { type Box, boxAround, type Country, countriesOfTheWorld, type Land } fro
  */
 const MARGIN = 0.08;
 const MARGIN_MIN = 1;
-const WORLD_MARGIN = 3;
+const WORLD_MARGIN = 7;
 /**
  * The lower and upper limit for the map's aspect ratio: the rendered length of a degree of longitude divided
  * by that of a degree of latitude.

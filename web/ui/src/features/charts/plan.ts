@@ -132,9 +132,9 @@ function applyLimits(state: PlanState, viewport: Viewport, notes: string[]) {
   }
   if (data.truncated) state.notices.push(firstRows(data.rows.length, data));
   if (!isCut) return;
-  const shown = `${exact(max)} of ${exact(categories.length)} ${noun}.`;
-  if (max === limit && isTopList(state)) notes.push(`Top ${shown}`);
-  else state.notices.push(`Showing the first ${shown}`);
+  const shown = `${exact(max)} of ${exact(categories.length)}`;
+  if (max === limit && isTopList(state)) notes.push(`Top ${shown}.`);
+  else state.notices.push(`Showing the first ${shown} ${noun}.`);
 }
 
 /**

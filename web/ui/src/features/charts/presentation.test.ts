@@ -195,7 +195,7 @@ describe('series', () => {
     });
     const spec = chart('Bar', { x: 'product', y: ['revenue'] }, { ...sorted, horizontal: true, limit: 2 });
     const { notices, notes } = draw(spec, data);
-    expect([notices, notes]).toEqual([[], ['Top 2 of 3 categories.']]);
+    expect([notices, notes]).toEqual([[], ['Top 2 of 3.']]);
   });
 
   it('should center the world if the data is on several continents', () => {
