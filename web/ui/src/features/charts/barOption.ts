@@ -134,7 +134,7 @@ function barMarks(input: ChartInput, s: PlottedSeries, axisValues: AxisValue[], 
     const beyond = spec.threshold != null && !s.secondary && (numberAt(cells, s.y) ?? 0) >= spec.threshold;
     const byCategory = e.series < 0 && e.y.length === 1;
     const own = byCategory
-      ? (configuredColor(input, label) ?? (isOther(data, cell) ? t.control : color))
+      ? (configuredColor(input, e.x, label) ?? (isOther(data, cell) ? t.control : color))
       : color;
     const opacity =
       opacityOf(s) * (isIncomplete(data, cells) ? LIGHTER : 1) * (isFaded(input, cells) ? FADED : 1);

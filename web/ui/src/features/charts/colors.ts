@@ -1,5 +1,6 @@
 import type { ResultData } from './data.ts';
 import type { ChartInput } from './option.ts';
+import { storedLabel } from './storedLabels.ts';
 
 /** The names of the palette's colors, in the order of the `cat` tokens. */
 export const COLOR_NAMES = ['Blue', 'Orange', 'Green', 'Magenta', 'Sky', 'Olive', 'Gray', 'Brown'];
@@ -60,8 +61,12 @@ export function colorsInOrder(t: Palette, given: (string | undefined)[]): string
 }
 
 /** Returns the color that the chart's options give a value; undefined if they give it none. */
-export function configuredColor({ spec, tokens }: ChartInput, label: string): string | undefined {
-  const color = spec.display?.colors?.find(({ value }) => value === label)?.color;
+export function configuredColor(
+  { spec, data, tokens }: ChartInput,
+  at: number,
+  label: string,
+): string | undefined {
+  const color = spec.display?.colors?.find(({ value }) => value === storedLabel(data, at, label))?.color;
   return color && namedColor(tokens, color);
 }
 
@@ -75,7 +80,12 @@ export function valueColors(input: ChartInput, at: number, labels: string[]): st
   const column = data.columns[at]?.name ?? '';
   const used = memory.used.get(column) ?? new Set();
   memory.used.set(column, used);
-  const given = new Map(spec.display?.colors?.map(({ value, color }) => [value, color]));
+  const given = new Map(
+    spec.display?.colors?.map(({ value, color }) => [
+      labels.find((label) => storedLabel(data, at, label) === value) ?? value,
+      color,
+    ]),
+  );
   if (data.other !== undefined && labels.includes(data.other) && !given.has(data.other))
     given.set(data.other, 'Gray');
   const taken = new Set([...given.values()].map(slotOfName));

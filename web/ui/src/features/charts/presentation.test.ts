@@ -6,10 +6,12 @@ import { documentOf } from '../report-images/document.ts';
 import { chart, draw, reportTexts, result } from '../report-images/testingCharts.ts';
 import { caption } from './bigNumberText.ts';
 import { cellPainter, RULE_COLORS } from './cellColors.ts';
+import { configuredColor, valueColors } from './colors.ts';
 import { columnLabels } from './columnLabels.ts';
 import type { RenderSpec } from './data.ts';
 import { describeFilters } from './describeFilters.ts';
 import { viewOf, WORLD } from './mapView.ts';
+import type { ChartInput } from './option.ts';
 import { planChart } from './plan.ts';
 
 const USD = { kind: 'Money', unit: 'USD' } as const;
@@ -32,6 +34,26 @@ const trend = { x: 'month', y: ['revenue'], compare: 'previous_revenue' };
 const ends = (data: { value: unknown }[]) => data.map(({ value }) => [value].flat().at(-1));
 
 describe('labels', () => {
+  it('should apply the color of a value in every locale', () => {
+    const data = result({ rate: 'DOUBLE', n: 'INTEGER' }, [
+      [1.5, 1],
+      [2.5, 2],
+    ]);
+    const spec = chart(
+      'Pie',
+      { x: 'rate', y: ['n'] },
+      { display: { percent: false, labels: false, colors: [{ value: '1.5', color: '#123456' }] } },
+    );
+    const input = { spec, data, tokens: tokensOf('light') } as ChartInput;
+    setLocale('de-DE');
+    try {
+      expect(valueColors(input, 0, ['1,5', '2,5'])[0]).toBe('#123456');
+      expect(configuredColor(input, 0, '1,5')).toBe('#123456');
+    } finally {
+      setLocale('en-GB');
+    }
+  });
+
   it('should label columns by their definitions, unless the author has named them', () => {
     const measures = [
       previous,

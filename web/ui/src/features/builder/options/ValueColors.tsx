@@ -2,6 +2,7 @@ import type { ChartSpec } from '../../../api/types.ts';
 import { columnAt, labelOf, type ResultData } from '../../charts/data.ts';
 import { type Display, displaySupport } from '../../charts/display.ts';
 import { initialState, resultOf } from '../../charts/planRows.ts';
+import { storedLabel } from '../../charts/storedLabels.ts';
 import { ColorField } from './fields.tsx';
 
 /** The most values of the result that are listed. No chart shows more bars or series. */
@@ -18,7 +19,11 @@ export function ValueColors({ chart, data, onChange }: ValueColorsProps) {
   const colors = chart.display?.colors ?? [];
   const shown = resultOf(initialState(chart, data));
   const columns = displaySupport(chart).colored.map((name) => columnAt(shown, name));
-  const labels = [...new Set(shown.rows.flatMap((row) => columns.map((at) => labelOf(shown, row, at))))];
+  const labels = [
+    ...new Set(
+      shown.rows.flatMap((row) => columns.map((at) => storedLabel(shown, at, labelOf(shown, row, at)))),
+    ),
+  ];
   const listed = [...new Set([...labels.slice(0, VALUES_MAX), ...colors.map(({ value }) => value)])];
   if (listed.length === 0) return <p className="sm mut">The result has no values.</p>;
   return (
