@@ -55,6 +55,34 @@ spec:
         properties:
           spec:
             properties:
+              calendar:
+                description: Calendar of the dashboard. Each field defaults to the
+                  warehouse's calendar.
+                properties:
+                  fiscalYearStartMonth:
+                    description: First month of the fiscal year, from 1 (January)
+                      to 12. Years and quarters follow it.
+                    maximum: 12.0
+                    minimum: 1.0
+                    type: integer
+                  timeZone:
+                    description: IANA time zone, such as `America/New_York`, in which
+                      days begin and timestamps are shown.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                  weekStart:
+                    description: First day of a week.
+                    enum:
+                    - Friday
+                    - Monday
+                    - Saturday
+                    - Sunday
+                    - Thursday
+                    - Tuesday
+                    - Wednesday
+                    type: string
+                type: object
               charts:
                 description: Charts of the dashboard.
                 items:
@@ -109,7 +137,8 @@ spec:
                             minLength: 1
                             type: string
                           title:
-                            description: Column header. Defaults to the column name.
+                            description: Column header. Defaults to a label derived
+                              from the column name.
                             maxLength: 200
                             type: string
                         required:
@@ -141,6 +170,72 @@ spec:
                       description: Display options, such as axes, colors and labels.
                         An option that does not apply to the chart is rejected.
                       properties:
+                        cellColors:
+                          description: Conditional colors of a Table or PivotTable.
+                          items:
+                            properties:
+                              column:
+                                description: A column of a Table, or a column in `encoding.value`
+                                  or `encoding.values` of a PivotTable.
+                                maxLength: 255
+                                minLength: 1
+                                type: string
+                              rules:
+                                description: Rules for the color of a cell. The first
+                                  that matches applies.
+                                items:
+                                  properties:
+                                    color:
+                                      description: Color of the cell, which adapts
+                                        to the theme.
+                                      enum:
+                                      - Amber
+                                      - Blue
+                                      - Gray
+                                      - Green
+                                      - Red
+                                      type: string
+                                    operator:
+                                      description: Comparison of the cell with `value`
+                                        or `text`.
+                                      enum:
+                                      - AtLeast
+                                      - AtMost
+                                      - Equal
+                                      - GreaterThan
+                                      - LessThan
+                                      type: string
+                                    text:
+                                      description: For Equal, the value of a string
+                                        or boolean column. The comparison ignores
+                                        case.
+                                      maxLength: 1000
+                                      minLength: 1
+                                      type: string
+                                    value:
+                                      description: The threshold for a numeric column;
+                                        a fraction for percentages. Mutually exclusive
+                                        with `text`.
+                                      type: number
+                                  required:
+                                  - color
+                                  - operator
+                                  type: object
+                                maxItems: 10
+                                type: array
+                              scale:
+                                description: 'Colors the cells that match no rule
+                                  by their number: Sequential from the lowest to the
+                                  highest, Diverging on both sides of zero.'
+                                enum:
+                                - Diverging
+                                - Sequential
+                                type: string
+                            required:
+                            - column
+                            type: object
+                          maxItems: 50
+                          type: array
                         colors:
                           description: Colors of individual values of `encoding.series`,
                             or of `encoding.x` in a Pie, a Sankey or a Bar chart with
@@ -165,6 +260,23 @@ spec:
                             type: object
                           maxItems: 100
                           type: array
+                        gauge:
+                          description: The target and shape of a Gauge.
+                          properties:
+                            shape:
+                              description: Whether the progress is shown as an arc
+                                or as a bar. Defaults to Arc. With `encoding.x`, each
+                                row is a bar.
+                              enum:
+                              - Arc
+                              - Bar
+                              type: string
+                            target:
+                              description: The target, greater than zero; a fraction
+                                for percentages. Mutually exclusive with `encoding.compare`,
+                                which names a column with the target.
+                              type: number
+                          type: object
                         labels:
                           default: false
                           description: Whether to label each mark with its value (Bar,
@@ -245,7 +357,8 @@ spec:
                                 type: string
                               title:
                                 description: Name of the measure in legends, tooltips
-                                  and headers. Defaults to the column name.
+                                  and headers. Defaults to a label derived from its
+                                  definition or name.
                                 maxLength: 200
                                 type: string
                             required:
@@ -322,10 +435,10 @@ spec:
                           maxItems: 5
                           type: array
                         compare:
-                          description: Column with a comparison value. BigNumber shows
-                            its first row after the subtitle, Bar shows its first
-                            row as a dashed line, and TimeSeries shows it as a dashed
-                            series.
+                          description: 'Column with a comparison value. BigNumber
+                            shows its first row after the subtitle, Bar shows its
+                            first row as a dashed line, and TimeSeries shows it as
+                            a dashed series. Gauge: the target.'
                           type: string
                         label:
                           description: Column that labels each mark instead of `x`.
@@ -339,7 +452,7 @@ spec:
                           type: string
                         value:
                           description: 'Column with the measure: the displayed number
-                            (BigNumber, first row), the color scale (HeatMap, PointMap,
+                            (BigNumber, Gauge), the color scale (HeatMap, PointMap,
                             RegionMap) or the slice size (Pie).'
                           type: string
                         values:
@@ -355,7 +468,8 @@ spec:
                             the lower bound of a bin. BigNumber: the time axis of
                             the sparkline. PointMap: the longitude. RegionMap: the
                             name or ISO code of a country, state or province. PivotTable:
-                            the outermost column header.'
+                            the outermost column header. Gauge: the label of each
+                            bar.'
                           type: string
                         "y":
                           description: 'Columns for the vertical axis, one series
@@ -369,6 +483,50 @@ spec:
                           maxItems: 20
                           type: array
                       type: object
+                    filterJoins:
+                      description: How filters apply to a table that the chart's query
+                        joins in an ambiguous way.
+                      items:
+                        properties:
+                          effect:
+                            description: 'What the filter restricts behind an outer
+                              join. `Rows`: the joined rows, like a condition in WHERE.
+                              `Matches`: only the table, so that rows without a match
+                              remain. `None`: nothing. By default, Weir infers it.'
+                            enum:
+                            - Matches
+                            - None
+                            - Rows
+                            type: string
+                          filter:
+                            description: Name of the dashboard filter that the entry
+                              is for. Defaults to all filters and cross-filters on
+                              the table.
+                            maxLength: 63
+                            minLength: 1
+                            pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
+                            type: string
+                          roles:
+                            description: 'The roles of the table to restrict: its
+                              aliases in the chart''s SQL, or the names of the model''s
+                              joins and base table.'
+                            items:
+                              maxLength: 255
+                              minLength: 1
+                              type: string
+                            maxItems: 30
+                            type: array
+                          table:
+                            description: 'The filtered table or view: `namespace.table`,
+                              or `table` in the dashboard''s SQL namespace.'
+                            maxLength: 511
+                            minLength: 1
+                            type: string
+                        required:
+                        - table
+                        type: object
+                      maxItems: 30
+                      type: array
                     format:
                       description: Display format of the chart's values.
                       properties:
@@ -422,6 +580,57 @@ spec:
                       maximum: 100000.0
                       minimum: 1.0
                       type: integer
+                    links:
+                      description: Links to other dashboards, which the menu of a
+                        mark offers.
+                      items:
+                        properties:
+                          dashboard:
+                            description: Name of the dashboard to open, in the same
+                              namespace.
+                            maxLength: 317
+                            minLength: 1
+                            type: string
+                          filters:
+                            description: Values for filters of the target. A filter
+                              that is not listed gets the value of the mark, or else
+                              of this dashboard's filter, on the same column.
+                            items:
+                              properties:
+                                field:
+                                  description: Column of the chart's result whose
+                                    value in the clicked mark sets the filter.
+                                  maxLength: 255
+                                  minLength: 1
+                                  type: string
+                                filter:
+                                  description: Name of a filter of the target dashboard.
+                                  maxLength: 63
+                                  minLength: 1
+                                  type: string
+                                fromFilter:
+                                  description: Name of a filter of this dashboard
+                                    whose current value sets the filter. Mutually
+                                    exclusive with `field`.
+                                  maxLength: 63
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - filter
+                              type: object
+                            maxItems: 30
+                            type: array
+                          title:
+                            description: Text of the menu item. Defaults to the target's
+                              title.
+                            maxLength: 200
+                            minLength: 1
+                            type: string
+                        required:
+                        - dashboard
+                        type: object
+                      maxItems: 10
+                      type: array
                     name:
                       description: Name of the chart, unique within the dashboard.
                       maxLength: 63
@@ -516,7 +725,8 @@ spec:
                           maxItems: 20
                           type: array
                         filters:
-                          description: Conditions that must all hold.
+                          description: Conditions that must all hold. Of those with
+                            the same `group`, one must hold.
                           items:
                             properties:
                               binWidth:
@@ -542,6 +752,13 @@ spec:
                                 - Week
                                 - Weekday
                                 - Year
+                                type: string
+                              group:
+                                description: Filters with the same group are combined
+                                  with OR. The groups and the other filters are combined
+                                  with AND.
+                                maxLength: 63
+                                minLength: 1
                                 type: string
                               max:
                                 description: Inclusive upper bound or last day.
@@ -622,10 +839,13 @@ spec:
                                 type: string
                               calculation:
                                 description: Shows the measure as a share of the total,
-                                  as a running total, or compared with an earlier
-                                  period.
+                                  as a running total, as a moving average, or compared
+                                  with an earlier period. Without a dimension by period,
+                                  a comparison reads the range before the query's
+                                  date range.
                                 enum:
                                 - Change
+                                - MovingAverage
                                 - PercentChange
                                 - PreviousPeriod
                                 - RunningTotal
@@ -651,7 +871,8 @@ spec:
                                 type: string
                               periods:
                                 description: For a comparison, the number of periods
-                                  to go back. Defaults to 1.
+                                  or ranges to go back; defaults to 1. For MovingAverage,
+                                  the number of periods to average; defaults to 3.
                                 maximum: 1000.0
                                 minimum: 1.0
                                 type: integer
@@ -765,6 +986,7 @@ spec:
                       - BoxPlot
                       - Calendar
                       - Funnel
+                      - Gauge
                       - HeatMap
                       - Histogram
                       - Line

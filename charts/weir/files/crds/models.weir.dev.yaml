@@ -86,6 +86,69 @@ spec:
                 description: Description of the model.
                 maxLength: 10000
                 type: string
+              fields:
+                description: Labels, descriptions, formats and visibility of fields.
+                items:
+                  properties:
+                    description:
+                      description: Description of the field. Defaults to that of the
+                        column.
+                      maxLength: 2000
+                      type: string
+                    format:
+                      description: Display format of the field and of its sums, averages
+                        and other aggregates, unless a chart specifies another.
+                      properties:
+                        compact:
+                          default: false
+                          description: Whether to abbreviate large numbers, for example
+                            2.54 M instead of 2,540,000.
+                          type: boolean
+                        decimals:
+                          description: Number of decimal places. Chosen automatically
+                            if omitted.
+                          maximum: 10.0
+                          minimum: 0.0
+                          type: integer
+                        kind:
+                          default: Number
+                          description: Kind of value, which determines how it is displayed.
+                          enum:
+                          - Bytes
+                          - Date
+                          - Duration
+                          - Identifier
+                          - Money
+                          - Number
+                          - Percent
+                          type: string
+                        unit:
+                          description: Unit displayed after the value. If `kind` is
+                            Money, the ISO 4217 currency code; no currency symbol
+                            is shown if omitted.
+                          maxLength: 20
+                          type: string
+                      type: object
+                    hidden:
+                      description: Whether the chart builder omits the field. Queries
+                        can still use it. Defaults to true for generated `row_id`
+                        keys and BLOB columns.
+                      type: boolean
+                    name:
+                      description: Column of the base table, `JOIN.COLUMN` or a calculated
+                        column.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                    title:
+                      description: Label of the field. Derived from the name if omitted.
+                      maxLength: 200
+                      type: string
+                  required:
+                  - name
+                  type: object
+                maxItems: 1000
+                type: array
               grants:
                 description: Users and roles that may view the model and build charts
                   on it, or edit it with `Update`. Viewers of a dashboard need no
@@ -162,6 +225,10 @@ spec:
                       maxLength: 511
                       minLength: 1
                       type: string
+                    title:
+                      description: Label of the join. Derived from the name if omitted.
+                      maxLength: 200
+                      type: string
                   required:
                   - keys
                   - name
@@ -229,6 +296,13 @@ spec:
                             - Week
                             - Weekday
                             - Year
+                            type: string
+                          group:
+                            description: Filters with the same group are combined
+                              with OR. The groups and the other filters are combined
+                              with AND.
+                            maxLength: 63
+                            minLength: 1
                             type: string
                           max:
                             description: Inclusive upper bound or last day.
@@ -316,6 +390,10 @@ spec:
                           maxLength: 20
                           type: string
                       type: object
+                    hidden:
+                      description: Whether the chart builder omits the measure. Queries
+                        can still use it. Defaults to false.
+                      type: boolean
                     name:
                       description: Name of the measure.
                       maxLength: 63
@@ -340,8 +418,8 @@ spec:
                       - numerator
                       type: object
                     title:
-                      description: Label of the measure in the chart builder. Defaults
-                        to the name.
+                      description: Label of the measure. Derived from the name if
+                        omitted.
                       maxLength: 200
                       type: string
                   required:

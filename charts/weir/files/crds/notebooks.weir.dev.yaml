@@ -124,8 +124,8 @@ spec:
                                 minLength: 1
                                 type: string
                               title:
-                                description: Column header. Defaults to the column
-                                  name.
+                                description: Column header. Defaults to a label derived
+                                  from the column name.
                                 maxLength: 200
                                 type: string
                             required:
@@ -137,6 +137,73 @@ spec:
                           description: Display options, such as axes, colors and labels.
                             An option that does not apply to the chart is rejected.
                           properties:
+                            cellColors:
+                              description: Conditional colors of a Table or PivotTable.
+                              items:
+                                properties:
+                                  column:
+                                    description: A column of a Table, or a column
+                                      in `encoding.value` or `encoding.values` of
+                                      a PivotTable.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  rules:
+                                    description: Rules for the color of a cell. The
+                                      first that matches applies.
+                                    items:
+                                      properties:
+                                        color:
+                                          description: Color of the cell, which adapts
+                                            to the theme.
+                                          enum:
+                                          - Amber
+                                          - Blue
+                                          - Gray
+                                          - Green
+                                          - Red
+                                          type: string
+                                        operator:
+                                          description: Comparison of the cell with
+                                            `value` or `text`.
+                                          enum:
+                                          - AtLeast
+                                          - AtMost
+                                          - Equal
+                                          - GreaterThan
+                                          - LessThan
+                                          type: string
+                                        text:
+                                          description: For Equal, the value of a string
+                                            or boolean column. The comparison ignores
+                                            case.
+                                          maxLength: 1000
+                                          minLength: 1
+                                          type: string
+                                        value:
+                                          description: The threshold for a numeric
+                                            column; a fraction for percentages. Mutually
+                                            exclusive with `text`.
+                                          type: number
+                                      required:
+                                      - color
+                                      - operator
+                                      type: object
+                                    maxItems: 10
+                                    type: array
+                                  scale:
+                                    description: 'Colors the cells that match no rule
+                                      by their number: Sequential from the lowest
+                                      to the highest, Diverging on both sides of zero.'
+                                    enum:
+                                    - Diverging
+                                    - Sequential
+                                    type: string
+                                required:
+                                - column
+                                type: object
+                              maxItems: 50
+                              type: array
                             colors:
                               description: Colors of individual values of `encoding.series`,
                                 or of `encoding.x` in a Pie, a Sankey or a Bar chart
@@ -161,6 +228,23 @@ spec:
                                 type: object
                               maxItems: 100
                               type: array
+                            gauge:
+                              description: The target and shape of a Gauge.
+                              properties:
+                                shape:
+                                  description: Whether the progress is shown as an
+                                    arc or as a bar. Defaults to Arc. With `encoding.x`,
+                                    each row is a bar.
+                                  enum:
+                                  - Arc
+                                  - Bar
+                                  type: string
+                                target:
+                                  description: The target, greater than zero; a fraction
+                                    for percentages. Mutually exclusive with `encoding.compare`,
+                                    which names a column with the target.
+                                  type: number
+                              type: object
                             labels:
                               default: false
                               description: Whether to label each mark with its value
@@ -242,7 +326,8 @@ spec:
                                     type: string
                                   title:
                                     description: Name of the measure in legends, tooltips
-                                      and headers. Defaults to the column name.
+                                      and headers. Defaults to a label derived from
+                                      its definition or name.
                                     maxLength: 200
                                     type: string
                                 required:
@@ -325,10 +410,10 @@ spec:
                               maxItems: 5
                               type: array
                             compare:
-                              description: Column with a comparison value. BigNumber
+                              description: 'Column with a comparison value. BigNumber
                                 shows its first row after the subtitle, Bar shows
                                 its first row as a dashed line, and TimeSeries shows
-                                it as a dashed series.
+                                it as a dashed series. Gauge: the target.'
                               type: string
                             label:
                               description: Column that labels each mark instead of
@@ -344,7 +429,7 @@ spec:
                               type: string
                             value:
                               description: 'Column with the measure: the displayed
-                                number (BigNumber, first row), the color scale (HeatMap,
+                                number (BigNumber, Gauge), the color scale (HeatMap,
                                 PointMap, RegionMap) or the slice size (Pie).'
                               type: string
                             values:
@@ -360,7 +445,8 @@ spec:
                                 the lower bound of a bin. BigNumber: the time axis
                                 of the sparkline. PointMap: the longitude. RegionMap:
                                 the name or ISO code of a country, state or province.
-                                PivotTable: the outermost column header.'
+                                PivotTable: the outermost column header. Gauge: the
+                                label of each bar.'
                               type: string
                             "y":
                               description: 'Columns for the vertical axis, one series
@@ -432,6 +518,294 @@ spec:
                           default: false
                           description: Whether to stack the series (Area, Bar, TimeSeries).
                           type: boolean
+                        structuredQuery:
+                          description: Groups, filters and aggregates all rows of
+                            that cell on the server. If omitted, the chart shows the
+                            cell's first 2,000 rows as they are.
+                          properties:
+                            dimensions:
+                              description: Columns to group by. They are the first
+                                columns of the result.
+                              items:
+                                properties:
+                                  binWidth:
+                                    description: Groups a number into bins of this
+                                      width, each named by its lower bound.
+                                    type: number
+                                  field:
+                                    description: Column of the table. In a model also
+                                      `JOIN.COLUMN` or a calculated column.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  grain:
+                                    description: Groups a date or timestamp by calendar
+                                      period or by position in a cycle.
+                                    enum:
+                                    - Day
+                                    - Hour
+                                    - HourOfDay
+                                    - Month
+                                    - MonthOfYear
+                                    - Quarter
+                                    - Week
+                                    - Weekday
+                                    - Year
+                                    type: string
+                                  name:
+                                    description: Name of the result column. Defaults
+                                      to the field.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  top:
+                                    description: Retains only the highest-ranking
+                                      values.
+                                    properties:
+                                      ascending:
+                                        description: Whether to retain the lowest
+                                          values instead of the highest. Defaults
+                                          to false.
+                                        type: boolean
+                                      by:
+                                        description: Name of the measure that ranks
+                                          the values. Defaults to the first measure.
+                                        maxLength: 255
+                                        minLength: 1
+                                        type: string
+                                      count:
+                                        description: Number of values to retain.
+                                        maximum: 1000.0
+                                        minimum: 1.0
+                                        type: integer
+                                      other:
+                                        description: Whether to combine the remaining
+                                          values into one `Other` group instead of
+                                          omitting them. Defaults to true.
+                                        type: boolean
+                                    required:
+                                    - count
+                                    type: object
+                                required:
+                                - field
+                                type: object
+                              maxItems: 20
+                              type: array
+                            filters:
+                              description: Conditions on the rows or on the groups.
+                              items:
+                                properties:
+                                  binWidth:
+                                    description: Compares the lower bound of the field's
+                                      bin instead of its value.
+                                    type: number
+                                  field:
+                                    description: Field whose rows are filtered. Mutually
+                                      exclusive with `measure`.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  grain:
+                                    description: Compares the period or cycle position
+                                      of the field instead of its value.
+                                    enum:
+                                    - Day
+                                    - Hour
+                                    - HourOfDay
+                                    - Month
+                                    - MonthOfYear
+                                    - Quarter
+                                    - Week
+                                    - Weekday
+                                    - Year
+                                    type: string
+                                  group:
+                                    description: Filters with the same group are combined
+                                      with OR. The groups and the other filters are
+                                      combined with AND.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                  max:
+                                    description: Inclusive upper bound or last day.
+                                    maxLength: 100
+                                    minLength: 1
+                                    type: string
+                                  measure:
+                                    description: Name of one of the query's measures,
+                                      whose groups are filtered.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  min:
+                                    description: Inclusive lower bound or first day.
+                                      A day can be relative, such as `today-6d` or
+                                      `month-1m`.
+                                    maxLength: 100
+                                    minLength: 1
+                                    type: string
+                                  operator:
+                                    description: Comparison. In and NotIn take `values`;
+                                      Range and DateRange take `min` and `max`; IsNull
+                                      and IsNotNull take nothing; the others take
+                                      one value. Text comparisons ignore case.
+                                    enum:
+                                    - Contains
+                                    - DateRange
+                                    - EndsWith
+                                    - GreaterThan
+                                    - In
+                                    - IsNotNull
+                                    - IsNull
+                                    - LessThan
+                                    - NotContains
+                                    - NotIn
+                                    - Range
+                                    - StartsWith
+                                    type: string
+                                  values:
+                                    description: Values as strings, which are cast
+                                      to the field's type.
+                                    items:
+                                      maxLength: 10000
+                                      type: string
+                                    maxItems: 1000
+                                    type: array
+                                  withNull:
+                                    description: For In and NotIn, whether NULL is
+                                      one of the values. Defaults to false.
+                                    type: boolean
+                                required:
+                                - operator
+                                type: object
+                              maxItems: 50
+                              type: array
+                            limit:
+                              description: Maximum number of result rows.
+                              maximum: 1000000.0
+                              minimum: 1.0
+                              type: integer
+                            measures:
+                              description: Values to compute for each group.
+                              items:
+                                properties:
+                                  aggregate:
+                                    description: Aggregate function. Mutually exclusive
+                                      with `measure`.
+                                    enum:
+                                    - Average
+                                    - Count
+                                    - CountDistinct
+                                    - Max
+                                    - Median
+                                    - Min
+                                    - P25
+                                    - P75
+                                    - P90
+                                    - Sum
+                                    type: string
+                                  calculation:
+                                    description: Shows the measure as a share of the
+                                      total, as a running total, as a moving average,
+                                      or compared with an earlier period. Without
+                                      a dimension by period, a comparison reads the
+                                      range before the query's date range.
+                                    enum:
+                                    - Change
+                                    - MovingAverage
+                                    - PercentChange
+                                    - PreviousPeriod
+                                    - RunningTotal
+                                    - Share
+                                    type: string
+                                  field:
+                                    description: Field to aggregate. Without it, Count
+                                      counts rows.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  measure:
+                                    description: Name of a measure of the model.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  name:
+                                    description: Name of the result column. Defaults
+                                      to `measure`, or to the aggregate and field,
+                                      as in `sum_amount`.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  periods:
+                                    description: For a comparison, the number of periods
+                                      or ranges to go back; defaults to 1. For MovingAverage,
+                                      the number of periods to average; defaults to
+                                      3.
+                                    maximum: 1000.0
+                                    minimum: 1.0
+                                    type: integer
+                                  within:
+                                    description: For Share, the names of the dimensions
+                                      whose groups are each 100%. Defaults to the
+                                      whole result.
+                                    items:
+                                      maxLength: 255
+                                      minLength: 1
+                                      type: string
+                                    maxItems: 20
+                                    type: array
+                                type: object
+                              maxItems: 20
+                              type: array
+                            sort:
+                              description: Order of the result. Defaults to the dimensions,
+                                ascending.
+                              items:
+                                properties:
+                                  by:
+                                    description: Name of a dimension or measure.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  descending:
+                                    description: Whether the order is descending.
+                                      Defaults to false.
+                                    type: boolean
+                                  total:
+                                    description: Name of a measure. Sorts the dimension's
+                                      values by this measure over all other dimensions.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - by
+                                type: object
+                              maxItems: 20
+                              type: array
+                            totals:
+                              description: Adds subtotals and totals.
+                              properties:
+                                columns:
+                                  description: Names of the dimensions that form the
+                                    columns of a pivot table. All other dimensions
+                                    form its rows.
+                                  items:
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  maxItems: 20
+                                  type: array
+                                subtotals:
+                                  description: Whether to add a subtotal for each
+                                    level of nested dimensions. Defaults to true.
+                                  type: boolean
+                              type: object
+                            ungrouped:
+                              description: Whether to return one row for each row
+                                of the cell. The dimensions are then the columns;
+                                without dimensions, all columns are returned.
+                              type: boolean
+                          type: object
                         subtitle:
                           description: Secondary text shown next to the title.
                           maxLength: 200
@@ -454,6 +828,7 @@ spec:
                           - BoxPlot
                           - Calendar
                           - Funnel
+                          - Gauge
                           - HeatMap
                           - Histogram
                           - Line
@@ -646,6 +1021,10 @@ spec:
                 required:
                 - cron
                 type: object
+              template:
+                description: Whether the web app offers the notebook as a template
+                  to the users who may view it.
+                type: boolean
               title:
                 description: Title of the notebook.
                 maxLength: 200

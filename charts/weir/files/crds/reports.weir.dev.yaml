@@ -141,6 +141,14 @@ spec:
                 description: 'Content of the report: a dashboard, a notebook or a
                   query result.'
                 properties:
+                  calendar:
+                    description: 'Calendar in which a dashboard is read: that of its
+                      page (Dashboard), or the schedule''s time zone with weeks from
+                      Monday and years from January (Schedule, the default).'
+                    enum:
+                    - Dashboard
+                    - Schedule
+                    type: string
                   chart:
                     description: Name of the only chart of the dashboard, or cell
                       of the notebook, to send. If omitted, all are sent.
@@ -166,6 +174,20 @@ spec:
                       `ORD` or `ORD,JFK` for values, `10..20` or `month-1m..` for
                       a range. For a notebook, the values of its parameters.'
                     type: object
+                  grain:
+                    description: Period by which the dashboard's charts group dates,
+                      from Hour to Year. If omitted, each chart uses its own.
+                    enum:
+                    - Day
+                    - Hour
+                    - HourOfDay
+                    - Month
+                    - MonthOfYear
+                    - Quarter
+                    - Week
+                    - Weekday
+                    - Year
+                    type: string
                   notebookRef:
                     description: The Notebook to render, with its text, tables and
                       charts.
@@ -208,6 +230,12 @@ spec:
                 - Html
                 - Pdf
                 - Png
+                type: string
+              locale:
+                description: BCP 47 language tag, such as `en-US` or `de-AT`, for
+                  dates and numbers in a PDF, PNG or HTML file.
+                maxLength: 35
+                minLength: 2
                 type: string
               namespace:
                 default: default

@@ -254,6 +254,35 @@ spec:
                   rule: '!has(self.redis) || self.backend == ''Redis'''
                 - message: 'bytesMax has no effect with backend: None; remove it'
                   rule: '!has(self.bytesMax) || self.backend != ''None'''
+              calendar:
+                description: Calendar of dashboards and structured queries. Its fields
+                  default to UTC, Monday and January. If omitted, an administrator
+                  can set the calendar in the web app.
+                properties:
+                  fiscalYearStartMonth:
+                    description: First month of the fiscal year, from 1 (January)
+                      to 12. Years and quarters follow it.
+                    maximum: 12.0
+                    minimum: 1.0
+                    type: integer
+                  timeZone:
+                    description: IANA time zone, such as `America/New_York`, in which
+                      days begin and timestamps are shown.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                  weekStart:
+                    description: First day of a week.
+                    enum:
+                    - Friday
+                    - Monday
+                    - Saturday
+                    - Sunday
+                    - Thursday
+                    - Tuesday
+                    - Wednesday
+                    type: string
+                type: object
               database:
                 description: The metadata DB, a PostgreSQL, MySQL or MariaDB database
                   for dashboards, notebooks and other web app data. Defaults to a
