@@ -147,7 +147,7 @@ public final class HotTier implements HotTables, AutoCloseable {
     if (entry != null && entry.has(table, columns)) {
       entry.acquire(now);
       metrics.hit();
-      return new EntryLease(entry);
+      return new EntryLease(entry, entry.scan(table));
     }
     metrics.missed();
     if (!columns.isEmpty()) {
@@ -162,14 +162,16 @@ public final class HotTier implements HotTables, AutoCloseable {
    */
   private final class EntryLease implements Lease {
     private final HotTierEntry entry;
+    private final HotScan scan;
 
-    EntryLease(HotTierEntry entry) {
+    EntryLease(HotTierEntry entry, HotScan scan) {
       this.entry = entry;
+      this.scan = scan;
     }
 
     @Override
     public HotScan scan() {
-      return entry.scan();
+      return scan;
     }
 
     @Override

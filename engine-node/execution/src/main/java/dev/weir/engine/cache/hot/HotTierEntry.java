@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +68,14 @@ final class HotTierEntry {
     return database;
   }
 
-  HotScan scan() {
-    return new HotScan(database.relation(), columns.keySet());
+  /**
+   * Returns the scan of the columns that still have the table's definitions. A schema change keeps
+   * the snapshot, so the file may store a column under an earlier name.
+   */
+  HotScan scan(ResolvedTable table) {
+    return new HotScan(
+        database.relation(),
+        columns.keySet().stream().filter(id -> has(table, Set.of(id))).collect(Collectors.toSet()));
   }
 
   /** Returns the field IDs of the entry's columns. */

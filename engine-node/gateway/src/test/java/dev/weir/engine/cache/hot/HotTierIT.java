@@ -240,6 +240,18 @@ class HotTierIT {
   }
 
   @Test
+  void shouldReadOtherColumnsAfterCachedColumnIsRenamed() throws Exception {
+    heat(SUM);
+    Table table = node.warehouse().meta().catalog().loadTable(TestingIcebergWarehouse.id("t"));
+
+    table.updateSchema().renameColumn("name", "label").commit();
+
+    assertThat(isHot("SELECT sum(id) FROM t")).isTrue();
+    assertThat(result("SELECT sum(id) FROM t")).isEqualTo("[[12497500]]");
+    assertThat(result("SELECT max(label) FROM t")).isEqualTo("[[\"n999\"]]");
+  }
+
+  @Test
   void shouldFollowSchemaChanges() throws Exception {
     heat(SUM);
     assertThat(result("SELECT min(price), min(id) FROM t")).isEqualTo("[[0.0,0]]");
