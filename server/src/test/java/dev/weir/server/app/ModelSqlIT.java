@@ -223,7 +223,7 @@ class ModelSqlIT {
 
   @Test
   void shouldApplySharingPoliciesAndTheLimitsOfAuthors() {
-    setUp("guarded");
+    setUp("modelpolicy");
     access.put(admin, "Model", "#", PRIVATE + MODEL);
     assertThat(access.user.fail(access.named(REVENUE)).path("code").asText())
         .isEqualTo("RESOURCE_NOT_FOUND");
@@ -309,15 +309,15 @@ class ModelSqlIT {
 
   @Test
   void shouldNameTheModelsThatRecipientsCannotOpen() {
-    setUp("unshared");
+    setUp("modelprivate");
     String grant = "\"grants\": [{\"user\": \"#\", \"privileges\": [\"Select\"]}], ";
     access.put(admin, "Model", "#", PRIVATE + MODEL);
     access.put(admin, "Dashboard", "#", PRIVATE + grant + CHARTS);
     access.put(admin, "Notebook", "#", TestingAccess.cell(REVENUE));
 
     JsonNode model = unsharedModels(admin, "dashboard").path(0);
-    assertThat(model.path("slug").asText()).isEqualTo("unshared");
-    assertThat(model.at("/recipients/0/user").asText()).isEqualTo("unshared");
+    assertThat(model.path("slug").asText()).isEqualTo("modelprivate");
+    assertThat(model.at("/recipients/0/user").asText()).isEqualTo("modelprivate");
     assertThat(model.path("everyone").asBoolean()).isFalse();
     assertThat(unsharedModels(admin, "notebook").at("/0/everyone").asBoolean()).isTrue();
     assertThat(unsharedModels(access.user, "dashboard")).isEmpty();
