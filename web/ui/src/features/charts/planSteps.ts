@@ -119,6 +119,10 @@ function planLines(state: PlanState): number[] {
     x,
     state.data.periods?.[x] ? EMPTY_PERIODS_MAX : state.rows.length,
   );
+  if (!empty && state.data.periods?.[x])
+    state.notices.push(
+      'Too many periods have no rows to show them all. Use a coarser time grain or a shorter date range.',
+    );
   state.data = { ...state.data, emptyPeriods: empty ?? [] };
   return planSeries(state, (cells) => measured(cells[x]));
 }

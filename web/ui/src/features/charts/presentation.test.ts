@@ -33,6 +33,17 @@ const months = result(
 const trend = { x: 'month', y: ['revenue'], compare: 'previous_revenue' };
 const ends = (data: { value: unknown }[]) => data.map(({ value }) => [value].flat().at(-1));
 
+it('should say that a century has too many empty hours to show', () => {
+  const data = result({ hour: 'TIMESTAMP', revenue: 'DOUBLE' }, [
+    ['1926-01-01T00:00:00', 1],
+    ['2026-01-01T05:00:00', 2],
+  ]);
+  const hourly = query({ dimensions: [{ ...month, name: 'hour', grain: 'Hour' }], measures: [revenue] });
+  expect(planChart(chart('Line', { x: 'hour', y: ['revenue'] }, hourly), data).notices).toEqual([
+    expect.stringContaining('Use a coarser time grain'),
+  ]);
+});
+
 describe('labels', () => {
   it('should apply the color of a value in every locale', () => {
     const data = result({ rate: 'DOUBLE', n: 'INTEGER' }, [
