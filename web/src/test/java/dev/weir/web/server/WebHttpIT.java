@@ -55,7 +55,9 @@ class WebHttpIT {
             "POST /api/v1/session",
             "GET /api/v1/oidc",
             "POST /api/v1/oidc/authorizations",
-            "POST /api/v1/oidc/tokens");
+            "POST /api/v1/oidc/tokens",
+            "GET /api/v1/sign-in-links",
+            "POST /api/v1/sign-in-links");
     int calls = 0;
     for (Iterator<Map.Entry<String, JsonNode>> paths = document.path("paths").fields();
         paths.hasNext(); ) {

@@ -9,13 +9,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 final class PeriodQueries {
   private static final String MODEL =
       """
-      {'apiVersion': 'weir.dev/v1alpha1', 'kind': 'Model', 'metadata': {'name': 'parcels'},
-       'spec': {'warehouseRef': {'name': 'shop'}, 'title': 'Parcels', 'table': 'parcels',
+      {'apiVersion': 'weir.dev/v1alpha1', 'kind': 'Model', 'metadata': {'name': 'crates'},
+       'spec': {'warehouseRef': {'name': 'shop'}, 'title': 'Crates', 'table': 'crates',
          'joins': [{'name': 'van', 'table': 'vans', 'keys': [{'field': 'van_id', 'column': 'id'}]}],
          'fields': [{'name': 'van.%s', 'title': 'Rent', 'format': {'kind': 'Money'}, 'hidden': true}]}}""";
   private static final String BY_MONTH =
       """
-      {'markIncomplete': true, 'query': {'model': 'parcels', 'dimensions': [{'field': 'sent', 'grain': 'Month'}],
+      {'markIncomplete': true, 'query': {'model': 'crates', 'dimensions': [{'field': 'sent', 'grain': 'Month'}],
         'measures': [{'aggregate': 'Count', 'calculation': 'Change'},
                      {'aggregate': 'Sum', 'field': 'van.rent', 'calculation': 'RunningTotal'}]}}""";
   private static final String BY_HOUR =
@@ -29,16 +29,16 @@ final class PeriodQueries {
   static void compareAndAccumulate(AcceptanceRestClient api) throws Exception {
     api.sql(
         "CREATE TABLE vans AS FROM (VALUES (1, 10, DATE '1920-01-01'), (2, 20, DATE '2020-01-01')) t(id, rent, built)");
-    // One parcel in January, none in February, and one each day from 1 March to 6 May.
+    // One crate in January, none in February, and one each day from 1 March to 6 May.
     api.sql(
-        "CREATE TABLE parcels AS SELECT 1 AS van_id, DATE '2020-01-15' AS sent"
+        "CREATE TABLE crates AS SELECT 1 AS van_id, DATE '2020-01-15' AS sent"
             + " UNION ALL SELECT 1 + i % 2, DATE '2020-03-01' + i::INTEGER FROM range(67) t(i)");
-    assertThat(api.send("PUT", "/api/v1/models/parcels", json(MODEL.formatted("rnet"))).body())
+    assertThat(api.send("PUT", "/api/v1/models/crates", json(MODEL.formatted("rnet"))).body())
         .asString(UTF_8)
         .contains("the model has no field");
-    api.call("PUT", "/api/v1/models/parcels", json(MODEL.formatted("rent")));
+    api.call("PUT", "/api/v1/models/crates", json(MODEL.formatted("rent")));
 
-    assertThat(api.call("GET", "/api/v1/models/parcels/fields", null).path("fields"))
+    assertThat(api.call("GET", "/api/v1/models/crates/fields", null).path("fields"))
         .filteredOn(field -> field.path("hidden").asBoolean())
         .map(field -> field.path("title").asText())
         .containsExactly("Rent");
