@@ -3,7 +3,7 @@ package dev.weir.server.app;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.web.server.http.Callers;
-import dev.weir.web.user.Administrators;
+import dev.weir.web.session.Administrators;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

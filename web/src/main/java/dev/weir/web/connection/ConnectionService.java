@@ -15,7 +15,7 @@ import dev.weir.web.api.catalog.ConnectionProperties;
 import dev.weir.web.api.catalog.ConnectionRequest;
 import dev.weir.web.api.catalog.ConnectionResponse;
 import dev.weir.web.api.catalog.ConnectionTest;
-import dev.weir.web.user.Administrators;
+import dev.weir.web.session.Administrators;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -15,7 +15,7 @@ import dev.weir.web.api.sharing.GuestEntry;
 import dev.weir.web.api.sharing.GuestList;
 import dev.weir.web.api.sharing.GuestRequest;
 import dev.weir.web.api.sharing.GuestResponse;
-import dev.weir.web.user.Administrators;
+import dev.weir.web.session.Administrators;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;

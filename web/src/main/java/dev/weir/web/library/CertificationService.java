@@ -12,7 +12,7 @@ import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ObjectId;
 import dev.weir.web.api.library.CertificationRequest;
 import dev.weir.web.api.library.CertificationResponse;
-import dev.weir.web.user.Administrators;
+import dev.weir.web.session.Administrators;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;

@@ -18,7 +18,7 @@ import dev.weir.sql.SqlText;
 import dev.weir.web.api.access.RoleCheck;
 import dev.weir.web.api.access.RoleCheck.GrantCheck;
 import dev.weir.web.api.access.RoleRequest;
-import dev.weir.web.user.Administrators;
+import dev.weir.web.session.Administrators;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,7 +12,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.access.RoleRequest;
 import dev.weir.web.api.access.RoleResponse;
-import dev.weir.web.user.Administrators;
+import dev.weir.web.session.Administrators;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,6 @@ import dev.weir.contracts.query.Ids;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.access.ViewAsRequest;
 import dev.weir.web.api.access.ViewAsStatus;
-import dev.weir.web.user.Administrators;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;

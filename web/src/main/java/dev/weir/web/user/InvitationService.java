@@ -20,6 +20,7 @@ import dev.weir.web.api.access.InvitationRequest;
 import dev.weir.web.api.access.InvitationSecret;
 import dev.weir.web.api.access.NewInvitationResponse;
 import dev.weir.web.api.access.NewTokenResponse;
+import dev.weir.web.session.Administrators;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

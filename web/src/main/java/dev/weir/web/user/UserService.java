@@ -21,6 +21,7 @@ import dev.weir.database.session.SignInLinkRepository;
 import dev.weir.web.api.access.NewUserRequest;
 import dev.weir.web.api.access.UserChange;
 import dev.weir.web.api.access.UserResponse;
+import dev.weir.web.session.Administrators;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -11,7 +11,7 @@ import dev.weir.web.api.model.ChangeWarnings;
 import dev.weir.web.owner.OwnershipService;
 import dev.weir.web.owner.ResourceWarnings;
 import dev.weir.web.server.http.Callers;
-import dev.weir.web.user.Administrators;
+import dev.weir.web.session.Administrators;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;

@@ -1,4 +1,4 @@
-package dev.weir.web.user;
+package dev.weir.web.session;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
