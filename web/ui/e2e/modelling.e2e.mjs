@@ -116,6 +116,7 @@ describe('charts and models without SQL', () => {
     await button(page, 'Options of dimension 1').click();
     await select(page, 'Values of dimension 1', 'top');
     await page.getByLabel('Number of values of dimension 1').fill('1');
+    await page.getByLabel('Combine the rest as Other').check();
     await button(page, 'Add a filter').click();
     await page.keyboard.type('categ');
     await page.keyboard.press('Enter');
