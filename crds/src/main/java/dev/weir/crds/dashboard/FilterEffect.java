@@ -2,7 +2,7 @@ package dev.weir.crds.dashboard;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a filter on a joined table restricts; see {@link FilterJoin#effect}. */
+/** The rows that a filter on a joined table restricts; see {@link FilterJoin#effect}. */
 public enum FilterEffect {
   @JsonProperty("Rows")
   ROWS,

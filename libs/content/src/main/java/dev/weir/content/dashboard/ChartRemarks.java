@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What users must know about the rows of a chart.
+ * The notices that accompany the rows of a chart.
  *
  * @param notices caveats of the query and of its filters
  * @param ambiguousTables the tables whose filters have a notice until the author chooses; empty for

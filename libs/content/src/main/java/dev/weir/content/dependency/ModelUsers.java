@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Finds the content that uses a model, whoever may view it. Thread-safe. */
+/** Finds the content that uses a model, regardless of its visibility. Thread-safe. */
 public record ModelUsers(ContentRepository content) {
   /** Lists the dashboards with a structured query or a filter on the model. */
   List<StoredContent> listDashboards(ContentSummary model) {

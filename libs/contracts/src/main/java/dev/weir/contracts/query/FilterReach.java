@@ -26,7 +26,7 @@ public record FilterReach(
   /** The prefix of the common table expression that compiled SQL defines for a model's join. */
   public static final String MODEL_JOIN_PREFIX = "_join_";
 
-  /** What a filter on the null-supplying side of an outer join restricts. */
+  /** The rows that a filter on the null-supplying side of an outer join restricts. */
   public enum Effect {
     /** The rows of the join, like a condition in WHERE. */
     ROWS,

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** An outer join, seen from a null-supplying side. Infers what that side is to the other. */
 final class OuterJoin {
-  /** What the null-supplying side is to the preserved side. */
+  /** The relationship of the null-supplying side to the preserved side. */
   enum Purpose {
     /** It describes the preserved rows. */
     DIMENSION,
