@@ -35,6 +35,7 @@ record Operation(String name, int weight, BiConsumer<World, Choices> action) {
     families.put("managedRoles", ManagedRoleOperations.ALL);
     families.put("managedDashboards", ManagedDashboardOperations.ALL);
     families.put("models", ModelOperations.ALL);
+    families.put("joins", JoinOperations.ALL);
     families.put("links", LinkOperations.ALL);
     return families;
   }
