@@ -197,6 +197,37 @@ class JoinFiltersIT {
         sumWhere("a.name = 'Oslo' AND b.name IS DISTINCT FROM 'Oslo'"));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "WITH c AS (SELECT id FROM city GROUP BY id) SELECT sum(v) FROM trip JOIN c a ON a.id = src JOIN c b ON b.id = dst",
+        "SELECT sum(v) FROM trip JOIN (SELECT id FROM city GROUP BY 1) a ON a.id = src JOIN (SELECT id FROM city GROUP BY 1) b ON b.id = dst",
+        "SELECT sum(v) FROM trip JOIN city a ON a.id = src JOIN (SELECT id FROM city GROUP BY 1) b ON b.id = dst"
+      })
+  void shouldDistinguishRolesOfGroupedRows(String sql) {
+    assertResult(run(sql, oslo(NO_CHOICE)), sumWhere("src = 1 AND dst = 1"), Topic.SEVERAL_ROLES);
+    assertResult(run(sql, oslo(chosen(null, "a"))), sumWhere("src = 1"));
+    assertResult(run(sql, oslo(chosen(null, "b"))), sumWhere("dst = 1"));
+  }
+
+  @Test
+  void shouldTreatSummariesForSameKeyAsOneRole() {
+    assertResult(
+        run(
+            "SELECT count(*) FROM city JOIN (SELECT src FROM trip GROUP BY 1) ON src = id"
+                + " JOIN (SELECT dst FROM trip GROUP BY 1) ON dst = id",
+            filter("trip.v", Operator.LE, 2L)),
+        "[[1]]");
+  }
+
+  @Test
+  void shouldFollowChoiceOfRowsThroughEachGroupedRole() {
+    String sql =
+        "WITH c AS (SELECT id FROM city GROUP BY id) "
+            + "SELECT sum(v) FROM trip LEFT JOIN c a ON a.id = src LEFT JOIN c b ON b.id = dst";
+    assertResult(run(sql, oslo(chosen(Effect.ROWS, "a", "b"))), sumWhere("src = 1 AND dst = 1"));
+  }
+
   @Test
   void shouldNotShareCachedResultBetweenAliases() {
     String swapped =

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  *     on one table with equal reaches are placed together
  * @param roles the aliases of the table that the author chose to restrict; empty without a choice
  * @param effect the author's choice for outer joins; null without a choice
- * @param modelRole the model's join whose field is filtered, which takes precedence over {@code
- *     roles}; null for a filter on a table's column
- * @param otherRoles the other joins of the same table in that model
+ * @param modelRole the join of a model or of a marked chart whose column is filtered, which takes
+ *     precedence over {@code roles}; null for a filter on a table's column
+ * @param otherRoles the other joins of the same table in that model or chart
  */
 public record FilterReach(
     String selection,
@@ -26,6 +26,9 @@ public record FilterReach(
   /** The prefix of the common table expression that compiled SQL defines for a model's join. */
   public static final String MODEL_JOIN_PREFIX = "_join_";
 
+  /** The common table expression in which compiled SQL numbers its groups. */
+  public static final String POSITIONS = "_positions";
+
   /** The rows that a filter on the null-supplying side of an outer join restricts. */
   public enum Effect {
     /** The rows of the join, like a condition in WHERE. */
@@ -35,7 +38,7 @@ public record FilterReach(
   }
 
   /**
-   * One role of a table in a model.
+   * One role of a table in a model, or in the SQL of a marked chart.
    *
    * @param name the name of the join, or of the base table
    * @param keys the unqualified columns that refer to the table; empty for the base table

@@ -3,6 +3,7 @@ package dev.weir.engine.analyzer.filter;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.RelationKey;
+import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
@@ -11,6 +12,7 @@ import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Query;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -175,6 +177,21 @@ public final class Expansion {
             each ->
                 each.key != null
                     || (each.target != null && each.target.readsRelation(each.target.query)));
+  }
+
+  /** Returns the tables and views that a node reads, also through views and CTEs. */
+  Set<RelationName> listRelations(Node root) {
+    Set<RelationName> names = new HashSet<>();
+    for (FromItem.Table node : listOwn(root, FromItem.Table.class)) {
+      Reference reference = references.get(node);
+      if (reference.key != null) {
+        names.add(reference.key.name());
+      }
+      if (reference.target != null) {
+        names.addAll(reference.target.listRelations(reference.target.query));
+      }
+    }
+    return names;
   }
 
   private static final class Expander {

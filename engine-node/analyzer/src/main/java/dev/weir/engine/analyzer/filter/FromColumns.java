@@ -28,8 +28,10 @@ final class FromColumns {
    * A column of a FROM item that a join compares for equality with a column of another item.
    *
    * @param item null if the column's item is unknown
+   * @param other the item of {@code otherColumn}; null if it is unknown
    */
-  record Link(@Nullable FromItem item, String column, String otherColumn) {}
+  record Link(
+      @Nullable FromItem item, String column, @Nullable FromItem other, String otherColumn) {}
 
   /** Lists the items of a FROM clause or of one side of a join, with joins flattened. */
   static List<FromItem> items(FromItem from) {
@@ -106,8 +108,10 @@ final class FromColumns {
   List<Link> links(Expansion in, FromItem.Join join) {
     List<Link> links = links(in, items(join), join.condition());
     for (String name : merged(in, join).orElse(List.of())) {
-      links.add(new Link(owner(in, items(join.left()), name), name, name));
-      links.add(new Link(owner(in, items(join.right()), name), name, name));
+      FromItem left = owner(in, items(join.left()), name);
+      FromItem right = owner(in, items(join.right()), name);
+      links.add(new Link(left, name, right, name));
+      links.add(new Link(right, name, left, name));
     }
     return links;
   }
@@ -124,8 +128,8 @@ final class FromColumns {
           FromItem first = owner(in, items, left.getFirst());
           FromItem second = owner(in, items, right.getFirst());
           if (first != second) {
-            links.add(new Link(first, name(left.getFirst()), name(right.getFirst())));
-            links.add(new Link(second, name(right.getFirst()), name(left.getFirst())));
+            links.add(new Link(first, name(left.getFirst()), second, name(right.getFirst())));
+            links.add(new Link(second, name(right.getFirst()), first, name(left.getFirst())));
           }
         }
       }

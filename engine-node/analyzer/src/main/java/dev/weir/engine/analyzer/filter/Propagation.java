@@ -34,6 +34,9 @@ final class Propagation {
   /** The nodes whose rows are aggregates of a restricted reference. */
   private final Set<Place> summaries = new HashSet<>();
 
+  /** The nodes that pass on the rows of a restricted reference without aggregating them. */
+  private final Set<Place> details = new HashSet<>();
+
   /**
    * Follows a filter.
    *
@@ -62,9 +65,7 @@ final class Propagation {
     for (Step step : reference.path()) {
       Place child = new Place(step.in(), step.child());
       filtered.add(child);
-      if (summarized) {
-        summaries.add(child);
-      }
+      (summarized ? summaries : details).add(child);
       summarized |= step.node() instanceof Query.Select select && Aggregates.summarizes(select);
     }
   }
@@ -110,7 +111,7 @@ final class Propagation {
     }
     // A generated series, or a join of filtered rows with their own summary, needs no change.
     if (!in.readsRelation(preserved)
-        || (filtered.contains(other) && summaries.contains(side))
+        || (details.contains(other) && summaries.contains(side))
         || (summaries.contains(other) && !hasUnfilteredRows(in, preserved))) {
       return false;
     }

@@ -5,14 +5,17 @@ import dev.weir.contracts.query.FilterReach;
 import dev.weir.engine.analyzer.filter.Expansion.Place;
 import dev.weir.engine.analyzer.filter.Expansion.Reference;
 import dev.weir.engine.analyzer.filter.Expansion.Step;
+import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Query;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,12 +25,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The roles in which a statement reads one table. Two references have different roles if their rows
- * meet in one SELECT. A reference whose rows are aggregated first, as for a total, or that is in
- * another branch of a UNION, has the same role as the others.
+ * meet in one SELECT. A reference in another branch of a UNION has the same role as the others. So
+ * has one whose rows are aggregated first, as for a total, unless its CTE or view is joined twice,
+ * or it is joined with other columns of an unrelated table.
  */
 final class Roles {
   private final FromColumns columns;
   private final List<Use> uses = new ArrayList<>();
+  private final Map<Place, List<String>> lookupKeys = new HashMap<>();
   private final Set<Place> meetings;
 
   /**
@@ -42,8 +47,13 @@ final class Roles {
    * The arrival of a reference's rows in a SELECT.
    *
    * @param through the FROM item or the subquery expression
+   * @param grouped whether the rows were aggregated before
    */
-  private record Entry(Place select, Node through, String label) {}
+  private record Entry(Place select, Node through, String label, boolean grouped) {
+    Place item() {
+      return new Place(select.in(), through);
+    }
+  }
 
   /**
    * The references that a filter restricts.
@@ -117,42 +127,91 @@ final class Roles {
   private static Use use(Reference reference) {
     List<Entry> entries = new ArrayList<>();
     String modelJoin = null;
+    boolean grouped = false;
     Node through = reference.node();
     String label = reference.node().label();
     for (Step step : reference.path()) {
       if (step.child() instanceof FromItem item && !(item instanceof FromItem.Join)) {
         through = item;
         label = item.label().isEmpty() ? label : item.label();
-        modelJoin = modelJoin == null ? modelJoin(item).orElse(null) : modelJoin;
+        modelJoin = modelJoin == null && !grouped ? modelJoin(item).orElse(null) : modelJoin;
       } else if (step.child() instanceof Expr.Subquery subquery) {
         through = subquery;
       }
       if (step.node() instanceof Query.Select select) {
-        entries.add(new Entry(step.place(), through, label));
-        if (through instanceof Expr || Aggregates.summarizes(select)) {
+        entries.add(new Entry(step.place(), through, label, grouped));
+        if (through instanceof Expr) {
           break;
         }
+        grouped = grouped || Aggregates.summarizes(select);
       }
     }
     return new Use(reference, entries, modelJoin);
   }
 
-  /** Returns the SELECTs that the references reach through several items or subqueries. */
-  private static Set<Place> meetings(List<Use> uses) {
-    Map<Place, Node> first = new HashMap<>();
-    Set<Place> meetings = new HashSet<>();
-    for (Use use : uses) {
+  /** Returns the items and subqueries through which the references meet in different roles. */
+  private Set<Place> meetings(List<Use> some) {
+    Map<Place, Map<Map.Entry<Place, Boolean>, Entry>> bySelect = new HashMap<>();
+    for (Use use : some) {
       for (Entry entry : use.entries()) {
-        if (first.computeIfAbsent(entry.select(), unused -> entry.through()) != entry.through()) {
-          meetings.add(entry.select());
-        }
+        bySelect
+            .computeIfAbsent(entry.select(), unused -> new HashMap<>())
+            .putIfAbsent(Map.entry(entry.item(), entry.grouped()), entry);
       }
     }
-    return meetings;
+    Set<Place> found = new HashSet<>();
+    for (Map<?, Entry> entries : bySelect.values()) {
+      entries.values().stream()
+          .filter(entry -> entries.values().stream().anyMatch(other -> differ(entry, other)))
+          .forEach(entry -> found.add(entry.item()));
+    }
+    return found;
+  }
+
+  private boolean differ(Entry first, Entry second) {
+    if (first.through() == second.through()) {
+      return false;
+    }
+    if ((!first.grouped() && !second.grouped()) || readSameQuery(first, second)) {
+      return true;
+    }
+    List<String> keys = lookupKeys(first);
+    List<String> others = lookupKeys(second);
+    return !keys.isEmpty() && !others.isEmpty() && !keys.equals(others);
+  }
+
+  private static boolean readSameQuery(Entry first, Entry second) {
+    Reference one = first.select().in().reference(first.through());
+    Reference other = second.select().in().reference(second.through());
+    return one != null
+        && other != null
+        && one.target() != null
+        && other.target() != null
+        && one.target().query() == other.target().query()
+        // Compiled SQL joins its groups with themselves to accumulate them.
+        && !one.node().path().getLast().equals(FilterReach.POSITIONS);
+  }
+
+  /** Lists the columns with which an entry is joined to items that share no table with it. */
+  private List<String> lookupKeys(Entry entry) {
+    return lookupKeys.computeIfAbsent(
+        entry.item(),
+        item -> {
+          Expansion in = item.in();
+          List<FromColumns.Link> links = links(entry);
+          Set<RelationName> own = links.isEmpty() ? Set.of() : in.listRelations(item.node());
+          return links.stream()
+              .filter(link -> link.other() != null)
+              .filter(link -> Collections.disjoint(own, in.listRelations(link.other())))
+              .map(link -> link.otherColumn().toLowerCase(Locale.ROOT))
+              .distinct()
+              .sorted()
+              .toList();
+        });
   }
 
   private boolean isMeeting(Entry entry) {
-    return meetings.contains(entry.select());
+    return meetings.contains(entry.item());
   }
 
   private List<String> names(List<Use> some) {
@@ -171,18 +230,11 @@ final class Roles {
   /** Lists the columns of other tables with which the reference is first joined. */
   private List<String> referringColumns(Use use) {
     for (Entry entry : use.entries()) {
-      Query.Select select = (Query.Select) entry.select().node();
-      Expansion in = entry.select().in();
-      List<FromColumns.Link> links =
-          columns.links(in, FromColumns.items(select.from()), select.where());
-      for (Node node = entry.through().parent();
-          node instanceof FromItem.Join join;
-          node = join.parent()) {
-        links.addAll(columns.links(in, join));
+      if (entry.grouped() && !isMeeting(entry) && lookupKeys(entry).isEmpty()) {
+        continue;
       }
       Set<String> names =
-          links.stream()
-              .filter(link -> link.item() == entry.through())
+          links(entry).stream()
               // In compiled SQL, the column of a joined table is named "join.column".
               .map(link -> link.otherColumn().substring(link.otherColumn().lastIndexOf('.') + 1))
               .collect(Collectors.toSet());
@@ -191,5 +243,19 @@ final class Roles {
       }
     }
     return List.of();
+  }
+
+  /** Lists the equalities that join an entry with the other items of its SELECT. */
+  private List<FromColumns.Link> links(Entry entry) {
+    Query.Select select = (Query.Select) entry.select().node();
+    Expansion in = entry.select().in();
+    List<FromColumns.Link> links =
+        columns.links(in, FromColumns.items(select.from()), select.where());
+    for (Node node = entry.through().parent();
+        node instanceof FromItem.Join join;
+        node = join.parent()) {
+      links.addAll(columns.links(in, join));
+    }
+    return links.stream().filter(link -> link.item() == entry.through()).toList();
   }
 }
