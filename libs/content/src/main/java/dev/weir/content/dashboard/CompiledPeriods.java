@@ -8,6 +8,7 @@ import dev.weir.sql.TokenSpan;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds the filters that can falsify the periods of compiled SQL. The compiler moves a filter to
@@ -16,11 +17,16 @@ import java.util.stream.IntStream;
  * filtered table is behind a view. Pure functions.
  */
 final class CompiledPeriods {
-  /** Parts of the compiler's SQL. The test that compares converted charts fails if they change. */
-  private static final String LOOKS_BACK = "min(_start) AS _start";
+  /**
+   * Parts of the compiler's SQL, in any case and layout. The test that compares converted charts
+   * fails if they change.
+   */
+  private static final Pattern LOOKS_BACK =
+      Pattern.compile("(?i)min\\s*\\(\\s*_start\\s*\\)\\s*AS\\s+_start");
 
-  private static final String AWAITS_RANGE = "CASE WHEN false THEN _";
-  private static final String GENERATES_PERIODS = "_span AS (";
+  private static final Pattern AWAITS_RANGE =
+      Pattern.compile("(?i)CASE\\s+WHEN\\s+false\\s+THEN\\s+_");
+  private static final Pattern GENERATES_PERIODS = Pattern.compile("(?i)_span\\s+AS\\s*\\(");
 
   private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d.*");
 
@@ -28,19 +34,18 @@ final class CompiledPeriods {
 
   /** Returns whether some filter can have a finding in this SQL. */
   static boolean hasPeriods(String sql) {
-    return sql.contains(LOOKS_BACK)
-        || sql.contains(AWAITS_RANGE)
-        || sql.contains(GENERATES_PERIODS);
+    return Stream.of(LOOKS_BACK, AWAITS_RANGE, GENERATES_PERIODS)
+        .anyMatch(part -> part.matcher(sql).find());
   }
 
   /**
-   * Lists the findings about the filters for which the author has chosen no effect.
+   * Lists the findings. No choice about joins corrects the periods, so none dismisses them.
    *
    * @param converted whether the statement is the chart's own SQL
    */
   static List<FilterFinding> findings(QueryRequest request, boolean converted) {
     return request.filters().stream()
-        .filter(filter -> filter.reach() != null && filter.reach().effect() == null)
+        .filter(filter -> filter.reach() != null)
         .filter(filter -> affects(filter, request.sql(), converted))
         .map(
             filter ->
@@ -56,13 +61,12 @@ final class CompiledPeriods {
     boolean byDate =
         filter.values().stream()
             .anyMatch(value -> value instanceof String text && DATE.matcher(text).matches());
-    if (sql.contains(LOOKS_BACK) || sql.contains(AWAITS_RANGE)) {
-      return byDate || (converted && sql.contains(LOOKS_BACK));
+    if (!byDate) {
+      return converted && LOOKS_BACK.matcher(sql).find();
     }
-    return converted
-        && byDate
-        && sql.contains(GENERATES_PERIODS)
-        && isGrouped(filter.column(), sql);
+    return LOOKS_BACK.matcher(sql).find()
+        || AWAITS_RANGE.matcher(sql).find()
+        || (converted && GENERATES_PERIODS.matcher(sql).find() && isGrouped(filter.column(), sql));
   }
 
   private static boolean isGrouped(String column, String sql) {

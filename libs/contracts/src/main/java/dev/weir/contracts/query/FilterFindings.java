@@ -7,7 +7,10 @@ import java.util.Set;
 
 /** The findings of one query. */
 public record FilterFindings(List<FilterFinding> all) {
-  /** Returns the most important notice about each filter on each table. */
+  /**
+   * Returns the most important notice about the joins of each filter on each table, and the notice
+   * about its periods.
+   */
   public List<String> notices() {
     return noticesFor(false);
   }
@@ -18,7 +21,10 @@ public record FilterFindings(List<FilterFinding> all) {
     return all.stream()
         .filter(finding -> finding.notice().isPresent())
         .sorted(Comparator.comparing(FilterFinding::topic))
-        .filter(finding -> reported.add(List.of(finding.selection(), finding.table())))
+        .filter(
+            finding ->
+                finding.topic() == FilterFinding.Topic.FIXED_PERIODS
+                    || reported.add(List.of(finding.selection(), finding.table())))
         .flatMap(finding -> finding.noticeFor(guest).stream())
         .distinct()
         .toList();
