@@ -4,6 +4,7 @@ import dev.weir.content.dashboard.ChartJoins;
 import dev.weir.content.dashboard.ChartJoins.JoinedTable;
 import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.content.query.QuerySource;
+import dev.weir.content.sqlchart.SqlModels;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -57,7 +58,7 @@ public final class ChartJoinService {
   }
 
   private List<QuerySource> readableModels(Caller caller, String sql) {
-    return ChartJoins.listModels(sql).stream()
+    return SqlModels.list(sql).stream()
         .flatMap(name -> sources.models().find(caller.tenant(), name).stream())
         .filter(model -> model.stored().summary().mayRead(caller))
         .map(model -> model.parsed())

@@ -6,6 +6,7 @@ import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableName;
+import dev.weir.content.sqlchart.SqlModels;
 import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.crds.dashboard.Chart;
@@ -91,9 +92,10 @@ final class FilterJoinChecks {
     List<QuerySource> models =
         chart.structuredQuery() != null
             ? List.of(sources.load(dashboard, chart.structuredQuery()))
-            : ChartJoins.listModels(sql).stream()
+            : SqlModels.list(sql).stream()
                 .flatMap(
-                    name -> sources.models().findReferenced(dashboard.referrer(), name).stream())
+                    name ->
+                        sources.models().find(dashboard.referrer().key().tenant(), name).stream())
                 .map(model -> model.parsed())
                 .toList();
     List<JoinedTable> tables =

@@ -82,10 +82,15 @@ final class ModelExpander {
     }
     requireSmall(expansion);
     boolean onlyModels = command.isEmpty() && queries.getFirst().tables().isEmpty();
+    List<String> targets = loaded.keySet().stream().map(SqlModel::filterTarget).toList();
     QueryRequest expanded =
         context
             .request()
             .withSql(expansion.text())
+            .withFilters(
+                context.request().filters().stream()
+                    .filter(filter -> !targets.contains(filter.table()))
+                    .toList())
             .withCaller(findReader(context, expansion, onlyModels));
     try {
       return action.apply(context.withRequest(expanded));

@@ -3,8 +3,10 @@ package dev.weir.content.dashboard;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableFilters;
 import dev.weir.content.query.TableName;
+import dev.weir.content.sqlchart.SqlModels;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.query.FilterReach;
+import dev.weir.contracts.query.SqlModel;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Filter;
@@ -23,15 +25,21 @@ import org.jspecify.annotations.Nullable;
 /** The conditions that a dashboard's filters put on one chart. Not thread-safe. */
 final class AppliedFilters {
   private final @Nullable QuerySource source;
+  private final String sql;
   private final FilterChoices choices;
   private final Function<String, QuerySource> models;
   private final List<TableFilter> tableFilters = new ArrayList<>();
+  private final List<TableFilter> modelFilters = new ArrayList<>();
   private final List<QueryFilter> fieldFilters = new ArrayList<>();
   private final Map<String, Set<String>> tablesByFilter = new LinkedHashMap<>();
 
   private AppliedFilters(
-      @Nullable QuerySource source, FilterChoices choices, Function<String, QuerySource> models) {
+      @Nullable QuerySource source,
+      String sql,
+      FilterChoices choices,
+      Function<String, QuerySource> models) {
     this.source = source;
+    this.sql = sql;
     this.choices = choices;
     this.models = models;
   }
@@ -56,7 +64,10 @@ final class AppliedFilters {
     values.keySet().forEach(name -> dashboard.filter(name, ErrorCode.BAD_REQUEST));
     AppliedFilters applied =
         new AppliedFilters(
-            source, new FilterChoices(chart.filterJoins(), dashboard.spec().namespace()), models);
+            source,
+            dashboard.statements().getOrDefault(chart.name(), ""),
+            new FilterChoices(chart.filterJoins(), dashboard.spec().namespace()),
+            models);
     for (Filter filter : dashboard.filters().values()) {
       if (!chart.ignoreFilters().contains(filter.name())) {
         applied.add(filter, FilterValues.effective(filter, values.get(filter.name())));
@@ -71,6 +82,16 @@ final class AppliedFilters {
 
   List<TableFilter> tableFilters() {
     return tableFilters;
+  }
+
+  /** Returns the conditions on calculated columns of the model that the chart's SQL reads. */
+  List<TableFilter> modelFilters() {
+    return modelFilters;
+  }
+
+  /** Returns whether the chart's SQL can be filtered by the calculated columns of a source. */
+  boolean readsInSql(QuerySource owner) {
+    return source == null && owner.model() != null && SqlModels.suppliesRows(sql, owner.model());
   }
 
   /** Returns the conditions on fields of the chart's model. */
@@ -97,7 +118,6 @@ final class AppliedFilters {
           target.model() == null
               ? QuerySource.ofTable(TableName.of(target.table(), choices.namespace()))
               : models.apply(target.model());
-      // Other charts have no calculated columns of this model.
       Optional<QuerySource.TableColumn> column = owner.findColumn(target.column());
       Optional<FilterReach> reach =
           column.flatMap(
@@ -116,6 +136,11 @@ final class AppliedFilters {
       if (target.model() != null && source != null && source.isSame(owner) && !overridden) {
         FilterValues.toTableFilters(filter, value, target.model(), target.column())
             .forEach(one -> fieldFilters.add(TableFilters.toQueryFilter(target.column(), one)));
+        inQuery = true;
+      } else if (column.isEmpty() && readsInSql(owner)) {
+        modelFilters.addAll(
+            FilterValues.toTableFilters(
+                filter, value, SqlModel.filterTarget(owner.model()), target.column()));
         inQuery = true;
       } else if (reach.isPresent()) {
         String table = column.get().table().text();

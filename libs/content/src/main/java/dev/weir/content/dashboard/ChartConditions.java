@@ -5,9 +5,11 @@ import dev.weir.content.query.QueryFilters;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableFilters;
 import dev.weir.content.query.TableName;
+import dev.weir.content.sqlchart.ColumnRole;
 import dev.weir.contracts.query.FilterFinding;
 import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.SqlModel;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.crds.query.QueryFilter;
 import java.util.ArrayList;
@@ -17,12 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the conditions that a dashboard's filters and cross-filters put on one chart. */
 final class ChartConditions {
   private final @Nullable QuerySource source;
+  private final AppliedFilters dashboardFilters;
   private final List<TableFilter> tableFilters;
+  private final List<TableFilter> modelFilters;
   private final List<QueryFilter> fieldFilters;
   private final Map<String, Set<String>> filterTables;
   private final Map<String, Set<String>> crossFilterTables = new HashMap<>();
@@ -34,14 +39,22 @@ final class ChartConditions {
    * A mark of another chart as conditions on that chart's source.
    *
    * @param chart name of the chart that has the mark
+   * @param role the role of the conditions' table in that chart's SQL; null if it has only one
    */
-  record Selection(String chart, QuerySource source, List<QueryFilter> conditions) {}
+  record Selection(
+      String chart, QuerySource source, List<QueryFilter> conditions, @Nullable ColumnRole role) {
+    Selection(String chart, QuerySource source, List<QueryFilter> conditions) {
+      this(chart, source, conditions, null);
+    }
+  }
 
   /**
    * @param source the chart's source; null for a chart with SQL
    */
   ChartConditions(@Nullable QuerySource source, AppliedFilters dashboardFilters) {
     this.source = source;
+    this.dashboardFilters = dashboardFilters;
+    this.modelFilters = new ArrayList<>(dashboardFilters.modelFilters());
     this.tableFilters = new ArrayList<>(dashboardFilters.tableFilters());
     this.fieldFilters = new ArrayList<>(dashboardFilters.fieldFilters());
     this.filterTables = dashboardFilters.tablesByFilter();
@@ -54,17 +67,21 @@ final class ChartConditions {
     for (QueryFilter condition : selection.conditions()) {
       Optional<QuerySource.TableColumn> column = selection.source().findColumn(condition.field());
       Optional<FilterReach> reach =
-          column.flatMap(
-              found ->
-                  choices.reach(
-                      FilterChoices.markSelection(chart),
-                      null,
-                      selection.source(),
-                      condition.field(),
-                      found.table()));
+          column
+              .flatMap(
+                  found ->
+                      choices.reach(
+                          FilterChoices.markSelection(chart),
+                          null,
+                          selection.source(),
+                          condition.field(),
+                          found.table()))
+              .map(found -> selection.role() == null ? found : selection.role().narrow(found));
       boolean excluded = column.isPresent() && reach.isEmpty();
       if (source != null && source.isSame(selection.source()) && !excluded) {
         fieldFilters.add(condition);
+      } else if (column.isEmpty() && dashboardFilters.readsInSql(selection.source())) {
+        addCalculated(chart, condition, selection.source());
       } else if (reach.isEmpty() || !add(chart, condition, column.get(), reach.get())) {
         unusable.add(chart);
       }
@@ -88,6 +105,19 @@ final class ChartConditions {
     return !filters.isEmpty();
   }
 
+  private void addCalculated(String chart, QueryFilter condition, QuerySource model) {
+    String target = SqlModel.filterTarget(model.model());
+    List<TableFilter> filters =
+        TableFilters.fromMark(
+            condition, new QuerySource.TableColumn(model.table(), condition.field()));
+    filters.forEach(
+        one ->
+            modelFilters.add(new TableFilter(target, one.column(), one.operator(), one.values())));
+    if (filters.isEmpty()) {
+      unusable.add(chart);
+    }
+  }
+
   /** Records the doubts about the filters on a model that the chart's SQL reads. */
   void inspect(QuerySource model) {
     for (TableFilter filter : tableFilters) {
@@ -100,6 +130,11 @@ final class ChartConditions {
 
   List<TableFilter> tableFilters() {
     return tableFilters;
+  }
+
+  /** Returns the filters of the request for a chart with SQL. */
+  List<TableFilter> sqlFilters() {
+    return Stream.concat(tableFilters.stream(), modelFilters.stream()).toList();
   }
 
   List<QueryFilter> fieldFilters() {

@@ -3,17 +3,15 @@ package dev.weir.content.dashboard;
 import dev.weir.content.query.ModelRoles;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableName;
+import dev.weir.content.sqlchart.SqlModels;
 import dev.weir.contracts.query.FilterFinding;
 import dev.weir.contracts.query.FilterFindings;
 import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.TableRoles;
-import dev.weir.sql.Token;
-import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,14 +73,9 @@ public final class ChartJoins {
     return List.copyOf(tables.values());
   }
 
-  /** Lists the names of the models that SQL reads with {@code MODEL('name')}. */
+  /** Lists the names of the models that SQL reads. */
   public static List<String> listModels(String sql) {
-    TokenSpan tokens = TokenSpan.of(sql);
-    return IntStream.range(0, tokens.size())
-        .filter(i -> tokens.is(i, "MODEL", "(") && tokens.at(i + 2).kind() == Token.Kind.STRING)
-        .mapToObj(i -> tokens.get(i + 2).value())
-        .distinct()
-        .toList();
+    return SqlModels.list(sql);
   }
 
   private static JoinedTable merge(JoinedTable own, JoinedTable modeled) {

@@ -1,12 +1,19 @@
 package dev.weir.content.dashboard;
 
+import dev.weir.content.query.Mark;
+import dev.weir.content.query.Marks;
+import dev.weir.content.query.QuerySource;
+import dev.weir.content.sqlchart.ColumnRole;
 import dev.weir.content.sqlchart.SqlChartQuery;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.query.QueryDimension;
+import dev.weir.crds.query.QueryFilter;
 import dev.weir.crds.query.StructuredQuery;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
@@ -62,6 +69,27 @@ final class SqlMarks {
                 + "', by which the chart's SQL groups.");
       }
     }
+  }
+
+  /** Converts a cross-filter to conditions, separately for each role that its columns have. */
+  static List<ChartConditions.Selection> select(
+      LoadedDashboard dashboard, Chart chart, QuerySource source, Marks marks, Mark mark) {
+    List<QueryFilter> all = marks.conditions(mark);
+    Map<String, ColumnRole> roles =
+        chart.structuredQuery() == null ? analyze(dashboard, chart).roles() : Map.of();
+    if (roles.isEmpty() || mark.values() == null) {
+      return List.of(new ChartConditions.Selection(chart.name(), source, all, null));
+    }
+    return mark.values().entrySet().stream()
+        .map(
+            cell ->
+                new ChartConditions.Selection(
+                    chart.name(),
+                    source,
+                    marks.conditions(
+                        new Mark(Collections.singletonMap(cell.getKey(), cell.getValue()), null)),
+                    roles.get(cell.getKey().toLowerCase(Locale.ROOT))))
+        .toList();
   }
 
   private static SqlChartQuery analyze(LoadedDashboard dashboard, Chart chart) {

@@ -6,6 +6,7 @@ import dev.weir.contracts.query.TableFilter;
 import dev.weir.crds.model.CalculatedColumn;
 import dev.weir.crds.model.ModelJoin;
 import dev.weir.crds.model.ModelMeasure;
+import dev.weir.crds.query.QueryFilter;
 import dev.weir.crds.query.QueryMeasure;
 import dev.weir.crds.query.StructuredQuery;
 import dev.weir.sql.EditedText;
@@ -85,11 +86,19 @@ public record ModelRelation(
       String sql = fields.measure(new QueryMeasure(null, null, name, null, null, List.of(), null));
       aggregates.put(name, "(" + qualify(sql, alias) + ")");
     }
-    // The gateway applies the filters too, but only to the joins that the statement has.
+    String target = SqlModel.filterTarget(source.model());
+    List<QueryFilter> calculated =
+        filters.stream()
+            .filter(filter -> filter.table().equals(target))
+            .map(filter -> TableFilters.toQueryFilter(filter.column(), filter))
+            .toList();
     StructuredQuery rows =
         new StructuredQuery(
-            null, source.model(), List.of(), List.of(), List.of(), List.of(), null, null, true);
-    TableFilters.Filtered filtered = TableFilters.apply(rows, source, filters, namespace, false);
+            null, source.model(), List.of(), List.of(), calculated, List.of(), null, null, true);
+    // The gateway applies these filters too, but only to the joins that the statement has.
+    List<TableFilter> onTables =
+        filters.stream().filter(filter -> !filter.table().equals(target)).toList();
+    TableFilters.Filtered filtered = TableFilters.apply(rows, source, onTables, namespace, false);
     String where = new QueryTerms(filtered.query(), fields).where(0);
     return new Relation(
         fields.with(Map.of()) + QueryTerms.select(columns) + fields.from() + where, aggregates);

@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param name the name that qualifies its columns; empty for a subquery without an alias
  * @param table {@code namespace.table} or {@code table}
  * @param subquery a subquery or a common table expression
+ * @param condition the tokens after the alias, up to the next entry
  */
-record Relation(String name, @Nullable String table, Select.@Nullable Subquery subquery) {
+record Relation(
+    String name, @Nullable String table, Select.@Nullable Subquery subquery, TokenSpan condition) {
   /** The keywords that can follow an entry and its alias. */
   private static final Set<String> JOIN_WORDS =
       Set.of(
@@ -43,10 +45,14 @@ record Relation(String name, @Nullable String table, Select.@Nullable Subquery s
     if (column.qualifier() == null) {
       return only(select);
     }
-    return entries(select).stream()
-        .flatMap(entry -> parse(entry, select).stream())
+    return list(select).stream()
         .filter(relation -> relation.name().equalsIgnoreCase(column.qualifier()))
         .findFirst();
+  }
+
+  /** Lists the supported entries of a FROM clause. */
+  static List<Relation> list(Select select) {
+    return entries(select).stream().flatMap(entry -> parse(entry, select).stream()).toList();
   }
 
   private static List<TokenSpan> entries(Select select) {
@@ -87,15 +93,20 @@ record Relation(String name, @Nullable String table, Select.@Nullable Subquery s
     }
     String own = nested ? "" : entry.get(end - 1).value();
     String name = aliased ? rest.get(0).value() : own;
+    TokenSpan condition = rest.from(next);
     if (nested) {
       return Optional.of(
-          new Relation(name, null, new Select.Subquery(entry.slice(1, end - 1), select.scope())));
+          new Relation(
+              name, null, new Select.Subquery(entry.slice(1, end - 1), select.scope()), condition));
     }
     if (!qualified && select.scope().containsKey(Select.lower(own))) {
-      return Optional.of(new Relation(name, null, select.scope().get(Select.lower(own))));
+      return Optional.of(
+          new Relation(name, null, select.scope().get(Select.lower(own)), condition));
     }
     return own.contains(".")
         ? Optional.empty()
-        : Optional.of(new Relation(name, qualified ? entry.get(0).value() + "." + own : own, null));
+        : Optional.of(
+            new Relation(
+                name, qualified ? entry.get(0).value() + "." + own : own, null, condition));
   }
 }

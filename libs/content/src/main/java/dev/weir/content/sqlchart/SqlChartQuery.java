@@ -7,6 +7,7 @@ import dev.weir.crds.query.StructuredQuery;
 import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,9 +22,13 @@ import org.jspecify.annotations.Nullable;
  *     noQuery} is set. Null if no table is known
  * @param noRows the reason why the rows of a mark cannot be selected; null if they can
  * @param noQuery the reason why the query cannot be grouped differently; null if it can
+ * @param roles by lower-case name, the dimensions whose table is joined several times
  */
 public record SqlChartQuery(
-    @Nullable StructuredQuery query, @Nullable String noRows, @Nullable String noQuery) {
+    @Nullable StructuredQuery query,
+    @Nullable String noRows,
+    @Nullable String noQuery,
+    Map<String, ColumnRole> roles) {
   /** Longer statements are not analyzed, because the time grows with the square of the length. */
   private static final int TOKENS_MAX = 5_000;
 
@@ -38,9 +43,9 @@ public record SqlChartQuery(
           .filter(unused -> tokens.size() <= TOKENS_MAX)
           .flatMap(Select.Subquery::parse)
           .map(SqlChartQuery::of)
-          .orElseGet(() -> new SqlChartQuery(null, COMPLEX, COMPLEX));
+          .orElseGet(() -> new SqlChartQuery(null, COMPLEX, COMPLEX, Map.of()));
     } catch (SqlSyntaxException invalidEscape) {
-      return new SqlChartQuery(null, COMPLEX, COMPLEX);
+      return new SqlChartQuery(null, COMPLEX, COMPLEX, Map.of());
     }
   }
 
@@ -55,6 +60,7 @@ public record SqlChartQuery(
     List<QueryDimension> dimensions = new ArrayList<>();
     List<Select.Item> grouped = new ArrayList<>();
     List<Select.Item> others = new ArrayList<>();
+    Map<String, ColumnRole> roles = new HashMap<>();
     for (Select.Item item : select.items()) {
       Optional<String> name = item.name().filter(found -> select.item(found).isPresent());
       TracedColumn traced = TracedColumn.of(item.expression(), select).orElse(null);
@@ -64,6 +70,9 @@ public record SqlChartQuery(
         table = traced.table();
         dimensions.add(traced.asDimension(name.get()));
         grouped.add(item);
+        if (traced.role() != null) {
+          roles.put(Select.lower(name.get()), traced.role());
+        }
       } else {
         others.add(item);
       }
@@ -82,7 +91,7 @@ public record SqlChartQuery(
             ? "The chart's SQL computes a measure that the chart builder cannot express."
             : noRows;
     if (table == null) {
-      return new SqlChartQuery(null, noRows, noQuery);
+      return new SqlChartQuery(null, noRows, noQuery, Map.of());
     }
     boolean ungrouped =
         noRows == null
@@ -101,7 +110,8 @@ public record SqlChartQuery(
             null,
             ungrouped ? true : null),
         noRows,
-        noQuery);
+        noQuery,
+        roles);
   }
 
   /** Checks that each result row stands for exactly the source rows that have its dimensions. */

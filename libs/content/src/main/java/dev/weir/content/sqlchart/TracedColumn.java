@@ -3,13 +3,15 @@ package dev.weir.content.sqlchart;
 import dev.weir.crds.query.QueryDimension;
 import dev.weir.sql.TokenSpan;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The table column whose values, periods or bins a result column holds.
  *
  * @param table {@code namespace.table} or {@code table}
+ * @param role null unless the table is joined several times
  */
-record TracedColumn(String table, Bucket bucket) {
+record TracedColumn(String table, Bucket bucket, @Nullable ColumnRole role) {
   /** Maximum number of nested queries through which a column is traced. */
   private static final int DEPTH_MAX = 20;
 
@@ -28,12 +30,16 @@ record TracedColumn(String table, Bucket bucket) {
     if (relation == null || depth > DEPTH_MAX) {
       return Optional.empty();
     }
+    ColumnRole role = ColumnRole.of(relation, select).orElse(null);
     if (relation.table() != null) {
-      return Optional.of(new TracedColumn(relation.table(), bucket));
+      return Optional.of(new TracedColumn(relation.table(), bucket, role));
     }
     return Optional.ofNullable(relation.subquery())
         .flatMap(Select.Subquery::parse)
-        .flatMap(inner -> within(bucket, inner).flatMap(next -> trace(next, inner, depth + 1)));
+        .flatMap(inner -> within(bucket, inner).flatMap(next -> trace(next, inner, depth + 1)))
+        .map(
+            found ->
+                found.role == null ? new TracedColumn(found.table, found.bucket, role) : found);
   }
 
   /** Restates a bucket of a subquery's result column in terms of the subquery's own sources. */

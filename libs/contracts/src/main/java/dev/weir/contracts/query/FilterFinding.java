@@ -16,7 +16,7 @@ public record FilterFinding(String selection, String table, Topic topic, List<St
   public enum Topic {
     /** The query reads the table in several roles, and the author has not chosen among them. */
     SEVERAL_ROLES,
-    /** The filter is on one role of a model, and the query's role is not recognized. */
+    /** The filter is on one role of a table, and the query's role is not recognized. */
     UNKNOWN_ROLE,
     /** The query lacks some of the roles that the author chose, which the finding names. */
     MISSING_ROLE,
@@ -70,7 +70,7 @@ public record FilterFinding(String selection, String table, Topic topic, List<St
               "The query reads %s in several roles. The filter restricts %s."
                   .formatted(name, names);
           case UNKNOWN_ROLE ->
-              "The filter is on one role of %s in a model. It restricts %s, which may be another."
+              "The filter is on one role of %s. It restricts %s, which may be another."
                   .formatted(name, names);
           case MISSING_ROLE ->
               "The filter does not restrict %s, because the query does not read %s in that role."

@@ -15,6 +15,14 @@ public interface SqlModel {
    */
   record Relation(String sql, Map<String, String> measures) {}
 
+  /**
+   * Returns the {@link TableFilter#table} of a filter on a model's calculated column. The model's
+   * relation applies such a filter, and no table does.
+   */
+  static String filterTarget(String name) {
+    return "MODEL('" + name + "')";
+  }
+
   /** Returns the caller who reads the model's tables: its authors limit unattended work. */
   Caller reader();
 
