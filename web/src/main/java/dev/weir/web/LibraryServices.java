@@ -98,7 +98,7 @@ public record LibraryServices(
             console,
             stores.changes(),
             stores.managed(),
-            content.models()::requireUnused,
+            content.models().usage()::requireUnused,
             ports.audit(),
             clock);
     return new LibraryServices(

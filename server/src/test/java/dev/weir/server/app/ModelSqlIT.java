@@ -267,6 +267,7 @@ class ModelSqlIT {
     access.put(admin, "Notebook", "#", TestingAccess.cell(REVENUE));
     access.put(
         admin, "Notebook", "#-fine", TestingAccess.cell(REVENUE.replace("revenue", "orders")));
+    access.put(admin, "Notebook", "#-star", TestingAccess.cell("SELECT * FROM MODEL('#')"));
     String bars = "{`filters`: {`state`: {`values`: [`TX`, `OH`]}}}";
     JsonNode before = ok(post(admin, own + "/charts/bars/data", bars)).path("rows");
     String next =

@@ -10,12 +10,8 @@ import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.content.dependency.DashboardUpdate;
 import dev.weir.content.dependency.DependencyFinder;
 import dev.weir.content.dependency.DependencyWarnings;
-import dev.weir.content.dependency.Dependent;
-import dev.weir.content.dependency.ModelChange;
 import dev.weir.content.dependency.ModelRenames;
-import dev.weir.content.query.QueryCompiler;
 import dev.weir.content.query.QuerySource;
-import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
@@ -28,26 +24,17 @@ import dev.weir.crds.model.ModelSpec;
 import dev.weir.crds.model.ModelStatus;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Problems;
-import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.StoredContent;
-import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.web.api.content.UsedBy;
 import dev.weir.web.api.content.VersionResponse;
 import dev.weir.web.api.model.ModelResponse;
 import dev.weir.web.api.model.ModelSummary;
-import dev.weir.web.api.model.ModelWarnings;
 import dev.weir.web.api.model.SourceFields;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.content.ContentStore;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, reads, stores and deletes models. Thread-safe. */
@@ -56,9 +43,9 @@ public final class ModelService {
   private final CatalogService catalog;
   private final String publicUrl;
   private final SourceResolver sources;
-  private final DependencyFinder dependents;
+  private final ModelUsage usage;
+  private final ModelChanges changes;
   private final DashboardUpdater updater;
-  private final ContentCache<LoadedDashboard> dashboards;
   private final ContentStore<Model, QuerySource> store;
 
   /**
@@ -74,16 +61,24 @@ public final class ModelService {
       ContentCache<LoadedDashboard> dashboards,
       ContentStore.Dependencies dependencies,
       DependencyFinder dependents) {
-    this.dependents = dependents;
     this.updater = new DashboardUpdater(catalog, dependencies);
     this.gateway = gateway;
     this.catalog = catalog;
     this.publicUrl = publicUrl;
     this.sources = sources;
-    this.dashboards = dashboards;
+    this.usage = new ModelUsage(sources, dashboards, dependents.modelUsers());
     this.store =
         new ContentStore<>(
             ContentKind.MODEL, Model.class, this::validate, sources.models(), dependencies);
+    this.changes = new ModelChanges(gateway, catalog, store, usage, dependents, updater);
+  }
+
+  public ModelUsage usage() {
+    return usage;
+  }
+
+  public ModelChanges changes() {
+    return changes;
   }
 
   /** Lists the models that the caller may view, sorted by title. */
@@ -136,7 +131,7 @@ public final class ModelService {
       // The names of another version may not match, and the conflict is the better error.
       if (version.orElse(old.version()) == old.version()) {
         QuerySource next = QuerySource.ofModel(slug, store.parse(name, json).getSpec(), List.of());
-        updates = planChange(caller, old, next, renames).updates();
+        updates = changes.planChange(caller, old, next, renames).updates();
       }
       expected = OptionalLong.of(version.orElse(old.version()));
     }
@@ -149,14 +144,6 @@ public final class ModelService {
   /** Like the other overload, without renames. */
   public ModelResponse put(Caller caller, String slug, String json, OptionalLong version) {
     return put(caller, slug, json, version, null);
-  }
-
-  private ModelChange planChange(
-      Caller caller, StoredContent stored, QuerySource next, @Nullable String renames) {
-    QuerySource current = QuerySource.parse(stored);
-    ModelRenames names = ModelRenames.parse(renames, current, next);
-    List<DashboardUpdate> updates = dependents.modelUsers().planUpdates(stored.summary(), names);
-    return new ModelChange(stored.summary(), current, next, names, updater.check(caller, updates));
   }
 
   /** Performs a dry run of {@link #put}. */
@@ -172,49 +159,9 @@ public final class ModelService {
    */
   public void delete(Caller caller, String slug, boolean force) {
     if (!force) {
-      requireUnused(caller, store.readWithoutVisit(caller, slug).key());
+      usage.requireUnused(caller, store.readWithoutVisit(caller, slug).key());
     }
     store.delete(caller, Slug.parse(slug));
-  }
-
-  /**
-   * Checks that an object is not a model that a dashboard, notebook or report uses.
-   *
-   * @throws WeirException IN_USE, naming the users that the caller may view
-   */
-  public void requireUnused(Caller caller, ContentKey key) {
-    List<ContentSummary> users =
-        key.kind() == ContentKind.MODEL
-            ? sources.models().find(key.tenant(), key.slug()).stream()
-                .flatMap(model -> listUsers(model.stored().summary(), true).stream())
-                .toList()
-            : List.of();
-    String kinds =
-        users.stream()
-            .map(user -> user.key().kind().label() + "s")
-            .distinct()
-            .sorted()
-            .collect(Collectors.joining(" and "));
-    List<String> names =
-        users.stream()
-            .filter(user -> user.mayRead(caller))
-            .map(user -> "'" + user.title() + "'")
-            .collect(Collectors.toCollection(ArrayList::new));
-    if (names.size() < users.size()) {
-      names.add(users.size() - names.size() + " not shared with you");
-    }
-    if (!users.isEmpty()) {
-      throw new WeirException(
-          ErrorCode.IN_USE,
-          "The model '"
-              + key.slug()
-              + "' is used by "
-              + kinds
-              + ": "
-              + String.join(", ", names)
-              + ".",
-          "Change or remove their charts and queries first.");
-    }
   }
 
   /** Adds a stored model's current problems to the status of another copy of its resource. */
@@ -226,66 +173,6 @@ public final class ModelService {
                 new ModelChecks(gateway, catalog, caller, QuerySource.parse(stored)).run(false))
         .filter(problems -> !problems.isEmpty())
         .ifPresent(problems -> markBroken(document, Problems.text(problems)));
-  }
-
-  /**
-   * Warns of the content that {@link #put} would break. Runs no query. An invalid model has no
-   * warnings, because it cannot be stored.
-   *
-   * @param visible selects the content to name; the remainder is counted
-   */
-  public List<String> listWarnings(
-      Caller caller, String slug, String json, Predicate<ContentSummary> visible) {
-    ModelWarnings effect = predict(caller, slug, json, null, visible);
-    return Stream.concat(effect.warnings().stream(), effect.caveats().stream()).toList();
-  }
-
-  /** Like {@link #listWarnings}, for a change with renames. */
-  public ModelWarnings predict(
-      Caller caller,
-      String slug,
-      String json,
-      @Nullable String renames,
-      Predicate<ContentSummary> visible) {
-    Slug name = Slug.parse(slug);
-    store.checkReader(caller, name);
-    QuerySource next = QuerySource.ofModel(slug, store.parse(name, json).getSpec(), List.of());
-    StoredContent stored =
-        store.find(caller, name).filter(found -> found.summary().mayEdit(caller)).orElse(null);
-    if (stored == null || listUsers(stored.summary(), true).isEmpty()) {
-      return new ModelWarnings(List.of(), List.of(), listCaveats(next));
-    }
-    ModelChange change = planChange(caller, stored, next, renames);
-    List<String> warnings =
-        DependencyWarnings.list(
-            () -> {
-              // The search has more privileges than the caller, so it must not reveal other tables.
-              ModelChecks checks = new ModelChecks(gateway, catalog, caller, change.after());
-              return checks.run(false).isEmpty()
-                  ? dependents.list(change, DependencyWarnings.RESOURCE_TIMEOUT)
-                  : List.of();
-            },
-            visible,
-            DependencyWarnings.RESOURCE_TIMEOUT);
-    List<Dependent> updated =
-        change.updates().stream()
-            .filter(update -> update.obstacle() == null)
-            .map(DashboardUpdate::toDependent)
-            .toList();
-    return new ModelWarnings(
-        warnings,
-        Dependent.describe(updated, visible).stream()
-            .map(dashboard -> "Saving updates " + dashboard + ".")
-            .toList(),
-        listCaveats(next));
-  }
-
-  private static List<String> listCaveats(QuerySource model) {
-    try {
-      return QueryCompiler.listWarnings(model);
-    } catch (WeirException invalid) {
-      return List.of();
-    }
   }
 
   /** Lists a model's saved versions, newest first. */
@@ -329,33 +216,6 @@ public final class ModelService {
         ContentValidation.sharing(spec.visibility(), spec.grants()));
   }
 
-  private List<ContentSummary> listDashboards(ContentKey model) {
-    return dashboards.list(model.tenant()).stream()
-        .filter(
-            summary ->
-                dashboards.find(model.tenant(), summary.key().slug()).stream()
-                    .flatMap(dashboard -> sources.listModels(dashboard.parsed()).stream())
-                    .anyMatch(used -> used.key().equals(model)))
-        .toList();
-  }
-
-  /**
-   * Lists the content that uses a model.
-   *
-   * @param inSql whether to include hand-written SQL, which takes a scan of all content
-   */
-  private List<ContentSummary> listUsers(ContentSummary model, boolean inSql) {
-    Map<ContentKey, ContentSummary> users = new LinkedHashMap<>();
-    listDashboards(model.key()).forEach(user -> users.put(user.key(), user));
-    if (inSql) {
-      dependents
-          .modelUsers()
-          .listSqlUsers(model)
-          .forEach(user -> users.put(user.key(), user.summary()));
-    }
-    return List.copyOf(users.values());
-  }
-
   private ModelResponse toResponse(
       Caller caller,
       StoredContent stored,
@@ -373,12 +233,12 @@ public final class ModelService {
         stored.summary().owner(),
         store.isEditable(caller, stored, document),
         problems.stream().map(Problem::text).toList(),
-        listUsers(stored.summary(), withSqlUsers).stream()
+        usage.listUsers(stored.summary(), withSqlUsers).stream()
             .filter(user -> user.mayRead(caller))
             .map(user -> new UsedBy(user.key().kind(), user.key().slug(), user.title()))
             .toList(),
         warnings,
-        listCaveats(QuerySource.parse(stored)));
+        ModelChanges.listCaveats(QuerySource.parse(stored)));
   }
 
   /** Replaces the stored status, which describes the tables at the time of the last change. */

@@ -43,7 +43,7 @@ public record ResourceWarnings(
    */
   public List<String> list(Caller admin, ManagedKind kind, String object, String json) {
     return switch (kind) {
-      case MODEL -> models.listWarnings(admin, object, json, ResourceWarnings::isVisible);
+      case MODEL -> models.changes().listWarnings(admin, object, json, ResourceWarnings::isVisible);
       case TABLE -> {
         DynamicSpec dynamic =
             ResourceParser.parseOne(Table.class, "request", json).getSpec().dynamic();

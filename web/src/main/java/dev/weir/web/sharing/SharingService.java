@@ -7,6 +7,7 @@ import dev.weir.content.ResourceDocument;
 import dev.weir.content.SharingBinder;
 import dev.weir.content.Slug;
 import dev.weir.content.dependency.ModelMentions;
+import dev.weir.content.sqlchart.SqlModels;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
@@ -77,8 +78,7 @@ public final class SharingService {
               : List.of();
       List<UnsharedModel> unshared =
           caller.isAdminOr(query.owner())
-              ? models.list(
-                  caller, query.sharing(), List.of(), ModelMentions.listModels(query.statement()))
+              ? models.list(caller, query.sharing(), List.of(), SqlModels.list(query.statement()))
               : List.of();
       return toResponse(caller, query.sharing(), query.owner(), false, tables, unshared);
     }

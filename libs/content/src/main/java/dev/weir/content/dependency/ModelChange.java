@@ -3,6 +3,7 @@ package dev.weir.content.dependency;
 import dev.weir.content.query.QuerySource;
 import dev.weir.database.content.ContentSummary;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A planned change of a stored model.
@@ -16,17 +17,11 @@ public record ModelChange(
     ModelRenames renames,
     List<DashboardUpdate> updates) {
 
-  /** Returns whether SQL on the model uses a name that is removed or renamed. */
-  boolean losesNameIn(String sql) {
-    return ModelMentions.listNames(sql).stream()
-        .anyMatch(
-            name ->
-                name.isIn(before)
-                    && (!name.isIn(after)
-                        || !renames
-                            .names()
-                            .getOrDefault(name, name.text())
-                            .equalsIgnoreCase(name.text())));
+  /** Returns whether the change removes or renames a part of the model. */
+  boolean loses(ModelRenames.Name name) {
+    return name.isIn(before)
+        && (!name.isIn(after)
+            || !renames.names().getOrDefault(name, name.text()).equalsIgnoreCase(name.text()));
   }
 
   /** Returns whether the columns of the base table or of a remaining join may differ. */
@@ -42,9 +37,13 @@ public record ModelChange(
                                     && !after.tableOf(join).matches(before.tableOf(old))));
   }
 
-  /** Returns whether {@code SELECT *} loses a calculated column or a join. */
-  boolean losesFields() {
-    return List.of(ModelRenames.Kind.COLUMN, ModelRenames.Kind.JOIN).stream()
-        .anyMatch(kind -> !kind.listNames(after).containsAll(kind.listNames(before)));
+  /** Lists the calculated columns and joins that {@code SELECT *} loses. */
+  List<String> listLostFields() {
+    return Stream.of(ModelRenames.Kind.COLUMN, ModelRenames.Kind.JOIN)
+        .flatMap(
+            kind ->
+                kind.listNames(before).stream()
+                    .filter(name -> !kind.listNames(after).contains(name)))
+        .toList();
   }
 }

@@ -124,7 +124,9 @@ public class ModelEndpoint {
               content = @Content(schema = @Schema(ref = "#/components/schemas/Model")))
           String resource) {
     Caller caller = Callers.of(request);
-    return models.predict(caller, slug, resource, renames, content -> content.mayRead(caller));
+    return models
+        .changes()
+        .predict(caller, slug, resource, renames, content -> content.mayRead(caller));
   }
 
   /** Deletes a model; one that other content uses requires force=true. */
