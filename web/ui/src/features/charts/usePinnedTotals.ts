@@ -13,6 +13,18 @@ function pin(region: HTMLElement) {
     region.style.setProperty(`--total-${i}`, count === 0 ? 'auto' : `${sum(0, count) - sum(0, i + 1)}px`);
   region.style.setProperty('--total-align', count < widths.length ? 'left' : 'center');
   region.style.scrollPaddingRight = `${sum(0, count)}px`;
+  coverCutColumn(region);
+}
+
+/** Hides the column that is partly under the totals, because the start of a number reads as another number. */
+function coverCutColumn(region: HTMLElement) {
+  const row = region.querySelector('tbody tr');
+  const start = row?.querySelector('th')?.getBoundingClientRect().right ?? 0;
+  const end = row?.querySelector('[data-total]')?.getBoundingClientRect().left ?? 0;
+  const cut = [...(row?.querySelectorAll('td:not([data-total])') ?? [])]
+    .map((cell) => cell.getBoundingClientRect())
+    .find(({ left, right, width }) => left < end && right > end + 1 && width < end - start);
+  region.style.setProperty('--cut', `${cut ? end - cut.left : 0}px`);
 }
 
 /** Keeps as many of the total columns in view as there is room for. They need the props of `pinned`. */
@@ -22,7 +34,12 @@ export function usePinnedTotals(region: RefObject<HTMLElement | null>) {
     if (!element) return;
     const observer = new ResizeObserver(() => pin(element));
     for (const observed of [element, ...element.children]) observer.observe(observed);
-    return () => observer.disconnect();
+    const onScroll = () => coverCutColumn(element);
+    element.addEventListener('scroll', onScroll, { passive: true });
+    return () => {
+      observer.disconnect();
+      element.removeEventListener('scroll', onScroll);
+    };
   }, [region]);
 }
 
