@@ -69,11 +69,36 @@ export function coveredLabel(data: ResultData, row: unknown[], at: number): stri
   return days ? dayRange(...days) : tooltipLabel(data, row, at);
 }
 
-/** Returns the notice of an incomplete date range; empty for any other result. */
-export const rangeNotices = ({ rangeThrough }: ResultData) =>
-  rangeThrough === undefined
-    ? []
-    : [`The data ends on ${dataTime(rangeThrough, 'day')}, so equal parts are compared.`];
+/** The notice of the server about a compared range of days, written before it has read the data. */
+const COMPARED_RANGES =
+  /^Compares ([\d-]{10}) to ([\d-]{10}) with ([\d-]{10}) to ([\d-]{10}), or equal parts if the data ends earlier\.$/;
+
+const dayOfMonth = (time: number) => new Date(time).getUTCDate();
+const monthNumber = (time: number) => new Date(time).getUTCFullYear() * 12 + new Date(time).getUTCMonth();
+
+/** Moves a day of the range from `first` to `last` into the earlier range, as the server's `TimeAxis` does. */
+function earlierDay(day: number, first: number, last: number, earlierFirst: number): number {
+  if (dayOfMonth(first) !== 1 || dayOfMonth(last + DAY) !== 1) return earlierFirst + day - first;
+  const month = addPeriods(earlierFirst, 'Month', monthNumber(day) - monthNumber(first));
+  const lastOfMonth = addPeriods(month, 'Month', 1) - DAY;
+  return dayOfMonth(day + DAY) === 1
+    ? lastOfMonth
+    : Math.min(lastOfMonth, month + (dayOfMonth(day) - 1) * DAY);
+}
+
+/** Returns a chart's notices, in which compared date ranges name only the days that were read. */
+export function rangeNotices(notices: string[], { rangeThrough }: ResultData): string[] {
+  const narrowed = notices.map((notice) => {
+    const days = COMPARED_RANGES.exec(notice)?.slice(1).map(toTime);
+    const [first, last, from, to] = days ?? [];
+    if (first == null || last == null || from == null || to == null) return notice;
+    const until = rangeThrough === undefined ? to : earlierDay(rangeThrough, first, last, from);
+    return `The earlier range is ${dayRange(from, until)}.`;
+  });
+  return rangeThrough === undefined
+    ? narrowed
+    : [...narrowed, `The data ends on ${dataTime(rangeThrough, 'day')}, so equal parts are compared.`];
+}
 
 /** Returns a sentence for each incomplete period among the rows. */
 export function incompleteNotes(data: ResultData, starred: boolean): string[] {

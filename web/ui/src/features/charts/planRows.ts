@@ -1,4 +1,4 @@
-import { dayRange, exact, toNumber, toTime } from '../../ui/format.ts';
+import { exact, toNumber } from '../../ui/format.ts';
 import { inSentence } from '../../ui/labels.ts';
 import { type Encoded, encoded, measureName, numberAt, type RenderSpec, type ResultData } from './data.ts';
 import { isOther, isTotalRow, withGroupLabels } from './grouping.ts';
@@ -31,13 +31,6 @@ export interface PlanState {
   notices: string[];
 }
 
-/** Rewrites the ranges of ISO dates in a notice of the server, which does not know the viewer's locale. */
-const withLocalDates = (notice: string) =>
-  notice.replace(/(\d{4}-\d\d-\d\d) to (\d{4}-\d\d-\d\d)/g, (range, from, to) => {
-    const [first, last] = [toTime(from), toTime(to)];
-    return first === null || last === null ? range : dayRange(first, last);
-  });
-
 /** Starts a plan. Only tables show the rows with totals, which would count the other rows twice in a chart. */
 export function initialState(chart: RenderSpec, result: ResultData): PlanState {
   const data = withColumnLabels(chart, withGroupLabels(result));
@@ -49,7 +42,7 @@ export function initialState(chart: RenderSpec, result: ResultData): PlanState {
     data,
     e: encoded(spec, data),
     rows: showsTotals || !data.total ? rows : rows.filter(({ cells }) => !isTotalRow(data, cells)),
-    notices: [...(chart.notices ?? []).map(withLocalDates), ...rangeNotices(data)],
+    notices: rangeNotices(chart.notices ?? [], data),
   };
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { StructuredQuery } from '../../api/structured.ts';
-import { setLocale } from '../../ui/format.ts';
+import { dayRange, setLocale } from '../../ui/format.ts';
 import { tokensOf } from '../../ui/theme.ts';
 import { documentOf } from '../report-images/document.ts';
 import { chart, draw, reportTexts, result } from '../report-images/testingCharts.ts';
@@ -10,6 +10,7 @@ import { configuredColor, valueColors } from './colors.ts';
 import { columnLabels } from './columnLabels.ts';
 import type { RenderSpec } from './data.ts';
 import { describeFilters } from './describeFilters.ts';
+import { rangeNotices } from './incomplete.ts';
 import { viewOf, WORLD } from './mapView.ts';
 import type { ChartInput } from './option.ts';
 import { planChart } from './plan.ts';
@@ -130,6 +131,19 @@ describe('an incomplete period', () => {
       );
     expect(captionOf('1998-05-06')).toMatch(/The data ends on .*1998, so equal parts are compared/);
     expect(captionOf(null)).not.toContain('equal parts');
+  });
+
+  it.each([
+    ['1998-05-01 to 1998-05-31 with 1998-04-01 to 1998-04-30', undefined, '1998-04-30'],
+    ['1998-05-01 to 1998-05-31 with 1998-04-01 to 1998-04-30', '1998-05-06', '1998-04-06'],
+    ['1998-03-01 to 1998-03-31 with 1998-02-01 to 1998-02-28', '1998-03-30', '1998-02-28'],
+    ['1998-04-01 to 1998-06-30 with 1998-01-01 to 1998-03-31', '1998-04-30', '1998-01-31'],
+    ['1998-03-02 to 1998-03-11 with 1998-02-20 to 1998-03-01', '1998-03-04', '1998-02-22'],
+  ])('should narrow %s to the days that were read, through %s', (ranges, through, last) => {
+    const notice = `Compares ${ranges}, or equal parts if the data ends earlier.`;
+    const data = { ...result({}, []), ...(through && { rangeThrough: Date.parse(through) }) };
+    const read = dayRange(Date.parse(ranges.slice(30, 40)), Date.parse(last));
+    expect(rangeNotices([notice], data)[0]).toBe(`The earlier range is ${read}.`);
   });
 
   it('should be dashed in a line, and lighter as a bar', () => {

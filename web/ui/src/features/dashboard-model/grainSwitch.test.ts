@@ -31,14 +31,13 @@ const chart: RenderSpec = {
   },
 };
 
-it('should name the new grain, and a comparison that it changes', () => {
+it('should name the new grain, and convert the distance of a comparison', () => {
   expect(withGrain(chart, 'Week')).toMatchObject({
     title: 'Weekly revenue',
-    notices: ['Compared with the previous week instead of 3 months earlier.'],
+    structuredQuery: { measures: [{ periods: 1 }] },
   });
   expect(withGrain({ ...chart, title: 'Sales' }, 'Quarter')).toMatchObject({
     subtitle: 'by quarter',
-    notices: [],
   });
   expect(withGrain(chart, 'Month')).toBe(chart);
 });

@@ -2,7 +2,7 @@ import type { ChartSpec } from '../../api/types.ts';
 import { asPeriod, type Period } from '../../ui/periods.ts';
 import { titleForGrain } from './grainTitle.ts';
 
-// The server's `GrainSwitch` applies the same rules to the query that it runs.
+// The server's `GrainSwitch` converts the query that it runs, and reports a distance that it cannot retain.
 
 const PERIODS_MAX = 1000;
 const MONTHS: Partial<Record<Period, number>> = { Year: 12, Quarter: 3, Month: 1 };
@@ -43,29 +43,20 @@ export function lookBack(periods: number, from: Period, to: Period): number | un
 }
 
 /** Returns a chart as it is shown at another grain. Its title or subtitle names that grain. */
-export function withGrain<Chart extends ChartSpec & { notices?: string[] | undefined }>(
-  chart: Chart,
-  grain: string | null | undefined,
-): Chart {
+export function withGrain<Chart extends ChartSpec>(chart: Chart, grain: string | null | undefined): Chart {
   const [from, to, query] = [grainOfChart(chart), asPeriod(grain), chart.structuredQuery];
   if (!query || !from || !to || from === to) return chart;
-  const notices = new Set(chart.notices);
-  const [before, after] = [from.toLowerCase(), to.toLowerCase()];
   const measures = query.measures?.map((measure) => {
     if (measure.periods === undefined || measure.calculation === 'MovingAverage') return measure;
-    const periods = lookBack(measure.periods, from, to);
-    if (!periods)
-      notices.add(`Compared with the previous ${after} instead of ${measure.periods} ${before}s earlier.`);
-    return { ...measure, periods: periods ?? 1 };
+    return { ...measure, periods: lookBack(measure.periods, from, to) ?? 1 };
   });
   const dimensions = query.dimensions?.map((one) => (asPeriod(one.grain) ? { ...one, grain: to } : one));
   const title = chart.title && titleForGrain(chart.title, from, to);
   return {
     ...chart,
     ...(title === chart.title
-      ? { subtitle: [`by ${after}`, chart.subtitle].filter(Boolean).join(' · ') }
+      ? { subtitle: [`by ${to.toLowerCase()}`, chart.subtitle].filter(Boolean).join(' · ') }
       : { title }),
     structuredQuery: { ...query, dimensions, measures },
-    notices: [...notices],
   };
 }

@@ -3,12 +3,15 @@ package dev.weir.web.dashboard;
 import dev.weir.content.dashboard.ChartQuery;
 import dev.weir.content.dashboard.ChartRemarks;
 import dev.weir.content.dashboard.PreparedChart;
+import dev.weir.content.query.CompiledQuery;
+import dev.weir.content.query.QueryCompiler;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStats;
+import dev.weir.contracts.query.QueryStatus;
 import dev.weir.report.rows.RowCounter;
 import dev.weir.web.model.ModelFailures;
 import dev.weir.web.rows.EncodedRows;
@@ -18,6 +21,9 @@ import java.util.function.Supplier;
 
 /** Runs the query of a chart and encodes its rows. */
 final class ChartRunner {
+  private static final String EQUAL_PARTS =
+      "An incomplete period is compared with an equal part of the earlier one. Set 'markIncomplete' in the request to see which periods are incomplete.";
+
   private ChartRunner() {}
 
   /**
@@ -40,10 +46,16 @@ final class ChartRunner {
     }
     Long totalRows = stats.truncated() ? RowCounter.count(gateway, query) : null;
     return RowsEncoder.encode(
-        result,
-        Math.toIntExact(query.rowsMax()),
-        totalRows,
-        ChartRemarks.of(chart, result.status()));
+        result, Math.toIntExact(query.rowsMax()), totalRows, remarks(chart, result.status()));
+  }
+
+  private static ChartRemarks remarks(PreparedChart chart, QueryStatus status) {
+    ChartRemarks remarks = ChartRemarks.of(chart, status);
+    boolean unmarked =
+        chart.structured() != null
+            && QueryCompiler.comparesPeriods(chart.structured().query())
+            && !status.columns().getLast().name().equals(CompiledQuery.INCOMPLETE);
+    return unmarked ? remarks.withNotice(EQUAL_PARTS) : remarks;
   }
 
   /** Returns the request that {@link #run} sends. */

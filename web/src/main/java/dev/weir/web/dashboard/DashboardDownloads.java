@@ -3,6 +3,7 @@ package dev.weir.web.dashboard;
 import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.ChartDataRequest;
 import dev.weir.content.dashboard.ChartQuery;
+import dev.weir.content.dashboard.ChartRemarks;
 import dev.weir.content.dashboard.DashboardChartSource;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.DrillRequest;
@@ -122,7 +123,8 @@ public final class DashboardDownloads {
             format,
             query.timeZone().getId(),
             rows.truncated(),
-            rows.totalRows());
+            rows.totalRows(),
+            ChartRemarks.of(prepared, result.status()).notices());
     Caller owner = query.caller();
     if (!jobs.isAvailable(owner)) {
       return writer.write(file.toRows(result), format);

@@ -84,7 +84,9 @@ public final class StructuredQueryService {
   /** Compiles a query and passes its statement to {@code runner}, whose failure is explained. */
   public <T> T run(
       Caller caller, StructuredQueryRequest request, Function<QueryRequest, T> runner) {
-    PreparedChart prepared = prepare(caller, request, ResultOptions.PLAIN);
+    QuerySchema.require(request.query());
+    PreparedChart prepared =
+        prepare(caller, request, ResultOptions.markingComparisons(request.query()));
     return ChartRunner.explained(gateway, prepared, () -> runner.apply(prepared.request()));
   }
 

@@ -30,6 +30,7 @@ class CompiledPeriodsTest {
 
   private TestingDuckDb database;
   private ZoneId zone = ZoneId.of("UTC");
+  private LocalDate today = LocalDate.of(2026, 12, 30);
 
   @BeforeEach
   void open() throws SQLException {
@@ -103,6 +104,61 @@ class CompiledPeriodsTest {
 
     assertThat(run("", calculated("Change"), december, TABLE)).hasToString("[[0.0, 2026-12-06]]");
     assertThat(column(run(by("Month"), calculated("Change"), december, TABLE), 1)).isEqualTo("0");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        // Today is 6 November. Future dates | type | previous value and mark from October on
+        "'2026-11-20' | DATE | 300 60 | null 2026-11-06",
+        "'2026-11-20' | TIMESTAMPTZ | 300 60 | null 2026-11-06",
+        "'2026-12-31' | TIMESTAMP_NS | 300 60 60 | null 2026-11-06 null",
+        "'2026-11-30', '2027-01-31' | DATE | 300 60 70 0 | null 2026-11-06 null null"
+      },
+      quoteCharacter = '"')
+  void shouldMarkTheCurrentPeriodDespiteFutureRows(
+      String dates, String type, String previous, String marks) {
+    today = LocalDate.of(2026, 11, 6);
+    zone = ZoneId.of("America/Los_Angeles");
+    createSeries("2026-01-01", "2026-11-06", "1 day", "true");
+    database.execute("INSERT INTO t SELECT unnest([%s])::DATE, 10".formatted(dates));
+    database.execute("SET TimeZone = '%s'; ALTER TABLE t ALTER d TYPE %s".formatted(zone, type));
+    String range =
+        ", 'filters': [{'field': 'd', 'operator': 'DateRange', 'min': '%s', 'max': '%s'}]";
+    String autumn = range.formatted("2026-10-01", "2027-12-31");
+
+    List<List<Object>> result = run(by("Month"), calculated("PreviousPeriod"), autumn, TABLE);
+
+    assertThat(column(result, 1)).isEqualTo(previous);
+    assertThat(column(result, 2)).isEqualTo(marks);
+    assertThat(column(run(by("Month"), SUM, autumn, LINE), 2)).isEqualTo(marks);
+    assertThat(
+            run(
+                "",
+                calculated("PreviousPeriod"),
+                range.formatted("2026-11-01", "2026-11-30"),
+                TABLE))
+        .hasToString("[[60.0, 2026-11-06]]");
+  }
+
+  @Test
+  void shouldCompareABudgetInFullAndTheActualsBesideItInPart() {
+    today = LocalDate.of(2026, 11, 6);
+    createSeries("2026-01-01", "2026-12-10", "1 day", "true");
+    database.execute(
+        "CREATE OR REPLACE TABLE t AS SELECT *, 'budget' AS kind FROM t UNION ALL SELECT *, 'actual' FROM t WHERE d <= '2026-11-06'");
+    String of =
+        ", 'filters': [{'field': 'd', 'operator': 'DateRange', 'min': '2026-11-01'}, {'field': 'kind', 'operator': 'In', 'values': ['%s']}]";
+
+    List<List<Object>> budget =
+        run(by("Month"), calculated("Change"), of.formatted("budget"), TABLE);
+    List<List<Object>> actual =
+        run(by("Month"), calculated("Change"), of.formatted("actual"), TABLE);
+
+    assertThat(column(budget, 1) + " " + column(budget, 2))
+        .isEqualTo("-10 0 2026-11-30 2026-12-10");
+    assertThat(column(actual, 1) + " " + column(actual, 2)).isEqualTo("0 2026-11-06");
   }
 
   @Test
@@ -219,7 +275,7 @@ class CompiledPeriodsTest {
     return database.run(
         TestingDuckDb.parse(json, StructuredQuery.class),
         QuerySource.ofTable(new TableName("default", "t")),
-        QueryCalendar.iso(LocalDate.of(2026, 12, 30).atStartOfDay(zone)),
+        QueryCalendar.iso(today.atStartOfDay(zone)),
         options);
   }
 

@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,15 @@ record Alert(boolean holds, String text) {
     }
     if (shown == null) {
       return new Alert(false, "no value");
+    }
+    Optional<String> through =
+        condition.chart() == null ? Optional.empty() : result.findIncompleteThrough(shownRow - 1);
+    if (through.isPresent()) {
+      shown =
+          new Alert(
+              shown.holds(),
+              "%s (incomplete period through %s; comparisons read an equal part)"
+                  .formatted(shown.text(), through.get()));
     }
     // Describe only the compared value. Recipients may not be authorized to read the row's other
     // columns.

@@ -52,6 +52,21 @@ class AlertTest {
         .hasMessageContaining("no numeric column 'renamed'");
   }
 
+  @Test
+  void shouldStateThatTheShownRowComparesEqualParts() {
+    ConditionRows chart =
+        rows(
+            List.of(
+                new ResultColumn("change", "BIGINT", true),
+                new ResultColumn("_incomplete", "VARCHAR", true)),
+            "[[4,null],[5,\"2026-05-06\"]]");
+
+    assertThat(Alert.of(above("change", 3), chart).text()).endsWith("row 1: 4, above 3");
+    assertThat(Alert.of(above("change", 4), chart).text())
+        .endsWith(
+            "5, above 4 (incomplete period through 2026-05-06; comparisons read an equal part)");
+  }
+
   private static AlertCondition above(String column, double threshold) {
     return new AlertCondition(null, "bars", column, AlertOperator.ABOVE, threshold, true);
   }

@@ -123,9 +123,11 @@ public final class DashboardChartSource implements ChartSource {
         continue;
       }
       PreparedChart prepared =
-          report.output() == ReportView.Output.FILE
-              ? view.chartForFile(chart.name())
-              : view.chart(chart.name());
+          switch (report.output()) {
+            case FILE -> view.chartForFile(chart.name());
+            case ROWS -> view.chartForCondition(chart.name());
+            case RENDERED -> view.chart(chart.name());
+          };
       queries.put(chart.name(), prepared.request().withRowsMax(ChartQuery.rowsToRender(chart)));
       ObjectNode json =
           RenderedChart.toJson(

@@ -51,6 +51,7 @@ public final class DashboardView {
 
   private enum Output {
     CHART,
+    CONDITION,
     DRILL,
     /** Rows that the server itself reads. */
     LOOKUP,
@@ -155,6 +156,11 @@ public final class DashboardView {
   /** Like {@link #chart}, with labels in the cells of totals and of "Other". */
   public PreparedChart chartForFile(String name) {
     return prepare(dashboard.chart(name), Output.FILE);
+  }
+
+  /** Like {@link #chart}, for the condition of an alert. */
+  PreparedChart chartForCondition(String name) {
+    return prepare(dashboard.chart(name), Output.CONDITION);
   }
 
   /** Returns the source that the marks of a chart refer to, as far as the caller may see it. */
@@ -269,19 +275,22 @@ public final class DashboardView {
       Chart chart, StructuredQuery query, QuerySource source, Output output) {
     ChartConditions conditions = conditions(chart, source);
     TableFilters.Filtered filtered = filter(query, source, conditions, output);
+    ResultOptions options =
+        options(chart, query, output)
+            .withComparisonNote(
+                GrainSwitch.describeChanges(chart.structuredQuery(), request.grain()));
     CompiledQuery compiled =
         disclosure.compile(
-            source,
-            () ->
-                QueryCompiler.compile(filtered.query(), source, calendar, options(chart, output)));
+            source, () -> QueryCompiler.compile(filtered.query(), source, calendar, options));
     return conditions.prepared(
         request(chart, compiled.sql(), filtered.filters()),
         new PreparedChart.Structured(filtered.query(), source, compiled));
   }
 
-  private ResultOptions options(Chart chart, Output output) {
+  private ResultOptions options(Chart chart, StructuredQuery query, Output output) {
     return switch (output) {
       case FILE -> ResultOptions.FILE;
+      case CONDITION -> ResultOptions.markingComparisons(query);
       case LOOKUP, SELF_CONTAINED -> ResultOptions.PLAIN;
       case CHART, DRILL ->
           Boolean.TRUE.equals(request.markIncomplete())

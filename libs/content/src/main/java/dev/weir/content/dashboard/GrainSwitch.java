@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the calendar grain of a chart. The web UI's {@code grainSwitch.ts} applies the same
- * rules to label the result. Pure functions.
+ * Replaces the calendar grain of a chart. The web UI's {@code grainSwitch.ts} converts distances in
+ * the same way to label the result. Pure functions.
  */
 final class GrainSwitch {
   private static final int PERIODS_MAX = 1_000;
@@ -80,7 +82,7 @@ final class GrainSwitch {
   }
 
   private static QueryMeasure apply(QueryMeasure measure, Grain from, Grain to) {
-    if (measure.periods() == null || measure.calculation() == Calculation.MOVING_AVERAGE) {
+    if (!hasDistance(measure)) {
       return measure;
     }
     return new QueryMeasure(
@@ -90,16 +92,40 @@ final class GrainSwitch {
         measure.name(),
         measure.calculation(),
         measure.within(),
-        lookBack(measure.periods(), from, to));
+        lookBack(measure.periods(), from, to).orElse(1));
+  }
+
+  private static boolean hasDistance(QueryMeasure measure) {
+    return measure.periods() != null && measure.calculation() != Calculation.MOVING_AVERAGE;
+  }
+
+  /** Describes the comparisons whose distance the switch cannot retain; null if there are none. */
+  static @Nullable String describeChanges(@Nullable StructuredQuery query, @Nullable Grain to) {
+    Grain from = to == null ? null : findGrain(query).orElse(null);
+    if (from == null || from == to) {
+      return null;
+    }
+    String lost =
+        query.measures().stream()
+            .filter(GrainSwitch::hasDistance)
+            .map(QueryMeasure::periods)
+            .filter(periods -> lookBack(periods, from, to).isEmpty())
+            .distinct()
+            .map(String::valueOf)
+            .collect(Collectors.joining(" or "));
+    return lost.isEmpty()
+        ? null
+        : "Compared with the previous %s instead of %s %ss earlier."
+            .formatted(name(to), lost, name(from));
   }
 
   /**
    * Converts the distance of a comparison. The previous period stays the previous period. A longer
-   * distance is retained if it is a whole number of the new periods, and otherwise becomes 1.
+   * distance is retained if it is a whole number of the new periods, and is otherwise empty.
    */
-  static int lookBack(int periods, Grain from, Grain to) {
+  static OptionalInt lookBack(int periods, Grain from, Grain to) {
     if (periods == 1) {
-      return 1;
+      return OptionalInt.of(1);
     }
     boolean fromMonths = MONTHS.containsKey(from);
     boolean toMonths = MONTHS.containsKey(to);
@@ -110,7 +136,9 @@ final class GrainSwitch {
       span = years * (toMonths ? MONTHS_A_YEAR : HOURS_A_YEAR);
     }
     int converted = whole(span, (toMonths ? MONTHS : HOURS).get(to));
-    return converted < 1 || converted > PERIODS_MAX ? 1 : converted;
+    return converted < 1 || converted > PERIODS_MAX
+        ? OptionalInt.empty()
+        : OptionalInt.of(converted);
   }
 
   private static int wholeYears(int hours) {
@@ -123,6 +151,10 @@ final class GrainSwitch {
   }
 
   static String urlParameter(@Nullable Grain grain) {
-    return grain == null ? "" : "&grain=" + grain.name().toLowerCase(Locale.ROOT);
+    return grain == null ? "" : "&grain=" + name(grain);
+  }
+
+  private static String name(Grain grain) {
+    return grain.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -19,6 +19,7 @@ import dev.weir.crds.notebook.CellPreparer;
 import dev.weir.crds.notebook.CellStatement;
 import dev.weir.crds.notebook.NotebookSpec;
 import dev.weir.crds.notebook.PreparedCell;
+import dev.weir.crds.query.StructuredQuery;
 import dev.weir.report.rows.ReportView.Output;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -81,13 +82,14 @@ public final class CellCompiler implements CellPreparer {
       return new CompiledCell(new PreparedCell(cell.name(), sql, statement, request), null);
     }
     sources.requireDuckDb(request.cluster());
+    StructuredQuery structured = Objects.requireNonNull(chart.structuredQuery()).on(chart.query());
     CompiledQuery query =
         QueryCompiler.compile(
-            Objects.requireNonNull(chart.structuredQuery()).on(chart.query()),
+            structured,
             ResultSource.source(chart.query()),
             context.calendar(),
             switch (output) {
-              case ROWS -> ResultOptions.PLAIN;
+              case ROWS -> ResultOptions.markingComparisons(structured);
               case FILE -> ResultOptions.FILE;
               case RENDERED -> ResultOptions.forDisplay(chart.type());
             });

@@ -16,6 +16,10 @@ import java.util.stream.Stream;
  * <p>The data ends inside a period if, at the rhythm of the latest dates, another row would have
  * fallen into it. So weekends, monthly data and sparse data leave a period complete. The period
  * that contains today is also incomplete, unless the data has one date per period.
+ *
+ * <p>Data with rows after today has two ends: that of all rows, and that of the present. Future
+ * rows in the current period belong to the present if they are at least half as dense as the rows
+ * before them, as in a budget. A few advance orders or a mistyped date do not.
  */
 final class ExtentSql {
   /** The earliest and the latest value of the field. */
@@ -28,6 +32,9 @@ final class ExtentSql {
 
   /** The last instant that the data covers of its last period; NULL if that period is complete. */
   static final String THROUGH = "(SELECT _through FROM _extent)";
+
+  /** Like {@link #THROUGH}, for the present. NULL unless the data has rows after today. */
+  private static final String PRESENT = "(SELECT _present FROM _extent)";
 
   /** The number of latest days, or hours, that show the rhythm of the data. */
   private static final int SAMPLE_MAX = 31;
@@ -62,24 +69,67 @@ final class ExtentSql {
     boolean looksBack = QueryRules.looksBack(query);
     Map<String, String> tables = new LinkedHashMap<>();
     tables.put("_slots", looksBack ? allSlots() : slotsNearRange());
+    tables.put("_horizon", horizon());
     tables.put(
         "_latest",
         """
-        SELECT _unit, date_diff('%1$s', lag(_unit) OVER (ORDER BY _unit), _unit) AS _gap
+        SELECT *, date_diff('%1$s', lag(_unit) OVER (PARTITION BY _all ORDER BY _unit), _unit) AS _gap
         FROM (
-        SELECT DISTINCT date_trunc('%1$s', CAST(_last AS TIMESTAMP)) AS _unit FROM _slots
-        WHERE _last > (SELECT max(_last) FROM _slots) - INTERVAL '%2$s days'
-        ORDER BY _unit DESC LIMIT %3$s
+        SELECT _all, date_trunc('%1$s', CAST(_last AS TIMESTAMP)) AS _unit, max(_last) AS _end
+        FROM _slots, _horizon WHERE _all OR _last < _until GROUP BY _all, _unit
+        QUALIFY row_number() OVER (PARTITION BY _all ORDER BY _unit DESC) <= %3$s
+          AND _end > max(_end) OVER (PARTITION BY _all) - INTERVAL '%2$s days'
         )"""
             .formatted(unit(), sampleDays(), SAMPLE_MAX));
     tables.put(
         "_extent",
         """
-        SELECT *, %s AS _through
-        FROM (SELECT min(_first) AS _first, max(_last) AS _last%s FROM _slots),
-          (SELECT max(_unit) AS _unit, count(*) AS _units, min(_gap) AS _gap_min, max(_gap) AS _gap_max FROM _latest)"""
-            .formatted(through(), looksBack ? ", min(_start) AS _start" : ""));
+        SELECT * FROM (SELECT min(_first) AS _first, max(_last) AS _last%s FROM _slots), (
+        SELECT min(_through) FILTER (WHERE %s) AS _through, min(_through) FILTER (WHERE NOT _all) AS _present
+        FROM (SELECT _all, %s AS _through FROM (
+        SELECT _all, max(_end) AS _last, max(_unit) AS _unit, count(*) AS _units, min(_gap) AS _gap_min, max(_gap) AS _gap_max
+        FROM _latest GROUP BY _all)))"""
+            .formatted(
+                looksBack ? ", min(_start) AS _start" : "",
+                axis.isRange() ? "true" : "_all",
+                through()));
     return tables;
+  }
+
+  /** Writes a row for all data and, if it has future rows, one for the present, up to _until. */
+  private String horizon() {
+    String tomorrow = tomorrow();
+    String today = TimeRange.sql(axis.calendar().today().atStartOfDay());
+    String end =
+        axis.isRange()
+            ? TimeRange.sql(axis.range().end())
+            : periodDays <= 1 ? tomorrow : axis.shift(axis.bucket(today), 1);
+    return """
+        SELECT true AS _all, %1$s AS _until
+        UNION ALL SELECT false, CASE WHEN 2 * sum(_matches) FILTER (WHERE _last >= %1$s AND _last < %2$s)
+          >= coalesce(sum(_matches) FILTER (WHERE _last < %1$s AND _last >= %1$s - _days * INTERVAL '1 day'), 0)
+          AND max(_days) > 0 THEN %2$s ELSE %1$s END
+        FROM _slots, (
+        SELECT date_diff('day', %3$s, CAST(max(_last) AS TIMESTAMP)) AS _days
+        FROM _slots WHERE _matches > 0 AND _last < %2$s)
+        HAVING max(_last) >= %1$s"""
+        .formatted(tomorrow, end, today);
+  }
+
+  /**
+   * Returns the condition that a time, moved from an earlier period, is not in the part of its
+   * period that the present does not cover yet.
+   */
+  static String outsideRestOfPresent(TimeAxis axis, String time) {
+    return "CASE WHEN %1$s IS NULL THEN true ELSE %2$s <= %1$s OR %2$s >= %3$s END"
+        .formatted(
+            PRESENT,
+            time,
+            "(SELECT " + axis.bucket(axis.shift(axis.bucket("_present"), 1)) + " FROM _extent)");
+  }
+
+  private String tomorrow() {
+    return TimeRange.sql(axis.calendar().today().plusDays(1).atStartOfDay());
   }
 
   private String allSlots() {
@@ -92,7 +142,9 @@ final class ExtentSql {
             0);
     String filter = others.isEmpty() ? "" : " FILTER (WHERE " + String.join(" AND ", others) + ")";
     return slots(
-        ", min(" + time() + ")" + filter + " AS _start", fields.from(), notInLaterFuture());
+        ", count(*)%2$s AS _matches, min(%1$s)%2$s AS _start".formatted(time(), filter),
+        fields.from(),
+        notInLaterFuture());
   }
 
   /** Reads only the dates around the range, so that a date filter still prunes files. */
@@ -105,7 +157,7 @@ final class ExtentSql {
     if (range.end() != null) {
       bounds.add(time() + " < " + TimeRange.sql(range.end().plusDays(sampleDays())));
     }
-    return slots("", fields.fromFor(axis.field()), bounds);
+    return slots(", count(*) AS _matches", fields.fromFor(axis.field()), bounds);
   }
 
   /** A future row after the date range, such as a mistyped year, does not complete a period. */
@@ -132,11 +184,15 @@ final class ExtentSql {
 
   private String through() {
     String end = axis.shift(axis.bucket("_unit"), 1);
-    String tomorrow = TimeRange.sql(axis.calendar().today().plusDays(1).atStartOfDay());
+    String tomorrow = tomorrow();
     String severalPerPeriod = periodDays <= 1 ? "" : " AND _gap_min < " + periodDays * 6 / 7;
     List<String> cases = new ArrayList<>();
     if (axis.isRange()) {
       cases.add("_last < %s OR _last >= %s THEN NULL".formatted(axis.bucket("_unit"), end));
+    } else {
+      cases.add(
+          "NOT _all AND _unit >= %s%s THEN %s"
+              .formatted(tomorrow, severalPerPeriod, TimeRange.before("_unit + INTERVAL '1 day'")));
     }
     cases.add(
         "CAST(_last AS DATE) = DATE '%s'%s THEN _last"
@@ -170,8 +226,10 @@ final class ExtentSql {
     // A day whose midnight is skipped starts at 01:00.
     String start = "CAST(" + period + (periodDays == 0 ? " AS TIMESTAMP)" : " AS DATE)");
     String end = axis.shift(start, 1);
-    List<String> reasons = new ArrayList<>(List.of(period + " = " + axis.bucket(THROUGH)));
+    String present = period + " = " + axis.bucket(PRESENT);
+    List<String> reasons = new ArrayList<>(List.of(period + " = " + axis.bucket(THROUGH), present));
     List<String> limits = new ArrayList<>(List.of(covered, TimeRange.before(end)));
+    limits.add("CASE WHEN %s THEN CAST(%s AS TIMESTAMP) END".formatted(present, PRESENT));
     TimeRange range = axis.range();
     if (range.start() != null) {
       reasons.add(start + " < " + TimeRange.sql(range.start()));

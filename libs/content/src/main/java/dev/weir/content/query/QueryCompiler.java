@@ -54,6 +54,11 @@ public final class QueryCompiler {
         && (QueryRules.findTimeAxis(query).isPresent() || QueryRules.looksBack(query));
   }
 
+  /** Returns whether a measure is compared with an earlier period or date range. */
+  public static boolean comparesPeriods(StructuredQuery query) {
+    return !QueryRules.listComparedPeriods(query).isEmpty();
+  }
+
   /** Like {@link #compile}, but writes "Other" and "Total" into the cells of those rows. */
   public static CompiledQuery compileForFile(
       StructuredQuery query, QuerySource source, QueryCalendar calendar) {

@@ -20,6 +20,9 @@ final class QueryNotices {
   static List<String> list(
       StructuredQuery query, QueryTerms terms, SourceSql fields, ResultOptions options) {
     List<String> notices = new ArrayList<>();
+    if (options.comparisonNote() != null && QueryCompiler.comparesPeriods(query)) {
+      notices.add(options.comparisonNote());
+    }
     Stream.concat(
             query.measures().stream()
                 .filter(measure -> measure.aggregate() == Aggregate.SUM)
@@ -66,13 +69,18 @@ final class QueryNotices {
     }
   }
 
+  /** The web UI's {@code rangeNotices} narrows both ranges to the days that the data covers. */
   private static String comparedRange(TimeRange range, int periods) {
     LocalDateTime start = range.start().minus(range.length() * periods, range.unit());
     LocalDateTime end = start.plus(range.length(), range.unit());
+    return "Compares %s with %s, or equal parts if the data ends earlier."
+        .formatted(describe(range), describe(new TimeRange(start, end)));
+  }
+
+  private static String describe(TimeRange range) {
     return range.unit() == ChronoUnit.SECONDS
-        ? "The earlier range is %s to %s.".formatted(start, end)
-        : "The earlier range is %s to %s."
-            .formatted(start.toLocalDate(), end.toLocalDate().minusDays(1));
+        ? range.start() + " to " + range.end()
+        : range.start().toLocalDate() + " to " + range.end().toLocalDate().minusDays(1);
   }
 
   /** Warns of a calculated column whose sum repeats the values of a joined table. */

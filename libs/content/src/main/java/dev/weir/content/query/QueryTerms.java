@@ -75,7 +75,11 @@ final class QueryTerms {
               ? "coalesce(%s, %s)"
                   .formatted(ExtentSql.THROUGH, TimeRange.before(TimeRange.sql(axis.range().end())))
               : GridSql.LIMIT;
-      conditions.add(value(axis.field(), null, periodsBack) + " <= " + limit);
+      String moved = value(axis.field(), null, periodsBack);
+      conditions.add(moved + " <= " + limit);
+      if (!axis.isRange()) {
+        conditions.add(ExtentSql.outsideRestOfPresent(axis, moved));
+      }
     }
     return clause("WHERE", "\n  AND ", conditions);
   }

@@ -1,6 +1,7 @@
 package dev.weir.content.query;
 
 import dev.weir.crds.chart.ChartType;
+import dev.weir.crds.query.StructuredQuery;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -10,8 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param labels whether the cells of "Other" and of totals contain a label instead of NULL
  * @param markIncomplete whether a query by period returns {@link CompiledQuery#INCOMPLETE}
  * @param fillPeriods whether the result is drawn on a time axis, which needs rows for empty periods
+ * @param comparisonNote a caveat of the query's comparisons, which becomes a notice and, with
+ *     {@code labels}, a column
  */
-public record ResultOptions(boolean labels, boolean markIncomplete, boolean fillPeriods) {
+public record ResultOptions(
+    boolean labels, boolean markIncomplete, boolean fillPeriods, @Nullable String comparisonNote) {
   /** The result for API clients, and of the SQL that users see. */
   public static final ResultOptions PLAIN = new ResultOptions(false, false, false);
 
@@ -19,6 +23,20 @@ public record ResultOptions(boolean labels, boolean markIncomplete, boolean fill
 
   private static final Set<ChartType> WITH_AXIS =
       Set.of(ChartType.TIME_SERIES, ChartType.LINE, ChartType.AREA, ChartType.BAR);
+
+  /** Creates options without a note. */
+  public ResultOptions(boolean labels, boolean markIncomplete, boolean fillPeriods) {
+    this(labels, markIncomplete, fillPeriods, null);
+  }
+
+  public ResultOptions withComparisonNote(@Nullable String note) {
+    return new ResultOptions(labels, markIncomplete, fillPeriods, note);
+  }
+
+  /** Returns the options for plain rows that mark the periods that are compared only in part. */
+  public static ResultOptions markingComparisons(StructuredQuery query) {
+    return new ResultOptions(false, QueryCompiler.comparesPeriods(query), false);
+  }
 
   /**
    * Returns the options for a result that Weir draws.

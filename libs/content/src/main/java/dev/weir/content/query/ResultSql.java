@@ -22,8 +22,10 @@ final class ResultSql {
   private static final String GROUPS = "_groups";
   private static final String POSITIONS = "_positions";
 
-  /** A file has no notices, so this column shows which comparisons read only a part of a period. */
+  /** A CSV file has no place for notices, so these columns describe its comparisons. */
   private static final String INCOMPLETE_IN_FILE = "incomplete_through";
+
+  private static final String NOTE_IN_FILE = "comparison_note";
 
   private final StructuredQuery query;
   private final QueryTerms terms;
@@ -75,11 +77,13 @@ final class ResultSql {
             .toList();
     tables.put(rows, groups.aggregate(groups.all(), items, 0, true));
     List<String> columns = columns(measures);
+    boolean comparesInFile = options.labels() && QueryCompiler.comparesPeriods(query);
+    if (comparesInFile && options.comparisonNote() != null) {
+      columns.add(SqlText.string(options.comparisonNote()) + " AS " + NOTE_IN_FILE);
+    }
     if (extent != null && options.markIncomplete()) {
       columns.add(extent.incomplete(value(axis.dimension())) + " AS " + CompiledQuery.INCOMPLETE);
-    } else if (extent != null
-        && options.labels()
-        && !QueryRules.listComparedPeriods(query).isEmpty()) {
+    } else if (extent != null && comparesInFile) {
       columns.add(extent.incomplete(value(axis.dimension())) + " AS " + INCOMPLETE_IN_FILE);
     }
     List<String> order = order(measures);

@@ -26,7 +26,7 @@ class GrainSwitchTest {
     "12, MONTH, HOUR, 1"
   })
   void shouldRetainTheDistanceOfAComparison(int periods, Grain from, Grain to, int expected) {
-    assertThat(GrainSwitch.lookBack(periods, from, to)).isEqualTo(expected);
+    assertThat(GrainSwitch.lookBack(periods, from, to).orElse(1)).isEqualTo(expected);
   }
 
   @Test

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.crds.report.ReportFormat;
 import dev.weir.report.rows.ChartRows;
+import dev.weir.report.rows.FilterNotices;
 import dev.weir.report.rows.ReportRows;
 import java.time.ZoneId;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param format CSV or EXCEL
  * @param truncated see {@link ChartRows#truncated}
  * @param totalRows see {@link ChartRows#totalRows}
+ * @param notices the chart's caveats; null in a job of an earlier version
  */
 public record ChartFileRequest(
     String queryId,
@@ -27,7 +29,8 @@ public record ChartFileRequest(
     ReportFormat format,
     String timeZone,
     boolean truncated,
-    @Nullable Long totalRows) {
+    @Nullable Long totalRows,
+    @Nullable List<String> notices) {
 
   public static final String JOB_KIND = "chart-file";
 
@@ -35,7 +38,9 @@ public record ChartFileRequest(
   public ReportRows toRows(QueryHandle result) {
     // The writer names a sheet after its chart's title.
     ObjectNode spec = JsonNodeFactory.instance.objectNode();
-    spec.putArray("charts").addObject().put("name", chart).put("title", title);
+    ObjectNode described =
+        spec.putArray("charts").addObject().put("name", chart).put("title", title);
+    FilterNotices.add(described, Objects.requireNonNullElse(notices, List.of()));
     ChartRows rows =
         new ChartRows(result.status().columns(), "[]", truncated, totalRows, null, result);
     return new ReportRows(

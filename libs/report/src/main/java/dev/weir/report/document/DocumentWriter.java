@@ -1,6 +1,5 @@
 package dev.weir.report.document;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -12,7 +11,6 @@ import dev.weir.report.image.Page;
 import dev.weir.report.rows.ChartRows;
 import dev.weir.report.rows.ReportRows;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -59,8 +57,8 @@ public final class DocumentWriter {
 
   private Document create(ReportRows report, ReportFormat format) {
     return switch (format) {
-      case CSV -> withChartNotices(report, tabularWriter.csv(report, name(report, "csv")));
-      case EXCEL -> withChartNotices(report, tabularWriter.excel(report, name(report, "xlsx")));
+      case CSV -> tabularWriter.csv(report, name(report, "csv"));
+      case EXCEL -> tabularWriter.excel(report, name(report, "xlsx"));
       case PNG -> {
         List<Page> pages = renderer.renderPages(renderInput(report, false));
         yield rendered(report, pages, "png", "image/png", renderer.png(pages.getFirst()));
@@ -76,16 +74,6 @@ public final class DocumentWriter {
         yield rendered(report, pages, "html", "text/html; charset=UTF-8", html);
       }
     };
-  }
-
-  /** Adds the caveats that a rendered format shows on the charts' cards. */
-  private static Document withChartNotices(ReportRows report, Document file) {
-    List<String> notices = new ArrayList<>(file.notices());
-    for (JsonNode chart : report.spec().path("charts")) {
-      String title = chart.path("title").asText(chart.path("name").asText());
-      chart.path("notices").forEach(notice -> notices.add(title + ": " + notice.asText()));
-    }
-    return new Document(file.name(), file.type(), file.bytes(), notices);
   }
 
   private static Document rendered(

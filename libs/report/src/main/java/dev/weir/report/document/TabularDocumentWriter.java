@@ -58,7 +58,7 @@ final class TabularDocumentWriter {
         () -> {
           try (ResultFile file = ResultFile.create(FileOptions.report(report.zone()))) {
             file.writeCsv(result(chart)::writeArrow);
-            return new Document(name, "text/csv; charset=UTF-8", read(file), omissions(report));
+            return new Document(name, "text/csv; charset=UTF-8", read(file), listNotices(report));
           }
         });
   }
@@ -77,7 +77,7 @@ final class TabularDocumentWriter {
                     result(chart)::writeArrow);
               }
             });
-    List<String> notices = new ArrayList<>(omissions(report));
+    List<String> notices = new ArrayList<>(listNotices(report));
     if (report.charts().isEmpty()) {
       notices.add("The report has no chart or query that returns rows.");
     }
@@ -108,8 +108,8 @@ final class TabularDocumentWriter {
     return allowed.equalsIgnoreCase("History") ? allowed + " (chart)" : allowed;
   }
 
-  /** Returns notices for failed charts and for results truncated at a requested row limit. */
-  private static List<String> omissions(ReportRows report) {
+  /** Lists the failed charts, the results truncated at a row limit, and the charts' caveats. */
+  private static List<String> listNotices(ReportRows report) {
     List<String> notices = new ArrayList<>(report.failureNotices());
     report
         .charts()
@@ -120,6 +120,10 @@ final class TabularDocumentWriter {
                 notices.add(name + ": " + chart.describeFirst(written) + ".");
               }
             });
+    for (JsonNode chart : report.spec().path("charts")) {
+      String title = chart.path("title").asText(chart.path("name").asText());
+      chart.path("notices").forEach(notice -> notices.add(title + ": " + notice.asText()));
+    }
     return notices;
   }
 

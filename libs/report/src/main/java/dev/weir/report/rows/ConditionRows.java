@@ -10,6 +10,7 @@ import dev.weir.contracts.query.ResultColumn;
 import dev.weir.types.SqlType;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -24,6 +25,9 @@ public record ConditionRows(List<ResultColumn> columns, List<JsonNode> rows) {
 
   /** The column of a structured query that has a {@code t} for each dimension that is totaled. */
   private static final String GROUPING = "_grouping";
+
+  /** The names of the column that marks a chart's incomplete periods, in rows and in files. */
+  private static final List<String> INCOMPLETE = List.of("_incomplete", "incomplete_through");
 
   /**
    * Reads the result of a successful query.
@@ -51,6 +55,13 @@ public record ConditionRows(List<ResultColumn> columns, List<JsonNode> rows) {
     return new ConditionRows(
         columns,
         rows.valueStream().filter(row -> !row.path(grouping).asText().contains("t")).toList());
+  }
+
+  /** Returns the last day that a row's period covers, if the chart marks it as incomplete. */
+  public Optional<String> findIncompleteThrough(int row) {
+    return INCOMPLETE.contains(columns.getLast().name())
+        ? Optional.ofNullable(rows.get(row).path(columns.size() - 1).textValue())
+        : Optional.empty();
   }
 
   /** Returns the positions of the numeric columns. */
