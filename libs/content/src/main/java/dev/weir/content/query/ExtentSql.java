@@ -33,9 +33,6 @@ final class ExtentSql {
   /** The last instant that the data covers of its last period; NULL if that period is complete. */
   static final String THROUGH = "(SELECT _through FROM _extent)";
 
-  /** Like {@link #THROUGH}, for the present. NULL unless the data has rows after today. */
-  private static final String PRESENT = "(SELECT _present FROM _extent)";
-
   /** The number of latest days, or hours, that show the rhythm of the data. */
   private static final int SAMPLE_MAX = 31;
 
@@ -64,11 +61,30 @@ final class ExtentSql {
     this.periodDays = axis.length().toDays();
   }
 
-  /** Returns {@code _extent} and the tables that it reads. */
+  /**
+   * Returns {@code _extent} and the tables that it reads. Its column {@code _present} is like
+   * {@link #THROUGH}, for the present, and NULL unless the data has rows after today.
+   */
   Map<String, String> tables() {
     boolean looksBack = QueryRules.looksBack(query);
     Map<String, String> tables = new LinkedHashMap<>();
-    tables.put("_slots", looksBack ? allSlots() : slotsNearRange());
+    String from = looksBack ? fields.from() : fields.fromFor(axis.field());
+    String matching = looksBack ? timeUnderOtherFilters() : time();
+    List<String> bounds = bounds(looksBack);
+    tables.put(
+        "_bounds",
+        """
+        SELECT min(_time) AS _first, max(_time) AS _last, max(_time) FILTER (WHERE _time < %s) AS _past%s
+        FROM (SELECT %s AS _time, %s AS _start
+        %s%s)"""
+            .formatted(
+                tomorrow(),
+                looksBack ? ", min(_start) AS _start" : "",
+                time(),
+                matching,
+                from,
+                QueryTerms.clause("WHERE", " AND ", bounds)));
+    tables.put("_slots", slots(from, matching, bounds));
     tables.put("_horizon", horizon());
     tables.put(
         "_latest",
@@ -84,15 +100,12 @@ final class ExtentSql {
     tables.put(
         "_extent",
         """
-        SELECT * FROM (SELECT min(_first) AS _first, max(_last) AS _last%s FROM _slots), (
+        SELECT * FROM _bounds, (
         SELECT min(_through) FILTER (WHERE %s) AS _through, min(_through) FILTER (WHERE NOT _all) AS _present
         FROM (SELECT _all, %s AS _through FROM (
         SELECT _all, max(_end) AS _last, max(_unit) AS _unit, count(*) AS _units, min(_gap) AS _gap_min, max(_gap) AS _gap_max
         FROM _latest GROUP BY _all)))"""
-            .formatted(
-                looksBack ? ", min(_start) AS _start" : "",
-                axis.isRange() ? "true" : "_all",
-                through()));
+            .formatted(axis.isRange() ? "true" : "_all", through()));
     return tables;
   }
 
@@ -121,18 +134,16 @@ final class ExtentSql {
    * period that the present does not cover yet.
    */
   static String outsideRestOfPresent(TimeAxis axis, String time) {
-    return "CASE WHEN %1$s IS NULL THEN true ELSE %2$s <= %1$s OR %2$s >= %3$s END"
-        .formatted(
-            PRESENT,
-            time,
-            "(SELECT " + axis.bucket(axis.shift(axis.bucket("_present"), 1)) + " FROM _extent)");
+    return "CASE WHEN %1$s > (SELECT _present FROM _extent) THEN %1$s >= (SELECT %2$s FROM _extent) ELSE true END"
+        .formatted(time, axis.bucket(axis.shift(axis.bucket("_present"), 1)));
   }
 
   private String tomorrow() {
     return TimeRange.sql(axis.calendar().today().plusDays(1).atStartOfDay());
   }
 
-  private String allSlots() {
+  /** Returns the time of a row that matches the filters on other fields, and otherwise NULL. */
+  private String timeUnderOtherFilters() {
     List<String> others =
         terms.conditions(
             QueryFilters.clauses(query.fieldFilters()).stream()
@@ -140,24 +151,23 @@ final class ExtentSql {
                 .flatMap(List::stream)
                 .toList(),
             0);
-    String filter = others.isEmpty() ? "" : " FILTER (WHERE " + String.join(" AND ", others) + ")";
-    return slots(
-        ", count(*)%2$s AS _matches, min(%1$s)%2$s AS _start".formatted(time(), filter),
-        fields.from(),
-        notInLaterFuture());
+    return others.isEmpty()
+        ? time()
+        : "CASE WHEN %s THEN %s END".formatted(String.join(" AND ", others), time());
   }
 
-  /** Reads only the dates around the range, so that a date filter still prunes files. */
-  private String slotsNearRange() {
+  /** Unless the query looks back, only the dates around the range are read, which prunes files. */
+  private List<String> bounds(boolean looksBack) {
     TimeRange range = axis.range();
-    List<String> bounds = new ArrayList<>(notInLaterFuture());
-    if (range.start() != null) {
+    List<String> bounds = new ArrayList<>(List.of("isfinite(" + time() + ")"));
+    bounds.addAll(notInLaterFuture());
+    if (!looksBack && range.start() != null) {
       bounds.add(time() + " >= " + TimeRange.sql(range.start().minusDays(sampleDays())));
     }
-    if (range.end() != null) {
+    if (!looksBack && range.end() != null) {
       bounds.add(time() + " < " + TimeRange.sql(range.end().plusDays(sampleDays())));
     }
-    return slots(", count(*) AS _matches", fields.fromFor(axis.field()), bounds);
+    return bounds;
   }
 
   /** A future row after the date range, such as a mistyped year, does not complete a period. */
@@ -169,16 +179,18 @@ final class ExtentSql {
         : List.of(time() + " < " + TimeRange.sql(end.isAfter(tomorrow) ? end : tomorrow));
   }
 
-  private String slots(String further, String from, List<String> bounds) {
-    return "SELECT min(%1$s) AS _first, max(%1$s) AS _last%2$s\n%3$s%4$s\nGROUP BY epoch_us(%1$s) // %5$s"
+  /** Groups only the latest rows, because grouping costs several times as much as a maximum. */
+  private String slots(String from, String matching, List<String> bounds) {
+    String recent =
+        "%s > (SELECT coalesce(_past, _first) - INTERVAL '%s days' FROM _bounds)"
+            .formatted(time(), Math.max(sampleDays(), periodDays) + 1);
+    return "SELECT max(%1$s) AS _last, count(%2$s) AS _matches\n%3$s%4$s\nGROUP BY epoch_us(%1$s) // %5$s"
         .formatted(
             time(),
-            further,
+            matching,
             from,
             QueryTerms.clause(
-                "WHERE",
-                " AND ",
-                Stream.concat(Stream.of("isfinite(" + time() + ")"), bounds.stream()).toList()),
+                "WHERE", " AND ", Stream.concat(bounds.stream(), Stream.of(recent)).toList()),
             SLOT_MICROS);
   }
 
@@ -214,22 +226,24 @@ final class ExtentSql {
   }
 
   /**
-   * Returns the value of {@link CompiledQuery#INCOMPLETE}.
+   * Returns the value of {@link CompiledQuery#INCOMPLETE}. The statement must join {@code _extent}:
+   * each subquery would add a join, and their number dominates the planning time.
    *
    * @param period the start of the row's period; ignored for a date range
    */
   String incomplete(String period) {
-    String covered = "CAST(" + THROUGH + " AS TIMESTAMP)";
+    String covered = "CAST(_extent._through AS TIMESTAMP)";
     if (axis.isRange()) {
       return isoDay(covered);
     }
     // A day whose midnight is skipped starts at 01:00.
     String start = "CAST(" + period + (periodDays == 0 ? " AS TIMESTAMP)" : " AS DATE)");
     String end = axis.shift(start, 1);
-    String present = period + " = " + axis.bucket(PRESENT);
-    List<String> reasons = new ArrayList<>(List.of(period + " = " + axis.bucket(THROUGH), present));
+    String present = period + " = " + axis.bucket("_extent._present");
+    List<String> reasons =
+        new ArrayList<>(List.of(period + " = " + axis.bucket("_extent._through"), present));
     List<String> limits = new ArrayList<>(List.of(covered, TimeRange.before(end)));
-    limits.add("CASE WHEN %s THEN CAST(%s AS TIMESTAMP) END".formatted(present, PRESENT));
+    limits.add("CASE WHEN %s THEN CAST(_extent._present AS TIMESTAMP) END".formatted(present));
     TimeRange range = axis.range();
     if (range.start() != null) {
       reasons.add(start + " < " + TimeRange.sql(range.start()));

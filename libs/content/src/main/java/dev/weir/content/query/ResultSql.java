@@ -81,10 +81,10 @@ final class ResultSql {
     if (comparesInFile && options.comparisonNote() != null) {
       columns.add(SqlText.string(options.comparisonNote()) + " AS " + NOTE_IN_FILE);
     }
-    if (extent != null && options.markIncomplete()) {
-      columns.add(extent.incomplete(value(axis.dimension())) + " AS " + CompiledQuery.INCOMPLETE);
-    } else if (extent != null && comparesInFile) {
-      columns.add(extent.incomplete(value(axis.dimension())) + " AS " + INCOMPLETE_IN_FILE);
+    if (extent != null && (options.markIncomplete() || comparesInFile)) {
+      from.append("\nCROSS JOIN _extent");
+      String name = options.markIncomplete() ? CompiledQuery.INCOMPLETE : INCOMPLETE_IN_FILE;
+      columns.add(extent.incomplete(value(axis.dimension())) + " AS " + name);
     }
     List<String> order = order(measures);
     return fields.with(tables)
