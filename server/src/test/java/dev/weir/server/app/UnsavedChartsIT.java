@@ -11,8 +11,14 @@ import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -118,6 +124,40 @@ class UnsavedChartsIT {
             errorCode(
                 post(admin, "data", "{" + months + ", `calendar`: {`timeZone`: `Mars/Olympus`}}")))
         .isEqualTo("BAD_REQUEST");
+  }
+
+  @Test
+  void shouldExplainComparisonsInResultsAndFiles() throws IOException, InterruptedException {
+    setUp("compared");
+    String query =
+        "{`table`: `#_sales`, `dimensions`: [{`field`: `sold`, `grain`: `Month`}], `measures`: [{`aggregate`: `Count`, `calculation`: `Change`, `periods`: 3}]}";
+    String charts = "`charts`: [{`name`: `c`, `type`: `Table`, `structuredQuery`: " + query + "}]";
+    String chart =
+        access.put(admin, "Dashboard", "#-sales", charts.replace('`', '"')) + "/charts/c/";
+    String weeks = "{\"grain\": \"Week\", \"markIncomplete\": true}";
+    String changed = "Compared with the previous week instead of 3 months earlier.";
+
+    assertThat(ok(post(admin, "data", "{`query`: " + query + "}")).at("/notices/0").asText())
+        .contains("compared with an equal part");
+    assertThat(ok(admin.post(chart + "data", weeks)).path("notices"))
+        .extracting(JsonNode::asText)
+        .containsExactly(changed);
+    assertThat(admin.post(chart + "csv", weeks).body()).contains("comparison_note", changed);
+    assertThat(admin.post(chart + "csv", "{\"grain\": \"Quarter\"}").body())
+        .contains("incomplete_through")
+        .doesNotContain("comparison_note");
+    HttpRequest excel =
+        admin
+            .request(chart + "excel")
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString(weeks))
+            .build();
+    try (HttpClient client = HttpClient.newHttpClient();
+        ReadableWorkbook book =
+            new ReadableWorkbook(client.send(excel, BodyHandlers.ofInputStream()).body())) {
+      assertThat(book.findSheet("Notes").orElseThrow().read().getFirst().getCellText(0))
+          .isEqualTo("c: " + changed);
+    }
   }
 
   @Test
