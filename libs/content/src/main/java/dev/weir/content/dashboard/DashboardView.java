@@ -11,6 +11,7 @@ import dev.weir.content.query.ResultOptions;
 import dev.weir.content.query.TableFilters;
 import dev.weir.content.query.TableName;
 import dev.weir.content.sqlchart.SqlChartQuery;
+import dev.weir.content.sqlchart.SqlModels;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -80,7 +81,7 @@ public final class DashboardView {
     List<ChartMark> marks = Objects.requireNonNullElse(request.crossFilters(), List.of());
     requireAtMost(marks, CROSS_FILTERS_MAX, "crossFilters");
     // Each mark is resolved under the marks before it, which is how the user saw its chart.
-    marks.forEach(mark -> selections.add(select(mark)));
+    marks.forEach(mark -> selections.addAll(select(mark)));
   }
 
   private Map<String, FilterValue> filterValues(ChartDataRequest requested) {
@@ -218,7 +219,7 @@ public final class DashboardView {
         : sources.load(dashboard, query);
   }
 
-  private ChartConditions.Selection select(@Nullable ChartMark mark) {
+  private List<ChartConditions.Selection> select(@Nullable ChartMark mark) {
     if (mark == null || mark.chart() == null || mark.mark() == null) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST, "A cross-filter must have both 'chart' and 'mark'.", null);
@@ -226,8 +227,7 @@ public final class DashboardView {
     Chart chart = dashboard.chart(mark.chart());
     StructuredQuery query = markedQuery(chart);
     QuerySource source = markedSource(chart, query);
-    return new ChartConditions.Selection(
-        chart.name(), source, marks(chart, source, query).conditions(mark.mark()));
+    return SqlMarks.select(dashboard, chart, source, marks(chart, source, query), mark.mark());
   }
 
   private Marks marks(Chart chart, QuerySource source, StructuredQuery query) {
@@ -261,14 +261,14 @@ public final class DashboardView {
     // The gateway turns these filters into conditions of the model, and then has no findings.
     if (!conditions.tableFilters().isEmpty()
         && statement.toUpperCase(Locale.ROOT).contains("MODEL")) {
-      for (String name : ChartJoins.listModels(statement)) {
+      for (String name : SqlModels.list(statement)) {
         sources
             .models()
-            .findReferenced(dashboard.referrer(), name)
+            .find(caller.tenant(), name)
             .ifPresent(model -> conditions.inspect(model.parsed()));
       }
     }
-    return conditions.prepared(request(chart, statement, conditions.tableFilters()), null);
+    return conditions.prepared(request(chart, statement, conditions.sqlFilters()), null);
   }
 
   private PreparedChart prepare(

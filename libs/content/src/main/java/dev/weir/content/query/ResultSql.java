@@ -1,5 +1,6 @@
 package dev.weir.content.query;
 
+import dev.weir.contracts.query.FilterReach;
 import dev.weir.crds.query.Aggregate;
 import dev.weir.crds.query.QueryMeasure;
 import dev.weir.crds.query.QuerySort;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResultSql {
   private static final String GROUPS = "_groups";
-  private static final String POSITIONS = "_positions";
+  private static final String POSITIONS = FilterReach.POSITIONS;
 
   /** A CSV file has no place for notices, so these columns describe its comparisons. */
   private static final String INCOMPLETE_IN_FILE = "incomplete_through";
