@@ -37,6 +37,7 @@ record Operation(String name, int weight, BiConsumer<World, Choices> action) {
     families.put("models", ModelOperations.ALL);
     families.put("joins", JoinOperations.ALL);
     families.put("links", LinkOperations.ALL);
+    families.put("calendars", CalendarOperations.ALL);
     return families;
   }
 
