@@ -14,6 +14,7 @@ import dev.weir.content.dashboard.ChartMark;
 import dev.weir.content.dashboard.ChartRemarks;
 import dev.weir.content.dashboard.DashboardChartSource;
 import dev.weir.content.dashboard.FilterValue;
+import dev.weir.content.dashboard.IgnoredFilters;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.PreparedChart;
 import dev.weir.content.dashboard.SourceResolver;
@@ -77,12 +78,14 @@ class ConvertedChartsIT {
         {name: city, type: Values, targets: [{table: city, column: name}]},
         {name: kind, type: Values, targets: [{table: company, column: kind}]},
         {name: fee, type: Range, targets: [{model: trips, column: dest.fee}]},
+        {name: toll, type: Range, targets: [{model: trips, column: toll}]},
         {name: day, type: DateRange, targets: [{model: trips, column: d}]}],
        charts: [
         {name: structured, type: Table, filterJoins: [%s], structuredQuery: {model: trips, %s}},
         {name: marks, type: Table, structuredQuery: {model: trips, dimensions: [
           {field: origin_land.zone}, {field: dest.name}, {field: inbound.state}, {field: d, grain: Quarter}]}},
-        {name: cities, type: Table, sql: "SELECT name FROM city"}]}""";
+        {name: cities, type: Table, sql: "SELECT name FROM city"},
+        {name: routes, type: Table, sql: "SELECT b.name AS start, a.name AS stop, sum(v) FROM small JOIN city b ON b.id = src JOIN city a ON dst = a.id GROUP BY ALL"}]}""";
 
   private static final List<String> DIMENSIONS =
       List.of(
@@ -177,6 +180,72 @@ class ConvertedChartsIT {
   }
 
   @Test
+  void shouldRestrictOnlyRoleOfMarkInSql() {
+    // The aliases are those of the marked chart, but stand for the opposite roles.
+    String twice = "SELECT sum(v) FROM small JOIN city a ON a.id = src JOIN city b ON b.id = dst";
+    LoadedDashboard dashboard = dashboard("", "measures: [{aggregate: Count}]", twice);
+    Map.of(
+            Map.<String, Object>of("start", "Oslo"), "src = 1",
+            Map.<String, Object>of("stop", "Oslo"), "dst = 1",
+            Map.<String, Object>of("start", "Oslo", "stop", "Rome"), "src = 1 AND dst = 2")
+        .forEach(
+            (cells, condition) -> {
+              List<ChartMark> marks = List.of(new ChartMark("routes", new Mark(cells, null)));
+              Result sql = run(dashboard, "converted", Map.of(), marks);
+              Result structured = run(dashboard, "structured", Map.of(), marks);
+
+              assertThat(sql.rows())
+                  .isEqualTo(local.rows("SELECT sum(v) FROM small WHERE " + condition));
+              assertThat(structured.rows())
+                  .isEqualTo(local.rows("SELECT count(*) FROM trip WHERE " + condition));
+              assertThat(sql.doubts()).isEmpty();
+              assertThat(structured.doubts()).isEmpty();
+            });
+  }
+
+  @Test
+  void shouldFilterSqlOnModelByCalculatedColumnOrSayThatItDoesNot() {
+    String query = "dimensions: [{field: toll}], measures: [{aggregate: Count}]";
+    Map<String, FilterValue> toll = Map.of("toll", new FilterValue(null, 600, 600));
+    List<ChartMark> mark =
+        List.of(new ChartMark("structured", new Mark(Map.of("toll", 600), null)));
+    String expected =
+        local.rows("SELECT count(*) FROM trip JOIN city ON id = dst WHERE v * fee = 600");
+    for (String sql :
+        List.of(
+            "SELECT count(*) FROM MODEL('trips')",
+            "WITH t AS (SELECT nr FROM MODEL('trips') LEFT JOIN land ON code = nr) SELECT count(*) FROM t")) {
+      LoadedDashboard dashboard = dashboard("", query, sql);
+      for (Result result :
+          List.of(
+              run(dashboard, "converted", toll, List.of()),
+              run(dashboard, "converted", Map.of(), mark))) {
+        assertThat(result.rows()).isEqualTo(expected);
+        assertThat(result.remarks().ignored()).isEqualTo(IgnoredFilters.NONE);
+      }
+    }
+
+    String outer = "SELECT count(*) FROM city LEFT JOIN MODEL('trips') ON id = nr";
+    assertThat(run(dashboard("", query, outer), "converted", toll, mark).remarks().ignored())
+        .isEqualTo(new IgnoredFilters(List.of("toll"), List.of("structured")));
+  }
+
+  @Test
+  void shouldShowNoticeAboutPeriodsBesideOtherNoticesAndChoices() {
+    String query =
+        "dimensions: [{field: d, grain: Month}, {field: origin.name}], measures: [{aggregate: Max, field: toll, calculation: MovingAverage}]";
+    Map<String, FilterValue> city = Map.of("city", values(false, "Oslo"));
+    for (String choices : List.of("", "{table: city, roles: [origin], effect: Rows}")) {
+      assertThat(
+              run(dashboard(choices, query, null), "converted", city, List.of())
+                  .remarks()
+                  .notices())
+          .hasSize(choices.isEmpty() ? 2 : 1)
+          .anyMatch(notice -> notice.contains("other periods"));
+    }
+  }
+
+  @Test
   void shouldReportSeveralRolesOfModelInSql() {
     LoadedDashboard dashboard =
         dashboard("", "measures: [{aggregate: Count}]", "SELECT sum(v) FROM MODEL('trips')");
@@ -235,7 +304,7 @@ class ConvertedChartsIT {
         .map(JsonNode::asText)
         .containsExactly(
             "The query reads city in several roles. The filter restricts origin and dest.");
-    assertThat(charts.at("/3/notices"))
+    assertThat(charts.at("/4/notices"))
         .map(JsonNode::asText)
         .containsExactly(
             "The query reads city in several roles. The filter restricts a and b.",

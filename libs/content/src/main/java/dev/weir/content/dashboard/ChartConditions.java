@@ -42,11 +42,7 @@ final class ChartConditions {
    * @param role the role of the conditions' table in that chart's SQL; null if it has only one
    */
   record Selection(
-      String chart, QuerySource source, List<QueryFilter> conditions, @Nullable ColumnRole role) {
-    Selection(String chart, QuerySource source, List<QueryFilter> conditions) {
-      this(chart, source, conditions, null);
-    }
-  }
+      String chart, QuerySource source, List<QueryFilter> conditions, @Nullable ColumnRole role) {}
 
   /**
    * @param source the chart's source; null for a chart with SQL

@@ -3,7 +3,6 @@ package dev.weir.content.dashboard;
 import dev.weir.content.query.ModelRoles;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableName;
-import dev.weir.content.sqlchart.SqlModels;
 import dev.weir.contracts.query.FilterFinding;
 import dev.weir.contracts.query.FilterFindings;
 import dev.weir.contracts.query.FilterReach;
@@ -71,11 +70,6 @@ public final class ChartJoins {
       }
     }
     return List.copyOf(tables.values());
-  }
-
-  /** Lists the names of the models that SQL reads. */
-  public static List<String> listModels(String sql) {
-    return SqlModels.list(sql);
   }
 
   private static JoinedTable merge(JoinedTable own, JoinedTable modeled) {
