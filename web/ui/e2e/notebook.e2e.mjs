@@ -272,7 +272,9 @@ describe('a notebook for exploring', () => {
     await editor.getByText('LIMIT').waitFor();
 
     await editor.fill('SELECT f.date, f.delay FROM flights f WHERE f.delay >= $least AND f.origin IN ');
+    const lookup = page.waitForRequest((request) => request.postData()?.includes('GROUP BY v') ?? false);
     await page.keyboard.type("('sf");
+    assert.equal((await lookup).postDataJSON().onlyIfRunning, true, 'completion resumes no cluster');
     await completion(page, /^SFO[\d,]+ rows$/).click();
     assert.match(await editor.innerText(), /origin IN \('SFO'\)$/);
     await button(page, 'Add the parameter $least').click();

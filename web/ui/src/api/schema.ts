@@ -2093,6 +2093,7 @@ export interface SubmitQuery {
   session?: string | null;
   transaction?: string | null;
   timeZone?: string | null;
+  onlyIfRunning?: boolean | null;
 }
 
 export interface SubscriberCheck {

@@ -142,6 +142,8 @@ function SqlEditor({ builder, catalog }: DetailsProps) {
       <Editor
         initial={builder.chart.sql ?? ''}
         catalog={catalog}
+        namespace={builder.context.namespace}
+        cluster={builder.context.cluster}
         error={located}
         handle={handle}
         change={(sql) => builder.change({ sql })}

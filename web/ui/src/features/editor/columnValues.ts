@@ -1,4 +1,5 @@
 /** Loads the values of a column for completion. Ordinary queries read them, so the user's policies apply. */
+import { WeirError } from '../../api/client.ts';
 import { runStatement } from '../../api/run.ts';
 import { typeKind } from '../../ui/format.ts';
 import { stringLiteral } from '../../ui/sql.ts';
@@ -11,6 +12,9 @@ const VALUES_MAX = 200;
 const CHARACTERS_MAX = 200;
 const ROWS_MAX = 5_000_000;
 const TIMEOUT_MILLIS = 5000;
+
+/** The time after which an unavailable cluster is tried again, because the user may have resumed it. */
+const UNAVAILABLE_MILLIS = 2000;
 
 /** A column of a table, model or notebook cell. */
 export interface ValueColumn {
@@ -29,7 +33,7 @@ export interface ColumnValues {
   more: boolean;
   /** The number of rows that were counted, if there are more. */
   sampled: number | null;
-  failed?: boolean;
+  failure?: 'unavailable' | 'other';
 }
 
 async function listColumns(scope: EditorScope, { table, model, sql }: Relation): Promise<ValueColumn[]> {
@@ -106,16 +110,18 @@ function query({ client, namespace, cluster }: EditorScope, column: ValueColumn,
           origin: 'PREVIEW',
           rowsMax: VALUES_MAX + 1,
           timeoutMillis: TIMEOUT_MILLIS,
+          onlyIfRunning: true,
         } as const;
         const { rows } = await runStatement({ ...request, ...options });
         const values = rows.map(([text, count]) => ({ text: String(text), rows: Number(count) }));
         return limited(values, Number(rows[0]?.[2]) >= ROWS_MAX ? ROWS_MAX : null);
-      } catch {
+      } catch (error) {
+        const unavailable = error instanceof WeirError && error.code === 'UNAVAILABLE';
         // The failure is cached too, so that a slow or forbidden column is not queried for every keystroke.
-        return { values: [], more: false, sampled: null, failed: true };
+        return { values: [], more: false, sampled: null, failure: unavailable ? 'unavailable' : 'other' };
       }
     },
-    staleTime: CACHE_MILLIS,
+    staleTime: ({ state }) => (state.data?.failure === 'unavailable' ? UNAVAILABLE_MILLIS : CACHE_MILLIS),
   });
 }
 

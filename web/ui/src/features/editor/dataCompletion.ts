@@ -25,6 +25,10 @@ type Source = (context: CompletionContext, scope: EditorScope) => Completed | Pr
 const DEBOUNCE_MILLIS = 250;
 const SNIPPET_PREVIEW_MAX = 600;
 const WORD = /[\w\u00c0-\uffff]*/;
+const FAILURES = {
+  unavailable: 'Values are listed while the cluster is running. Run a query to resume it.',
+  other: 'The values could not be read within the limits of completion.',
+};
 
 /** Returns options that replace the whole literal. They are already filtered and sorted. */
 const literalResult = (site: LiteralSite, options: Completion[]): CompletionResult => ({
@@ -47,10 +51,7 @@ async function valueOptions(context: CompletionContext, scope: EditorScope, site
     new Promise<boolean>((done) => setTimeout(() => done(!context.aborted), DEBOUNCE_MILLIS));
   const found = await loadValues(scope, column, site.typed ?? '', pause);
   if (!found) return null;
-  if (found.failed) {
-    const label = 'The values could not be read within the limits of completion.';
-    return literalResult(site, [{ label, apply: () => {} }]);
-  }
+  if (found.failure) return literalResult(site, [{ label: FAILURES[found.failure], apply: () => {} }]);
   const isBare = site.typed === null && ['number', 'boolean'].includes(typeKind(column.type));
   const section = valuesHeader(found);
   const options = found.values

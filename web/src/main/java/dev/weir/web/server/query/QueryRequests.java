@@ -69,8 +69,15 @@ final class QueryRequests {
   }
 
   static QueryRequest of(Caller caller, SubmitQuery body) {
+    boolean onlyIfRunning = Boolean.TRUE.equals(body.onlyIfRunning());
     if (Boolean.TRUE.equals(body.async())) {
       requireNoSession(body);
+      if (onlyIfRunning) {
+        throw new WeirException(
+            ErrorCode.BAD_REQUEST,
+            "A background job waits for its cluster, so it cannot use 'onlyIfRunning'.",
+            "Omit 'onlyIfRunning' or 'async'.");
+      }
     }
     return new QueryRequest(
             inSession(caller, body.session(), body.transaction()),
@@ -84,7 +91,8 @@ final class QueryRequests {
             notNegative("timeoutMillis", body.timeoutMillis()),
             notNegative("rowsMax", body.rowsMax()),
             body.cache() == null || body.cache())
-        .withTimeZone(ExportService.zone(body.timeZone()));
+        .withTimeZone(ExportService.zone(body.timeZone()))
+        .withOnlyIfRunning(onlyIfRunning);
   }
 
   static QueryRequest of(Caller caller, DescribeStatement body) {

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  *     BEGIN
  * @param transaction the ID that BEGIN returned; null to commit the statement on its own
  * @param timeZone the session time zone, such as {@code Europe/Oslo}; null for UTC
+ * @param onlyIfRunning true to fail a SELECT whose result is not cached with UNAVAILABLE instead of
+ *     resuming its cluster; defaults to false
  */
 @Schema(description = "A statement to run")
 public record SubmitQuery(
@@ -40,4 +42,6 @@ public record SubmitQuery(
     @Nullable Boolean async,
     @Nullable String session,
     @Nullable String transaction,
-    @Nullable String timeZone) {}
+    @Nullable String timeZone,
+    @Schema(description = "Whether a SELECT fails with UNAVAILABLE instead of resuming its cluster")
+        @Nullable Boolean onlyIfRunning) {}
