@@ -1023,7 +1023,7 @@ spec:
                 type: object
               template:
                 description: Whether the web app offers the notebook as a template
-                  to the users who may view it.
+                  to its viewers.
                 type: boolean
               title:
                 description: Title of the notebook.

@@ -66,7 +66,7 @@ public record NotebookSpec(
         @JsonPropertyDescription("Cells of the notebook, from top to bottom.")
         List<Cell> cells,
     @JsonPropertyDescription(
-            "Whether the web app offers the notebook as a template to the users who may view it.")
+            "Whether the web app offers the notebook as a template to its viewers.")
         @Nullable Boolean template) {
 
   /**
