@@ -55,7 +55,7 @@ final class DataRows implements Closeable {
 
   private boolean nextNonBlank() throws IOException {
     while (rows.next()) {
-      if (rows.isBlank() || rows.line() < header.firstLine()) {
+      if (rows.isBlank() || rows.line() < header.firstLine() || isCodeFence()) {
         continue;
       }
       boolean odd = rows.size() != header.names().size() || rows.line() == header.firstLine();
@@ -65,6 +65,14 @@ final class DataRows implements Closeable {
       }
     }
     return false;
+  }
+
+  /** Returns whether the row ends a Markdown code block. In a single column, it could be data. */
+  private boolean isCodeFence() {
+    return rows.size() == 1
+        && header.names().size() > 1
+        && !rows.isQuoted(0)
+        && rows.value(0).strip().equals("```");
   }
 
   /** Consumes and counts the remaining rows, up to {@code countMax}. */

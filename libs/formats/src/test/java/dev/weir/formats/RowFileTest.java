@@ -47,6 +47,7 @@ class RowFileTest {
         RIVERS,
         "\ufeff" + RIVERS,
         "# measured by hand\n" + RIVERS,
+        "```csv\n" + RIVERS + "```\n",
         "# a, b\n# c, d\n" + RIVERS,
         "Rivers of Europe\n\n" + RIVERS,
         "Rivers of Europe,,,\n,,,\n" + RIVERS,
