@@ -1291,6 +1291,8 @@ spec:
           value: "25S"
         - name: "WEIR_PUBLIC_URL"
           value: "https://weir.example.com"
+        - name: "WEIR_TRUSTED_PROXIES"
+          value: "10.0.0.0/8,100.64.0.0/10,127.0.0.0/8,172.16.0.0/12,192.168.0.0/16,::1,fc00::/7"
         - name: "WEIR_DATABASE_URL"
           value: "jdbc:postgresql://postgres.analytics:5432/weir"
         - name: "WEIR_REDIS_URL"

@@ -83,6 +83,13 @@ public interface ServerConfig {
   Optional<String> publicUrl();
 
   /**
+   * The addresses and networks of the proxies whose {@code X-Forwarded-For} header identifies the
+   * client in the rate limit of sign-in links. The operator sets it to the private networks if the
+   * Warehouse has an Ingress or HTTPRoute.
+   */
+  Optional<List<String>> trustedProxies();
+
+  /**
    * The resource files and directories that standalone mode applies and watches, separated like a
    * class path. Set by {@code weir up -f}.
    */

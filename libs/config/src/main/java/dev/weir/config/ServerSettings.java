@@ -7,6 +7,7 @@ import dev.weir.contracts.config.BucketVariables;
 import dev.weir.contracts.config.CacheConfig;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.config.IpNetwork;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.contracts.config.RedisConfig;
@@ -160,6 +161,14 @@ public final class ServerSettings {
   /** Returns the URL of the web app as browsers reach it. */
   public String publicUrl(int httpPort) {
     return config.publicUrl().orElse("http://127.0.0.1:" + httpPort);
+  }
+
+  /** Returns the networks of the proxies that report their clients' addresses. */
+  public List<IpNetwork> trustedProxies() {
+    String hint = "Write each entry in a form such as 10.1.2.3 or 10.1.0.0/16.";
+    return config.trustedProxies().orElse(List.of()).stream()
+        .map(entry -> IpNetwork.parse(entry.strip(), PodEnvironment.TRUSTED_PROXIES, hint))
+        .toList();
   }
 
   /** Returns the initial administrator's token from the pod's mounted Secret. */

@@ -97,6 +97,7 @@ final class SettingsValidator {
     parse(settings::redis);
     parse(settings::sharedCache);
     parse(settings::search);
+    parse(settings::trustedProxies);
     if (config.data().isPresent()) {
       parse(settings::engine);
     }

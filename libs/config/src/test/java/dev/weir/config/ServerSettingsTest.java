@@ -217,6 +217,7 @@ class ServerSettingsTest {
     "WEIR_LIVE_PING_EVERY, often, 30s",
     "WEIR_WEB_DRAIN, soon, 30s",
     "WEIR_MAIL_SERVER, smtp://ada:hidden word@mail.example.com, SCHEME://",
+    "WEIR_TRUSTED_PROXIES, proxy.example.com, 10.1.0.0/16",
     "WEIR_WEBHOOK_ALLOW, 'chat.example.com,10.1.0.0/33', 10.1.0.0/16"
   })
   void shouldNameTheVariableAndItsFormat(String variable, String value, String format) {

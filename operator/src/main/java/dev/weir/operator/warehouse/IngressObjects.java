@@ -15,6 +15,10 @@ import java.util.Optional;
  * Builds the Ingress that exposes the web app and the Iceberg REST catalog. Has no side effects.
  */
 final class IngressObjects {
+  /** The networks from which an ingress controller or a mesh's sidecar reaches a pod. */
+  static final String PROXY_NETWORKS =
+      "10.0.0.0/8,100.64.0.0/10,127.0.0.0/8,172.16.0.0/12,192.168.0.0/16,::1,fc00::/7";
+
   // The Contour ingress controller needs these annotations for WebSockets and long responses. Other
   // controllers ignore them.
   private static final String WEBSOCKET_ROUTES = "projectcontour.io/websocket-routes";

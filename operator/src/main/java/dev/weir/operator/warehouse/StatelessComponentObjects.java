@@ -151,6 +151,10 @@ final class StatelessComponentObjects {
             .environment(PodEnvironment.GATEWAY_ALL_TARGET, names.gatewayAllTarget())
             .environment(PodEnvironment.WEB_DRAIN, PodEnvironment.WEB_DRAIN_SECONDS + "S")
             .environment(PodEnvironment.PUBLIC_URL, IngressObjects.publicUrl(model.warehouse()));
+    if (role.equals(WarehouseNames.WEB)
+        && IngressObjects.externalUrl(model.warehouse()).isPresent()) {
+      pod.environment(PodEnvironment.TRUSTED_PROXIES, IngressObjects.PROXY_NETWORKS);
+    }
     DatabaseSettings.of(model.warehouse()).addTo(pod);
     RedisPodSettings.addTo(pod, model.warehouse());
     CachePodSettings.addToWebOrWorker(pod, model.warehouse());

@@ -395,7 +395,8 @@ class WarehousePodsTest {
             "HOME",
             "OPENSEARCH_JAVA_OPTS",
             "WEIR_JOBS_MAX",
-            "WEIR_WEB_DRAIN");
+            "WEIR_WEB_DRAIN",
+            "WEIR_TRUSTED_PROXIES");
     Warehouse all = warehouse(ALL_COMPONENTS + "storage: {managed: {}}\ndatabase: {managed: {}}");
     List<String> missing = new ArrayList<>();
     for (List<HasMetadata> golden :

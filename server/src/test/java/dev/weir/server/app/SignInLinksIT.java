@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.hash.Sha256;
 import dev.weir.contracts.meta.MetaAuthenticator;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
@@ -13,6 +14,7 @@ import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.audit.AuditRepository;
 import dev.weir.database.session.InvitationRepository;
+import dev.weir.database.session.SignInLink;
 import dev.weir.database.session.SignInLinkRepository;
 import dev.weir.web.AccessServices;
 import dev.weir.web.api.access.InvitationRequest;
@@ -140,6 +142,27 @@ class SignInLinksIT {
         .filteredOn(stored -> stored.entry().action().equals("request-link"))
         .extracting(stored -> stored.entry().tenant())
         .containsOnly(AuditRepository.ANONYMOUS_TENANT);
+  }
+
+  @Test
+  void shouldRefuseAPendingLinkOfAUserWithoutAccess() throws Exception {
+    create("overtaken");
+    SignInLinkRepository links = new SignInLinkRepository(database);
+    SignInLink sent = links.find(Sha256.hex(requestSecret("overtaken@example.com"))).orElseThrow();
+    admin.call("DELETE /users/overtaken/tokens");
+
+    // A delivery that checked the user's access before the revocation stores its link after it.
+    links.insert(
+        new SignInLink(
+            Sha256.hex("late"),
+            sent.tenant(),
+            sent.userId(),
+            sent.addressHash(),
+            sent.expiresEpochMillis(),
+            SignInLink.State.PENDING));
+
+    assertThat(admin.as(null).fail("POST /sign-in-links/accept", body("late")))
+        .contains("was revoked");
   }
 
   @Test

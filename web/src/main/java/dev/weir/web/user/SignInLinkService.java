@@ -1,5 +1,6 @@
 package dev.weir.web.user;
 
+import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -42,8 +43,8 @@ import org.slf4j.LoggerFactory;
 public final class SignInLinkService implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SignInLinkService.class);
 
-  /** An anonymous request names no tenant. */
-  private static final String TENANT = "default";
+  /** An anonymous request names no tenant, so links serve the same tenant as single sign-on. */
+  private static final String TENANT = MetaConfig.Bootstrap.standard(null).tenant();
 
   private static final Duration LIFETIME = Duration.ofMinutes(15);
   private static final String NEW_LINK = "Request a new link on the sign-in page.";
@@ -239,6 +240,9 @@ public final class SignInLinkService implements AutoCloseable {
         .findUser(link.tenant(), Ids.name(link.userId()))
         .filter(user -> user.getId().equals(link.userId()))
         .filter(user -> findRecipient(user, link.addressHash()).isPresent())
+        // A link that was requested during a revocation is stored after the other links are
+        // revoked.
+        .filter(this::hasAccess)
         .orElseThrow(() -> unusable(link));
   }
 

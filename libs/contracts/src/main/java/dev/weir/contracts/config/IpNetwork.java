@@ -2,6 +2,7 @@ package dev.weir.contracts.config;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.util.regex.Pattern;
 
@@ -16,11 +17,24 @@ public record IpNetwork(InetAddress address, int bits) {
       Pattern.compile("[0-9.]+(/[0-9]+)?|[0-9a-fA-F.]*:[0-9a-fA-F:.]*(/[0-9]+)?");
 
   /**
-   * Parses an address or range without a DNS lookup.
+   * Parses an entry of the webhook allow list without a DNS lookup.
    *
    * @throws WeirException INVALID_CONFIGURATION
    */
   public static IpNetwork parse(String text) {
+    return parse(
+        text,
+        "the webhook allow list (" + PodEnvironment.WEBHOOK_ALLOW + ")",
+        "Write each webhook allow list entry in a form such as "
+            + "chat.example.com, 10.1.2.3 or 10.1.0.0/16.");
+  }
+
+  /**
+   * Parses an entry of another setting, which the error names.
+   *
+   * @throws WeirException INVALID_CONFIGURATION
+   */
+  public static IpNetwork parse(String text, String setting, String hint) {
     int slash = text.indexOf('/');
     try {
       InetAddress address = InetAddress.ofLiteral(slash < 0 ? text : text.substring(0, slash));
@@ -33,11 +47,18 @@ public record IpNetwork(InetAddress address, int bits) {
     } catch (IllegalArgumentException e) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "'%s' in the webhook allow list (%s) is not a valid IP address or CIDR range."
-              .formatted(text, PodEnvironment.WEBHOOK_ALLOW),
-          "Write each webhook allow list entry in a form such as "
-              + "chat.example.com, 10.1.2.3 or 10.1.0.0/16.",
+          "'%s' in %s is not a valid IP address or CIDR range.".formatted(text, setting),
+          hint,
           e);
     }
+  }
+
+  /** Returns whether the address is of the same IP version and has this network's prefix. */
+  public boolean contains(InetAddress other) {
+    byte[] own = address.getAddress();
+    byte[] compared = other.getAddress();
+    return own.length == compared.length
+        && new BigInteger(1, own).xor(new BigInteger(1, compared)).bitLength()
+            <= own.length * Byte.SIZE - bits;
   }
 }

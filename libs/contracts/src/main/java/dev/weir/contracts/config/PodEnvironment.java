@@ -193,6 +193,12 @@ public final class PodEnvironment {
   public static final String PUBLIC_URL = "WEIR_PUBLIC_URL";
 
   /**
+   * Comma-separated addresses and networks of the proxies whose {@code X-Forwarded-For} header is
+   * trusted. Read by web pods and in standalone mode.
+   */
+  public static final String TRUSTED_PROXIES = "WEIR_TRUSTED_PROXIES";
+
+  /**
    * Directory whose file {@code token} holds the first administrator's token. Read by all roles
    * except compute.
    */

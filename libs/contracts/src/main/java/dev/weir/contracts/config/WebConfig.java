@@ -1,5 +1,6 @@
 package dev.weir.contracts.config;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     for changes by other web servers
  * @param mailConfigured whether workers can send email
  * @param dedicatedWorkers whether jobs run in worker pods instead of this process
+ * @param trustedProxies the peers whose {@code X-Forwarded-For} header identifies the client
  */
 public record WebConfig(
     @Nullable SearchConfig search,
@@ -24,7 +26,8 @@ public record WebConfig(
     long sessionRecheckMillis,
     long contentRecheckMillis,
     boolean mailConfigured,
-    boolean dedicatedWorkers) {
+    boolean dedicatedWorkers,
+    List<IpNetwork> trustedProxies) {
 
   /** Default session lifetime: 30 days. */
   public static final long SESSION_LIFETIME_MILLIS_DEFAULT = 30L * 24 * 60 * 60 * 1000;
@@ -42,7 +45,8 @@ public record WebConfig(
         SESSION_RECHECK_MILLIS_DEFAULT,
         CONTENT_RECHECK_MILLIS_DEFAULT,
         false,
-        false);
+        false,
+        List.of());
   }
 
   /** Returns a copy that uses the given OpenSearch, or no OpenSearch if it is null. */
@@ -54,7 +58,8 @@ public record WebConfig(
         sessionRecheckMillis,
         contentRecheckMillis,
         mailConfigured,
-        dedicatedWorkers);
+        dedicatedWorkers,
+        trustedProxies);
   }
 
   /** Returns a copy that specifies whether workers can send email. */
@@ -66,7 +71,8 @@ public record WebConfig(
         sessionRecheckMillis,
         contentRecheckMillis,
         configured,
-        dedicatedWorkers);
+        dedicatedWorkers,
+        trustedProxies);
   }
 
   public WebConfig withDedicatedWorkers(boolean dedicated) {
@@ -77,6 +83,19 @@ public record WebConfig(
         sessionRecheckMillis,
         contentRecheckMillis,
         mailConfigured,
-        dedicated);
+        dedicated,
+        trustedProxies);
+  }
+
+  public WebConfig withTrustedProxies(List<IpNetwork> proxies) {
+    return new WebConfig(
+        search,
+        publicUrl,
+        sessionLifetimeMillis,
+        sessionRecheckMillis,
+        contentRecheckMillis,
+        mailConfigured,
+        dedicatedWorkers,
+        List.copyOf(proxies));
   }
 }

@@ -1,5 +1,7 @@
 package dev.weir.web.server.access;
 
+import dev.weir.contracts.config.IpNetwork;
+import dev.weir.contracts.config.WebConfig;
 import dev.weir.web.AccessServices;
 import dev.weir.web.api.access.SignInLinkPreview;
 import dev.weir.web.api.access.SignInLinkRequest;
@@ -19,6 +21,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -37,8 +40,10 @@ public class SignInLinkEndpoint {
   static final String PATH = "/api/v1/sign-in-links";
 
   private final SignInLinkService links;
+  private final List<IpNetwork> trustedProxies;
 
-  public SignInLinkEndpoint(AccessServices access) {
+  public SignInLinkEndpoint(AccessServices access, WebConfig config) {
+    this.trustedProxies = config.trustedProxies();
     this.links = access.signInLinks();
   }
 
@@ -59,7 +64,9 @@ public class SignInLinkEndpoint {
   @APIResponse(responseCode = "204", description = "The request was accepted")
   public void request(
       @Context HttpServerRequest request, @RequestBody(required = true) SignInLinkRequest body) {
-    links.request(body, clientOf(request));
+    String peer = request.remoteAddress().hostAddress();
+    List<String> forwarded = request.headers().getAll("X-Forwarded-For");
+    links.request(body, ClientAddress.of(peer, forwarded, trustedProxies));
   }
 
   @POST
@@ -86,13 +93,5 @@ public class SignInLinkEndpoint {
     return Response.noContent()
         .cookie(SessionCookie.set(links.accept(secret), SessionCookie.isSecure(uri, headers)))
         .build();
-  }
-
-  /** Behind a proxy, the client is the last entry of X-Forwarded-For, which that proxy added. */
-  private static String clientOf(HttpServerRequest request) {
-    String forwarded = String.join(",", request.headers().getAll("X-Forwarded-For"));
-    return forwarded.isEmpty()
-        ? request.remoteAddress().host()
-        : forwarded.substring(forwarded.lastIndexOf(',') + 1).strip();
   }
 }
