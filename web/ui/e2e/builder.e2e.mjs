@@ -29,6 +29,14 @@ describe('a dashboard built in the browser', () => {
     await button(page, 'Save').click();
     await page.waitForURL(`${url}/d/${slug}`);
     await allRendered(page);
+    await page.setViewportSize({ width: 1000, height: 700 });
+    await page.goto(`${url}/d/on-time`);
+    await allRendered(page);
+    assert.equal(
+      (await page.locator('.dashboard-head').boundingBox())?.height,
+      44,
+      'the header has one line',
+    );
     assert.deepEqual(page.problems, []);
   });
 

@@ -136,6 +136,7 @@ describe('charts and models without SQL', () => {
     await button(page, 'Convert to SQL').click();
     await page.locator('.cm-content').getByText('profit').first().waitFor();
     await page.getByRole('region', { name: 'Result rows' }).getByText('Other').waitFor();
+    await checkAccessibility(page, 'builder-sql');
     await button(page, 'Undo').click();
 
     // A ratio and a calculated column, without leaving the builder.

@@ -82,7 +82,7 @@ export function DashboardMenu({
   return (
     <>
       <span className="wide-only">
-        <button type="button" className="btn" onClick={onSubscribe}>
+        <button type="button" className="btn" title="Subscribe" onClick={onSubscribe}>
           <Mail size={14} aria-hidden="true" />
           Subscribe
         </button>

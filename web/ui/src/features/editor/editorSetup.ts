@@ -224,7 +224,11 @@ export function createEditor(
           ...historyKeymap,
           indentWithTab,
         ]),
-        EditorView.contentAttributes.of({ 'aria-label': 'SQL editor. Ctrl+M lets Tab move the focus.' }),
+        // axe counts a scrolling editor as reachable by keyboard only if it has an explicit tabindex.
+        EditorView.contentAttributes.of({
+          'aria-label': 'SQL editor. Ctrl+M lets Tab move the focus.',
+          tabindex: '0',
+        }),
         EditorView.updateListener.of((update) => {
           if (update.docChanged) callbacks.change(update.state.doc.toString());
           if (update.selectionSet || update.docChanged) callbacks.select?.(selectedText(update.view));

@@ -45,7 +45,7 @@ export function ListsPage() {
                 <Link href={objectPath('list', list.id)}>
                   <List size={16} className="mut" aria-hidden="true" />
                   <span className="ell grow">
-                    {list.title} <span className="sm mut">{list.description}</span>
+                    {list.title} <span className="sm mut list-description">{list.description}</span>
                   </span>
                   <span className="sm mut list-fact">
                     {counted(list.items.length, 'item')} · {audience(list)}
