@@ -136,7 +136,16 @@ final class CalendarOperations {
             "calendar",
             calendar,
             "charts",
-            List.of(Map.of("name", Content.PART, "type", "Line", "structuredQuery", query)));
+            List.of(
+                Map.of(
+                    "name",
+                    Content.PART,
+                    "type",
+                    "Line",
+                    "encoding",
+                    Map.of("x", "occurred", "y", List.of("count")),
+                    "structuredQuery",
+                    query)));
     world
         .admin
         .put("dashboards/" + slug, Resources.document("Dashboard", slug, dashboard))
