@@ -34,7 +34,9 @@ public final class CalendarRules {
           Problem.of(
               path + ".timeZone",
               "\"" + shown + "\" is not a known time zone",
-              Suggestion.hint(shown, ZONES).orElse("use an IANA name, such as Europe/Vienna")));
+              // An abbreviation resembles those of unrelated zones.
+              Suggestion.hint(shown, ZONES.stream().filter(name -> name.contains("/")).toList())
+                  .orElse("use an IANA name, such as Europe/Vienna")));
     }
     Integer month = settings.fiscalYearStartMonth();
     if (month != null && (month < 1 || month > 12)) {

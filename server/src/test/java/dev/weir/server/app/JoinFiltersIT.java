@@ -11,11 +11,13 @@ import dev.weir.contracts.query.FilterReach.Effect;
 import dev.weir.contracts.query.FilterReach.ModelRole;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.query.TableFilter.Operator;
 import dev.weir.contracts.query.TableRoles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,6 +138,27 @@ class JoinFiltersIT {
               .isEqualTo(sumWhere(condition).replace("\"", ""));
           assertThat(doubts(query)).isEmpty();
         });
+  }
+
+  @Test
+  void shouldStartDayAtFirstOfTwoMidnights() {
+    local.run(
+        "CREATE TABLE ticks AS SELECT TIMESTAMPTZ '2024-10-25 00:00:00Z' + INTERVAL 1 HOUR * range AS seen FROM range(96)");
+    QueryRequest day =
+        request("SELECT count(*) FROM ticks")
+            .withTimeZone(ZoneId.of("Atlantic/Azores"))
+            .withFilters(
+                List.of(
+                    filter("ticks.seen", Operator.GE, "2024-10-27"),
+                    filter("ticks.seen", Operator.LT, "2024-10-28")));
+
+    assertThat(json(local.run(day))).isEqualTo("[[25]]");
+    assertThat(
+            json(
+                run(
+                    "SELECT count(seen::DATE) FROM ticks",
+                    filter("ticks.seen", Operator.LE, "9999-12-31T23:59:59.999999"))))
+        .isEqualTo("[[96]]");
   }
 
   @Test

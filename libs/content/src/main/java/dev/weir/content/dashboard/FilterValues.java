@@ -35,6 +35,9 @@ public final class FilterValues {
   /** Maximum length of a value in characters. */
   static final int TEXT_MAX = 10_000;
 
+  /** The last year that is written without a sign. */
+  private static final int YEAR_MAX = 9999;
+
   private static final DateTimeFormatter TIMES = DateTimeFormatter.ISO_DATE_TIME;
 
   private FilterValues() {}
@@ -161,9 +164,12 @@ public final class FilterValues {
   /** Builds the upper bound. A date includes the whole day, even for a timestamp column. */
   private static Condition upperBound(Filter filter, Object max) {
     Object time = time(filter, max);
-    return time instanceof LocalDate day
-        ? Condition.of(Operator.LT, day.plusDays(1).toString())
-        : Condition.of(Operator.LE, time.toString());
+    if (!(time instanceof LocalDate day)) {
+      return Condition.of(Operator.LE, time.toString());
+    }
+    return day.plusDays(1).getYear() > YEAR_MAX
+        ? Condition.of(Operator.LE, day + "T23:59:59.999999")
+        : Condition.of(Operator.LT, day.plusDays(1).toString());
   }
 
   private static List<Condition> bounds(@Nullable Condition low, @Nullable Condition high) {

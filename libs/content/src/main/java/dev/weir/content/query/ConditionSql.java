@@ -138,7 +138,7 @@ final class ConditionSql {
             calendar.now().getZone().getRules().getValidOffsets(edge.atStartOfDay()).size() > 1;
         return (repeated ? "CAST(" + operand + " AS DATE)" : operand)
             + (upper ? " < DATE '" : " >= DATE '")
-            + edge
+            + sqlDate(edge)
             + "'";
       }
       var time =
@@ -153,6 +153,11 @@ final class ConditionSql {
           subject(filter) + " accepts dates, not '" + bound + "'.",
           "Use a date such as 2001-12-31, or a relative date such as today-6d or month-1m.");
     }
+  }
+
+  /** Omits the plus sign that Java writes from the year 10000, which DuckDB rejects. */
+  static String sqlDate(LocalDate day) {
+    return day.toString().replace("+", "");
   }
 
   private static String text(String function, String operand, QueryFilter filter) {

@@ -35,7 +35,7 @@ final class QueryNotices {
     TimeAxis axis = terms.axis();
     if (axis == null && QueryRules.looksBack(query)) {
       notices.add(
-          "The comparison needs a date range. Set a date filter with a first day, or group by a period.");
+          "The comparison needs a date range. Set a date filter with a first day that is not after its last day, or group by a period.");
     } else if (axis != null && QueryRules.looksBack(query)) {
       addLookBack(notices, query, axis, fields);
     }

@@ -148,7 +148,7 @@ public final class TableFilters {
               on.apply(TableFilter.Operator.GE, List.of(filter.min())),
               on.apply(
                   TableFilter.Operator.LT,
-                  List.of(LocalDate.parse(filter.max()).plusDays(1).toString())));
+                  List.of(ConditionSql.sqlDate(LocalDate.parse(filter.max()).plusDays(1)))));
       default -> List.of();
     };
   }

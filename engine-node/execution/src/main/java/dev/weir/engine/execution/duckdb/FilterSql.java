@@ -7,6 +7,9 @@ import dev.weir.engine.analyzer.parse.Similarity;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import dev.weir.sql.SqlText;
 import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -15,15 +18,15 @@ import org.jspecify.annotations.Nullable;
 final class FilterSql {
   private FilterSql() {}
 
-  static String predicate(TableFilter filter) {
+  static String predicate(TableFilter filter, ZoneId zone) {
     String column = SqlText.name(filter.column());
     return switch (filter.operator()) {
       case EQ -> comparison(filter, column, "=");
       case NE -> comparison(filter, column, "<>");
-      case LT -> comparison(filter, column, "<");
+      case LT -> comparison(filter, bounded(filter, column, zone), "<");
       case LE -> comparison(filter, column, "<=");
       case GT -> comparison(filter, column, ">");
-      case GE -> comparison(filter, column, ">=");
+      case GE -> comparison(filter, bounded(filter, column, zone), ">=");
       case BETWEEN -> {
         requireValues(filter, 2);
         yield column
@@ -41,6 +44,20 @@ final class FilterSql {
       case IS_NULL -> column + " IS NULL";
       case IS_NOT_NULL -> column + " IS NOT NULL";
     };
+  }
+
+  /** Where the clock is set back to midnight, DuckDB would start the day at the second one. */
+  private static String bounded(TableFilter filter, String column, ZoneId zone) {
+    try {
+      boolean repeated =
+          !zone.getRules().isFixedOffset()
+              && filter.values().size() == 1
+              && filter.values().getFirst() instanceof String day
+              && zone.getRules().getValidOffsets(LocalDate.parse(day).atStartOfDay()).size() > 1;
+      return repeated ? "CAST(" + column + " AS DATE)" : column;
+    } catch (DateTimeParseException noDay) {
+      return column;
+    }
   }
 
   private static String comparison(TableFilter filter, String column, String operator) {

@@ -109,7 +109,15 @@ final class SessionFactory {
       files = leases.lease(plan, reads, context);
       StatementPlan leased = plan.withStreamed(files.streamed());
       ViewSetSql sql =
-          new ViewSetSql(leased, namespace, filters, policies, scans, schemaViews, files);
+          new ViewSetSql(
+              leased,
+              namespace,
+              context.request().timeZone(),
+              filters,
+              policies,
+              scans,
+              schemaViews,
+              files);
       // current_schema reads the search path, which only a connection with views has.
       boolean plain =
           resolution.relations().isEmpty() && !Dialect.mentions(statement.sql(), "current_schema");

@@ -24,6 +24,7 @@ import dev.weir.engine.planner.StreamedScan;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlText;
 import dev.weir.types.SqlTypeNames;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -50,6 +51,7 @@ final class ViewSetSql implements FilterEdits.Views {
   private final Resolution resolution;
   private final ViewColumns viewColumns;
   private final String defaultNamespace;
+  private final ZoneId zone;
   private final FilterPlan filters;
   private final PolicyExpressions policies;
   private final ParquetScans scans;
@@ -66,6 +68,7 @@ final class ViewSetSql implements FilterEdits.Views {
   ViewSetSql(
       StatementPlan plan,
       String defaultNamespace,
+      ZoneId zone,
       FilterPlan filters,
       PolicyExpressions policies,
       ParquetScans scans,
@@ -75,6 +78,7 @@ final class ViewSetSql implements FilterEdits.Views {
     this.resolution = plan.resolution();
     this.viewColumns = new ViewColumns(resolution);
     this.defaultNamespace = defaultNamespace;
+    this.zone = zone;
     this.filters = filters;
     this.policies = policies;
     this.scans = scans;
@@ -167,13 +171,15 @@ final class ViewSetSql implements FilterEdits.Views {
     return filtered(filters.shared().getOrDefault(key, List.of()), body);
   }
 
-  private static String filtered(List<TableFilter> own, String body) {
+  private String filtered(List<TableFilter> own, String body) {
     return own.isEmpty()
         ? body
         : "SELECT * FROM ("
             + body
             + ") WHERE "
-            + own.stream().map(FilterSql::predicate).collect(Collectors.joining(" AND "));
+            + own.stream()
+                .map(filter -> FilterSql.predicate(filter, zone))
+                .collect(Collectors.joining(" AND "));
   }
 
   private String tableBody(RelationKey key, ResolvedTable table) {
