@@ -64,6 +64,7 @@ final class SqlCommand implements Callable<Integer> {
   private static final Set<String> SILENT_KINDS =
       Set.of(
           QueryStatus.USE_CLUSTER_KIND,
+          QueryStatus.USE_NAMESPACE_KIND,
           QueryStatus.BEGIN_KIND,
           QueryStatus.COMMIT_KIND,
           QueryStatus.ROLLBACK_KIND);
@@ -93,7 +94,8 @@ final class SqlCommand implements Callable<Integer> {
       names = {"-n", "--namespace"},
       paramLabel = "NAMESPACE",
       description =
-          "Namespace for unqualified table names (default: the namespace named 'default').")
+          "Namespace for unqualified table names (default: the namespace named 'default'). "
+              + "USE NAME changes it for the statements that follow.")
   @Nullable String namespace;
 
   @Option(
@@ -206,7 +208,7 @@ final class SqlCommand implements Callable<Integer> {
     for (int i = 0; i < statements.size(); i++) {
       try {
         String sql = statements.get(i).sql();
-        if (statements.get(i).selectsCluster()) {
+        if (statements.get(i).changesSession()) {
           session.execute(sql);
         } else {
           System.out.println(session.submitInBackground(sql));

@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session of one {@code weir sql} command: its cluster, transaction and temporary tables.
+ * The session of one {@code weir sql} command: its settings, transaction and temporary tables.
  * Closing it, or stopping the process, rolls back an open transaction and drops the temporary
  * tables. Statements run on one thread.
  */
@@ -60,6 +60,8 @@ final class SqlSession implements AutoCloseable {
     requireSuccess(status);
     if (kind.equals(QueryStatus.USE_CLUSTER_KIND)) {
       settings.put("cluster", firstValue(status));
+    } else if (kind.equals(QueryStatus.USE_NAMESPACE_KIND)) {
+      settings.put("namespace", firstValue(status));
     } else if (kind.equals(QueryStatus.BEGIN_KIND)) {
       began(firstValue(status));
     }

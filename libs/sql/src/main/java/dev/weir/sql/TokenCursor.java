@@ -28,6 +28,7 @@ public final class TokenCursor {
   private int placeholders;
   private int parsed;
   private int parsedMax = Integer.MAX_VALUE;
+  private Consumer<StatementPart> parts = part -> {};
 
   /** A cursor that fails when it reaches a malformed token. */
   public TokenCursor(String sql) {
@@ -47,6 +48,19 @@ public final class TokenCursor {
   public TokenCursor limit(int tokensMax) {
     parsedMax = tokensMax;
     return this;
+  }
+
+  /**
+   * Sets the receiver of the reported parts, which a fork does not inherit. Returns this cursor.
+   */
+  public TokenCursor reportTo(Consumer<StatementPart> receiver) {
+    parts = receiver;
+    return this;
+  }
+
+  /** Reports the text from an offset to the end of the last consumed token. */
+  public void report(StatementPart.Kind kind, int start) {
+    parts.accept(new StatementPart(kind, start, previous.end()));
   }
 
   /** Returns an independent cursor that starts at {@code peek(ahead)}, to parse speculatively. */
@@ -231,9 +245,12 @@ public final class TokenCursor {
     return next().value();
   }
 
-  /** Consumes a column type. */
+  /** Consumes a column type, and {@linkplain #report reports} it. */
   public TypeName type() {
-    return new TypeParser(this, false).read();
+    int start = peek().start();
+    TypeName type = new TypeParser(this, false).read();
+    report(StatementPart.Kind.TYPE, start);
+    return type;
   }
 
   /** Consumes an option's value. A number includes a directly attached unit: {@code 128MB}. */

@@ -197,7 +197,10 @@ class EveryStatementIT {
   private void verify(TestingProtocol session, Example example, boolean refused) {
     String sql = example.sql();
     String mark = nextMark();
-    boolean fails = refused || example.has("F");
+    boolean fails =
+        refused
+            || example.has("F")
+            || (example.has("D") && session instanceof TestingProtocol.Rest);
     long audited = countAuditEntries(sql);
     try {
       TestingProtocol.Columns columns = session.run(mark + sql);

@@ -137,6 +137,24 @@ class ClusterSelectionIT {
   }
 
   @Test
+  void shouldApplyUseNamespaceToOneJdbcConnection() throws SQLException {
+    try (Connection connection = connect("");
+        Connection other = connect("");
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE NAMESPACE sales");
+      statement.execute("USE Sales");
+      assertThatThrownBy(() -> statement.execute("USE nope"))
+          .hasStackTraceContaining("the namespace nope does not exist");
+      statement.execute("CREATE TABLE orders AS SELECT 1 AS id");
+
+      assertThat(count(statement.executeQuery("FROM orders"))).isOne();
+      assertThat(count(other.createStatement().executeQuery("FROM sales.orders"))).isOne();
+      assertThatThrownBy(() -> other.createStatement().executeQuery("FROM orders"))
+          .isInstanceOf(SQLException.class);
+    }
+  }
+
+  @Test
   void shouldTakeTheClusterFromASessionOption() throws Exception {
     try (BufferAllocator allocator = new RootAllocator();
         FlightSqlClient client =

@@ -85,6 +85,20 @@ class PostgresTransactionsIT {
   }
 
   @Test
+  void shouldUndoUseWithItsTransaction() throws Exception {
+    try (Connection connection = connect()) {
+      run(
+          connection,
+          "BEGIN; CREATE SCHEMA \"Sales\"; USE weir.sales; CREATE TABLE here (id INT); COMMIT");
+      assertFails(connection, "USE missing", "3F000");
+      run(connection, "BEGIN; USE default; FROM t; ROLLBACK");
+
+      run(connection, "FROM here");
+      assertFails(connection, "FROM t", "42P01");
+    }
+  }
+
+  @Test
   void shouldCommitABatchAsAWhole() throws Exception {
     try (Connection connection = connect();
         PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES (?)")) {

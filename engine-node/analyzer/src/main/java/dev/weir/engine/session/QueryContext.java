@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param peer a peer compute node whose cache may hold the query's files; null on the gateway or if
  *     there is no peer
  * @param source supplies the rows of a write instead of DuckDB; null unless its cluster runs Trino
+ * @param writtenSql the statement before the gateway rewrote the request, for display
  */
 public record QueryContext(
     String queryId,
@@ -26,7 +27,8 @@ public record QueryContext(
     Instant submitted,
     Instant deadline,
     @Nullable Neighbour peer,
-    @Nullable RowSource source) {
+    @Nullable RowSource source,
+    String writtenSql) {
 
   /** Creates a context on a compute node. */
   public QueryContext(
@@ -35,7 +37,7 @@ public record QueryContext(
       Instant submitted,
       Instant deadline,
       @Nullable Neighbour peer) {
-    this(queryId, request, submitted, deadline, peer, null);
+    this(queryId, request, submitted, deadline, peer, null, request.sql());
   }
 
   /** Creates a context on the gateway, before a compute node is chosen. */
@@ -46,17 +48,17 @@ public record QueryContext(
   /** Returns a copy with different parameter values. */
   public QueryContext withParameters(List<@Nullable Object> values) {
     return new QueryContext(
-        queryId, request.withParameters(values), submitted, deadline, peer, source);
+        queryId, request.withParameters(values), submitted, deadline, peer, source, writtenSql);
   }
 
   /** Returns a copy with a rewritten request. */
   public QueryContext withRequest(QueryRequest rewritten) {
-    return new QueryContext(queryId, rewritten, submitted, deadline, peer, source);
+    return new QueryContext(queryId, rewritten, submitted, deadline, peer, source, writtenSql);
   }
 
   /** Returns a copy whose write takes its rows from a source. */
   public QueryContext withSource(RowSource rows) {
-    return new QueryContext(queryId, request, submitted, deadline, peer, rows);
+    return new QueryContext(queryId, request, submitted, deadline, peer, rows, writtenSql);
   }
 
   /** Returns the caller that submitted the query. */

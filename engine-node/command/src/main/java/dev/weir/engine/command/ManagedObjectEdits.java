@@ -40,7 +40,7 @@ record ManagedObjectEdits(OwnershipStore owners, TableAccess access) {
     progress.warn(target.warning());
     try {
       owners.recordStatement(
-          context.caller().tenant(), target.kind(), target.object(), context.request().sql());
+          context.caller().tenant(), target.kind(), target.object(), context.writtenSql());
     } catch (WeirException e) {
       // The statement has taken effect, so it must not fail.
       LOG.atWarn()

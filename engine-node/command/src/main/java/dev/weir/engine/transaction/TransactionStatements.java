@@ -195,7 +195,7 @@ public final class TransactionStatements {
    * statement's change is already staged, so a failure is only a warning.
    */
   public void deferLineage(QueryContext context, Progress progress) {
-    TransactionNote note = progress.usage().takeNote(context.request().sql());
+    TransactionNote note = progress.usage().takeNote(context.writtenSql());
     if (note.getLineage().isEmpty() && !note.getAudited()) {
       return;
     }

@@ -51,7 +51,7 @@ final class CommandExecution {
     this.spool = spool;
     this.allocator = allocator;
     this.waits = waits;
-    this.settings = new SettingStatements(clusters.definitions(), explainThreads);
+    this.settings = new SettingStatements(clusters.definitions(), commands, explainThreads);
   }
 
   void execute(TrackedQuery query, Command command, @Nullable BatchSink sink) {
@@ -124,7 +124,9 @@ final class CommandExecution {
       query.canceller().enterWait();
       return switch (command) {
         case SettingCommand setting ->
-            settings.run(setting, query.context()).toResult(setting.descriptor().result());
+            settings
+                .run(setting, query.context(), progress)
+                .toResult(setting.descriptor().result());
         case WarehouseCommand other -> commands.run(other, contextOf(query, other), progress);
       };
     } catch (InterruptedException e) {

@@ -4,12 +4,17 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Origin;
 import dev.weir.engine.analyzer.command.CommandOutput;
+import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.SettingCommand;
+import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.session.QueryContext;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Runs the statements that change a setting of the session. Thread-safe. */
-record SettingStatements(ClusterDefinitions definitions, ExplainThreads explainThreads) {
+record SettingStatements(
+    ClusterDefinitions definitions, CommandRunner commands, ExplainThreads explainThreads) {
   /**
    * The kinds of client that keep a session, and can therefore apply USE CLUSTER to their later
    * statements.
@@ -17,8 +22,10 @@ record SettingStatements(ClusterDefinitions definitions, ExplainThreads explainT
   private static final Set<Origin.Kind> SESSION_ORIGINS =
       Set.of(Origin.Kind.CLI, Origin.Kind.CONSOLE, Origin.Kind.FLIGHT_SQL);
 
-  CommandOutput run(SettingCommand command, QueryContext context) {
+  CommandOutput run(SettingCommand command, QueryContext context, CommandRunner.Progress progress)
+      throws InterruptedException {
     return switch (command) {
+      case SettingCommand.UseNamespace use -> useNamespace(use.namespace(), context, progress);
       case SettingCommand.UseCluster use -> useCluster(use, context);
       case SettingCommand.MaxThreads set -> {
         // The value is stored for the principal, not for the viewer's session.
@@ -41,5 +48,36 @@ record SettingStatements(ClusterDefinitions definitions, ExplainThreads explainT
           "Name the cluster in the field 'cluster' of the request, or in spec.computeClusterRef of the resource.");
     }
     return new CommandOutput().add(definitions.resolve(use.cluster()));
+  }
+
+  /** Like {@link #useCluster}. The name matches exactly if it can, and otherwise ignoring case. */
+  private CommandOutput useNamespace(
+      String name, QueryContext context, CommandRunner.Progress progress)
+      throws InterruptedException {
+    Origin.Kind origin = context.origin().kind();
+    if (origin != Origin.Kind.CLI && origin != Origin.Kind.FLIGHT_SQL) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "USE needs a session with a default namespace, which only drivers and the CLI have",
+          "Write table names as namespace.table, or set the field 'namespace' of the request.");
+    }
+    ShowCommand list = new ShowCommand.ShowList(ShowCommand.Subject.NAMESPACES);
+    List<String> visible =
+        Stream.concat(
+                commands.run(list, context, progress).rows().stream()
+                    .map(row -> String.valueOf(row.getFirst())),
+                // Every session starts there, even without a privilege on it.
+                Stream.of("default"))
+            .toList();
+    return visible.stream()
+        .filter(visible.contains(name) ? name::equals : name::equalsIgnoreCase)
+        .findFirst()
+        .map(found -> new CommandOutput().add(found))
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.NAMESPACE_NOT_FOUND,
+                    "the namespace " + name + " does not exist",
+                    "SHOW NAMESPACES lists the namespaces that you can use."));
   }
 }

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param onlyIfRunning true to fail with UNAVAILABLE instead of resuming a suspended cluster; a
  *     cached result is still returned
  * @param periodStarts the calendar of the models in the statement; null for the warehouse's
+ * @param dialect the dialect of {@code sql}. Never sent to another process: the gateway's own
+ *     protocols set it, and the gateway translates the statement to DuckDB's dialect
  */
 public record QueryRequest(
     Caller caller,
@@ -49,7 +51,8 @@ public record QueryRequest(
     @Nullable String writeId,
     ZoneId timeZone,
     boolean onlyIfRunning,
-    @Nullable PeriodStarts periodStarts) {
+    @Nullable PeriodStarts periodStarts,
+    SqlDialect dialect) {
 
   /** Creates a request in UTC, without a parameter file or write ID. */
   public QueryRequest(
@@ -80,7 +83,8 @@ public record QueryRequest(
         null,
         ZoneOffset.UTC,
         false,
-        null);
+        null,
+        SqlDialect.DUCKDB);
   }
 
   /** Creates a request with default settings and no parameters or filters. */
@@ -129,6 +133,10 @@ public record QueryRequest(
 
   public QueryRequest withPeriodStarts(@Nullable PeriodStarts replacement) {
     return with(copy -> copy.periodStarts = replacement);
+  }
+
+  public QueryRequest withDialect(SqlDialect replacement) {
+    return with(copy -> copy.dialect = replacement);
   }
 
   public QueryRequest withOrigin(Origin replacement) {
@@ -183,7 +191,8 @@ public record QueryRequest(
         copy.writeId,
         copy.timeZone,
         copy.onlyIfRunning,
-        copy.periodStarts);
+        copy.periodStarts,
+        copy.dialect);
   }
 
   /** The components that a copy can change. */
@@ -204,5 +213,6 @@ public record QueryRequest(
     ZoneId timeZone = timeZone();
     boolean onlyIfRunning = onlyIfRunning();
     @Nullable PeriodStarts periodStarts = periodStarts();
+    SqlDialect dialect = dialect();
   }
 }

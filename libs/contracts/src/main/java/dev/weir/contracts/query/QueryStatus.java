@@ -48,6 +48,9 @@ public record QueryStatus(
    */
   public static final String USE_CLUSTER_KIND = "USE CLUSTER";
 
+  /** Like {@link #USE_CLUSTER_KIND}, for the statement that selects the default namespace. */
+  public static final String USE_NAMESPACE_KIND = "USE NAMESPACE";
+
   /**
    * The {@link #statementKind} of BEGIN. The result is one row with the column {@code transaction};
    * the client sends that ID with its later statements.

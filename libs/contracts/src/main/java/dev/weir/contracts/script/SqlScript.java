@@ -20,13 +20,13 @@ public final class SqlScript {
    */
   public record Statement(String sql, int offset) {
     /**
-     * Returns whether the statement is USE CLUSTER or SET cluster. Uses only the lexer, because the
-     * CLI's class path lacks the parser's libraries.
+     * Returns whether the statement is USE or SET cluster. Uses only the lexer, because the CLI's
+     * class path lacks the parser's libraries.
      */
-    public boolean selectsCluster() {
+    public boolean changesSession() {
       SqlLexer lexer = new SqlLexer(sql);
       Token first = lexer.next();
-      return (first.isWord("USE") || first.isWord("SET")) && lexer.next().isWord("CLUSTER");
+      return first.isWord("USE") || (first.isWord("SET") && lexer.next().isWord("CLUSTER"));
     }
   }
 

@@ -4,11 +4,14 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.script.StatementSource;
 import dev.weir.sql.SqlSyntaxException;
+import dev.weir.sql.StatementPart;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenCursor;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandParser {
 
+  private static final String CATALOG = "weir";
   private static final String NO_SETTINGS =
       "Sessions cannot change SQL engine settings. Configure limits on the " + "ComputeCluster.";
   private static final String NO_EXTERNAL_ACCESS =
@@ -62,8 +66,13 @@ public final class CommandParser {
 
   /** Implements {@link CommandRunner#parse}. */
   public static Optional<Command> parse(String sql) {
+    return parse(sql, part -> {});
+  }
+
+  /** Like {@link #parse(String)}, and reports the parts that depend on the dialect, in order. */
+  public static Optional<Command> parse(String sql, Consumer<StatementPart> parts) {
     try {
-      return parse(new TokenCursor(sql));
+      return parse(new TokenCursor(sql).reportTo(parts));
     } catch (SqlSyntaxException e) {
       throw new StatementSource(sql).syntaxError(e);
     }
@@ -149,15 +158,18 @@ public final class CommandParser {
   }
 
   private static Command use(TokenCursor reader) {
-    Token first = reader.next();
-    if (!reader.accept("CLUSTER")) {
-      throw notSupported(
-          reader,
-          first,
-          "USE is only supported as USE CLUSTER",
-          "Write table names as namespace.table. USE CLUSTER name selects a ComputeCluster.");
+    reader.expect("USE");
+    if (!reader.peek(1).isSymbol('.') && reader.accept("CLUSTER")) {
+      return cluster(reader);
     }
-    return cluster(reader);
+    if (reader.peek().isWordIn(List.of("NAMESPACE", "SCHEMA")) && reader.peek(1).isName()) {
+      reader.next();
+    }
+    if (reader.peek().isNamed(CATALOG) && reader.peek(1).isSymbol('.')) {
+      reader.next();
+      reader.next();
+    }
+    return new SettingCommand.UseNamespace(NameParser.namespace(reader).toString());
   }
 
   /** Parses a cluster name. Resource names are lower case, so an unquoted name is lowercased. */

@@ -1,6 +1,8 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.sql.StatementPart;
 import dev.weir.sql.TokenCursor;
+import java.util.List;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 
@@ -14,6 +16,9 @@ final class NameParser {
   }
 
   static Namespace namespace(TokenCursor reader) {
-    return Namespace.of(reader.levels("the name of a namespace").toArray(String[]::new));
+    int start = reader.peek().start();
+    List<String> levels = reader.levels("the name of a namespace");
+    reader.report(StatementPart.Kind.NAMESPACE, start);
+    return Namespace.of(levels.toArray(String[]::new));
   }
 }

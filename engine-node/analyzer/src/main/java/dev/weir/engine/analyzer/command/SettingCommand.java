@@ -41,4 +41,22 @@ public sealed interface SettingCommand extends Command {
           Target.NONE);
     }
   }
+
+  /**
+   * {@code USE name}: selects the namespace of unqualified names in the session's later statements.
+   * The result is one row with the column {@code namespace}.
+   *
+   * @param namespace the levels joined by dots, not yet validated
+   */
+  record UseNamespace(String namespace) implements SettingCommand {
+    @Override
+    public Descriptor descriptor() {
+      return Descriptor.session(
+          QueryStatus.USE_NAMESPACE_KIND,
+          ResultShape.value("namespace"),
+          StatementEffect.SETTING,
+          InTransaction.ALLOWED,
+          Target.NONE);
+    }
+  }
 }

@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.command;
 
 import dev.weir.contracts.script.StatementSource;
 import dev.weir.sql.SqlLexer;
+import dev.weir.sql.StatementPart;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenCursor;
 import dev.weir.sql.TokenSpan;
@@ -54,6 +55,7 @@ public record SqlSlice(
     if (reader.peek().start() == start) {
       throw reader.unexpected(description);
     }
+    reader.report(StatementPart.Kind.FRAGMENT, start);
     return new SqlSlice(
         new StatementSource(reader.sql()), start, reader.textFrom(start), List.copyOf(parameters));
   }

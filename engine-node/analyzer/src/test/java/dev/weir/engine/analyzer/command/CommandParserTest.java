@@ -192,6 +192,7 @@ class CommandParserTest {
         "OPTIMIZE TABLE a.t | OPTIMIZE TABLE",
         "optimize t | OPTIMIZE TABLE",
         "DELETE FROM t | DELETE",
+        "USE sales.eu | USE NAMESPACE",
         "SET max_threads = 16 | SET"
       })
   void shouldReportStatementKind(String sql, String kind) {
@@ -213,7 +214,6 @@ class CommandParserTest {
         "BEGIN READ ONLY",
         "DISCARD ALL",
         "ROLLBACK TO SAVEPOINT a",
-        "USE x",
         "COPY t TO 'x.csv'",
         "COPY (SELECT 1) TO 'x.csv'",
         "CREATE MACRO f(a) AS a",

@@ -169,15 +169,15 @@ final class SessionMiddleware implements FlightServerMiddleware {
   }
 
   /**
-   * Requires cookie support, without which a cluster selection would be lost silently and later
-   * queries would run on another cluster.
+   * Requires cookie support, without which a changed setting would be lost silently.
    *
    * @throws WeirException BAD_REQUEST if the client did not return the cookie
    */
   void requireCookies() {
     if (!storesCookies) {
       throw cookiesRequired(
-          "The cluster of a session", "Send the header 'cluster' instead, or enable cookies");
+          "A setting of the session",
+          "Send the header 'cluster' or 'schema' instead, or enable cookies");
     }
   }
 

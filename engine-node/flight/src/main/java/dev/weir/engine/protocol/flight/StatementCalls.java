@@ -18,12 +18,14 @@ import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.SettingCommand;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.load.upload.CopyStatement;
+import dev.weir.engine.protocol.driver.FirstValue;
 import dev.weir.engine.protocol.driver.UpdateCount;
 import dev.weir.engine.protocol.flight.PreparedStatementRegistry.PreparedStatement;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.sql.SqlText;
 import dev.weir.types.ArrowTypeMapping;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -48,6 +50,10 @@ import org.jspecify.annotations.Nullable;
  * query runs again if its ticket is fetched late, repeatedly or from another server.
  */
 final class StatementCalls {
+  /** The statements whose setting is stored in the client's cookies. */
+  private static final Set<String> SESSION_KINDS =
+      Set.of(QueryStatus.USE_CLUSTER_KIND, QueryStatus.USE_NAMESPACE_KIND);
+
   private final FlightConfig config;
   private final EngineGateway gateway;
   private final BufferAllocator allocator;
@@ -236,17 +242,20 @@ final class StatementCalls {
     if (scope.controlTransaction(parsed.kind())) {
       return 0;
     }
-    if (!parsed.kind().equals(QueryStatus.USE_CLUSTER_KIND)) {
+    if (!SESSION_KINDS.contains(parsed.kind())) {
       scope.beforeUpdate(parsed, sql);
       return update(request.get());
     }
     SessionMiddleware client = scope.client();
     client.requireCookies();
-    long rows = update(request.get());
-    if (CommandParser.parse(sql).orElseThrow() instanceof SettingCommand.UseCluster use) {
-      client.setCluster(use.cluster());
+    FirstValue result = new FirstValue();
+    QueryStatus unused = runInCall(request.get(), result);
+    switch (CommandParser.parse(sql).orElseThrow()) {
+      case SettingCommand.UseCluster use -> client.setCluster(use.cluster());
+      case SettingCommand.UseNamespace _ -> client.setSchema(result.value());
+      default -> throw new IllegalStateException("not a session setting: " + parsed.kind());
     }
-    return rows;
+    return 0;
   }
 
   /**

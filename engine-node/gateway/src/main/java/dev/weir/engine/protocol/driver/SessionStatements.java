@@ -4,11 +4,6 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.gateway.EngineGateway;
-import dev.weir.engine.result.BatchSink;
-import java.util.Objects;
-import org.apache.arrow.vector.VectorSchemaRoot;
-import org.apache.arrow.vector.types.pojo.Schema;
-import org.jspecify.annotations.Nullable;
 
 /** Runs the statements that begin and end transactions and sessions for a client. */
 public record SessionStatements(EngineGateway gateway, Origin origin) {
@@ -16,7 +11,7 @@ public record SessionStatements(EngineGateway gateway, Origin origin) {
   public String begin(Caller caller) {
     FirstValue id = new FirstValue();
     gateway.stream(request(caller, "BEGIN"), id, query -> {});
-    return Objects.requireNonNull(id.value);
+    return id.value();
   }
 
   public void commit(Caller caller) {
@@ -42,19 +37,5 @@ public record SessionStatements(EngineGateway gateway, Origin origin) {
 
   private QueryRequest request(Caller caller, String sql) {
     return QueryRequest.of(caller, sql, origin);
-  }
-
-  private static final class FirstValue implements BatchSink {
-    private @Nullable String value;
-
-    @Override
-    public void start(Schema schema) {}
-
-    @Override
-    public void batch(VectorSchemaRoot batch) {
-      if (value == null && batch.getRowCount() > 0) {
-        value = String.valueOf(batch.getVector(0).getObject(0));
-      }
-    }
   }
 }

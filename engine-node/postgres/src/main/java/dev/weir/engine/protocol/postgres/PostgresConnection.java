@@ -219,7 +219,12 @@ final class PostgresConnection extends ChannelInboundHandlerAdapter {
       MessageHandler session =
           new MessageHandler(
               new SessionState(
-                  server.sessions(), user, authentication, key.processId(), request.settings()),
+                  server.sessions(),
+                  user,
+                  authentication,
+                  key.processId(),
+                  request.database(),
+                  request.settings()),
               client);
       decoder.signedIn();
       handler = session;

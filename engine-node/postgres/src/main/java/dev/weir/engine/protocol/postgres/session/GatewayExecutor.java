@@ -10,9 +10,11 @@ import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.SettingCommand;
 import dev.weir.engine.gateway.EngineGateway;
+import dev.weir.engine.protocol.driver.FirstValue;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.sql.SqlText;
 import dev.weir.types.PgType;
 import java.util.Set;
 
@@ -46,6 +48,13 @@ public final class GatewayExecutor implements StatementExecutor {
     Descriptor statement = gateway.descriptor(toGateway(request, translation.sql()));
     if (statement.kind().equals(QueryStatus.USE_CLUSTER_KIND)) {
       useCluster(request, sink);
+      return;
+    }
+    if (statement.kind().equals(QueryStatus.USE_NAMESPACE_KIND)) {
+      FirstValue namespace = new FirstValue();
+      stream(toGateway(request, request.sql()), request, namespace);
+      String shown = session.dialect().shownName(namespace.value());
+      String unused = session.set(Setting.SEARCH_PATH, SqlText.readable(shown), false);
       return;
     }
     boolean writes = statement.effect().writes();

@@ -2,6 +2,7 @@ package dev.weir.engine.protocol.postgres.session;
 
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.SqlDialect;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A client's session, as a {@link StatementExecutor} sees it during one of its calls. */
 public interface PgSession {
-  /** The name of the only database. */
+  /** The name of the database whose sessions start in DuckDB's dialect. */
   String DATABASE = "weir";
 
   /** The PostgreSQL version that the server reports, from which clients choose their queries. */
@@ -22,7 +23,16 @@ public interface PgSession {
   /** Returns the user, authenticated for this statement, with the session and its transaction. */
   Caller caller();
 
-  /** Returns the namespace of unqualified names: the first entry of {@code search_path}. */
+  /** Returns the name of the database to which the client connected. */
+  String database();
+
+  /** Returns the dialect of the client's statements, which SET can change. */
+  SqlDialect dialect();
+
+  /**
+   * Returns the namespace of unqualified names: the one that the first entry of {@code search_path}
+   * denotes in the session's dialect.
+   */
   String namespace();
 
   ZoneId timeZone();

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.protocol.postgres.wire.ErrorReport;
 import dev.weir.engine.protocol.postgres.wire.MessageBuffer;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
@@ -34,6 +35,7 @@ public final class SessionState implements PgSession {
   private final SessionServices services;
   private final Supplier<Caller> authentication;
   private final int processId;
+  private final String database;
   private final Settings settings;
   private final Transaction transaction;
   private Caller user;
@@ -54,11 +56,13 @@ public final class SessionState implements PgSession {
       Caller user,
       Supplier<Caller> authentication,
       int processId,
+      String database,
       Map<String, String> startup) {
     this.services = services;
     this.user = user;
     this.authentication = authentication;
     this.processId = processId;
+    this.database = database;
     this.settings = new Settings(user, startup);
     this.transaction = new Transaction(services.statements(), settings);
     warnOfUnsearchedNamespaces();
@@ -84,9 +88,19 @@ public final class SessionState implements PgSession {
   }
 
   @Override
+  public String database() {
+    return database;
+  }
+
+  @Override
+  public SqlDialect dialect() {
+    return SqlDialect.find(settings.get(SqlDialect.SETTING)).orElseThrow();
+  }
+
+  @Override
   public String namespace() {
     List<String> path = SettingValues.namespaces(settings.get(Setting.SEARCH_PATH));
-    return path.isEmpty() ? "default" : path.getFirst();
+    return path.isEmpty() ? "default" : dialect().namespaceOf(path.getFirst());
   }
 
   @Override
@@ -143,7 +157,8 @@ public final class SessionState implements PgSession {
         null,
         timeZone(),
         false,
-        null);
+        null,
+        dialect());
   }
 
   @Override

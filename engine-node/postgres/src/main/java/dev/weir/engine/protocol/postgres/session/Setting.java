@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.session;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
 import java.util.Locale;
@@ -62,6 +63,7 @@ record Setting(
               oneOf(DEFAULT + ISOLATION, "read committed", LEVELS),
               oneOf(ISOLATION, null, LEVELS),
               new Setting(SEARCH_PATH, "\"default\"", false, value -> value, ANY),
+              oneOf(SqlDialect.SETTING, "duckdb", "duckdb"),
               new Setting(CLUSTER, "", false, value -> value, ANY),
               new Setting(STATEMENT_TIMEOUT, "0", false, SettingValues::duration, DURATION),
               oneOf(MESSAGES, "notice", SEVERITIES),

@@ -1,0 +1,31 @@
+package dev.weir.sql;
+
+/**
+ * The stored form of a query or expression that was translated from PostgreSQL's dialect: DuckDB's
+ * SQL in parentheses, after a comment with the dialect and the user's text. It is valid wherever
+ * DuckDB's SQL is, so views, defaults and dynamic tables need no field for either. Stateless.
+ */
+public final class TranslatedSql {
+  private static final String OPENING = "(/* PostgreSQL: ";
+  private static final String SEPARATOR = " */\n";
+
+  private TranslatedSql() {}
+
+  /** Returns the stored form. A backslash splits each comment delimiter in the user's text. */
+  public static String of(String written, String translated) {
+    String escaped = written.replace("\\", "\\\\").replace("*/", "*\\/").replace("/*", "/\\*");
+    return OPENING + escaped + SEPARATOR + translated + (translated.contains("--") ? "\n)" : ")");
+  }
+
+  /** Returns the user's text of a stored form, for display; any other SQL is returned as it is. */
+  public static String written(String sql) {
+    int end = sql.startsWith(OPENING) ? sql.indexOf(SEPARATOR, OPENING.length()) : -1;
+    return end >= 0 && isEnclosed(TokenSpan.of(sql))
+        ? sql.substring(OPENING.length(), end).replaceAll("\\\\([\\\\/*])", "$1")
+        : sql;
+  }
+
+  private static boolean isEnclosed(TokenSpan tokens) {
+    return tokens.closing(0) == tokens.size() - 1;
+  }
+}
