@@ -5,29 +5,45 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.PostgresConfig;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.testing.TestingPostgresDatabase;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.protocol.postgres.PostgresServer;
 import dev.weir.server.testing.TestingQueryRunner;
 import io.prometheus.client.CollectorRegistry;
 import java.io.StringReader;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.StringJoiner;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.PGConnection;
 
 /**
- * Tests transactions and temporary tables through pgjdbc, with a real meta node and a compute node.
+ * Tests transactions, merged inserts and temporary tables through pgjdbc, with a real meta node and
+ * a compute node.
  */
 @Timeout(120)
 class PostgresTransactionsIT {
@@ -35,9 +51,11 @@ class PostgresTransactionsIT {
   private static TestingCluster cluster;
   private static EngineNode node;
   private static PostgresServer server;
+  private static TestingPostgresDatabase postgres;
 
   @BeforeAll
   static void start() throws Exception {
+    postgres = TestingPostgresDatabase.create();
     cluster = new TestingCluster(folder);
     node = cluster.gateway().engine();
     ComputeNode unused = cluster.compute("one");
@@ -61,6 +79,7 @@ class PostgresTransactionsIT {
   static void stop() throws Exception {
     server.close();
     cluster.close();
+    postgres.close();
   }
 
   @Test
@@ -115,6 +134,187 @@ class PostgresTransactionsIT {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          600 | 1 |
+          200 | 1 | ON CONFLICT DO NOTHING
+          200 | 1 | ON CONFLICT (id) DO UPDATE SET n = excluded.n, s = excluded.s
+          200 | 2 | ON CONFLICT (id) DO UPDATE SET n = excluded.n, s = ?
+          30 | 9 | ON CONFLICT (id) DO UPDATE SET n = m.n + excluded.n, s = m.s || ?
+          """)
+  void shouldMergeABatchAndCountLikePostgres(int rows, int snapshotsMax, String conflict)
+      throws Exception {
+    String sql = "INSERT INTO m VALUES (?, ?, ?) " + (conflict == null ? "" : conflict);
+    List<Object> results = new ArrayList<>();
+    for (Connection connection : List.of(reference(), connect())) {
+      try (connection;
+          PreparedStatement insert = connection.prepareStatement(sql)) {
+        // Given
+        run(connection, "DROP TABLE IF EXISTS m");
+        run(connection, "CREATE TABLE m (id BIGINT PRIMARY KEY, n NUMERIC(9,2), s TEXT)");
+        run(connection, "INSERT INTO m VALUES (3, 1, 'old'), (5, 2, 'old')");
+        connection.setAutoCommit(false);
+        Random random = new Random(62);
+        for (int i = 0; i < rows; i++) {
+          insert.setLong(
+              1, conflict == null ? (i % 2 == 0 ? 6 + i : -i) : random.nextInt(rows / 2));
+          insert.setBigDecimal(2, i % 7 == 0 ? null : BigDecimal.valueOf(i * 5L, i % 4));
+          for (int parameter = 3; parameter <= (sql.endsWith("?") ? 4 : 3); parameter++) {
+            insert.setString(parameter, i % 5 == 0 ? null : "it's " + i * parameter);
+          }
+          insert.addBatch();
+        }
+
+        // When
+        int[] counts = insert.executeBatch();
+        connection.commit();
+        results.add(
+            List.of(Arrays.toString(counts), rows(connection, "SELECT * FROM m ORDER BY id")));
+      }
+    }
+
+    // Then
+    assertThat(results.get(1)).isEqualTo(results.get(0));
+    assertThat(snapshots("m") - 1).isBetween(1, snapshotsMax);
+  }
+
+  @Test
+  void shouldStoreTheSameLiteralsWithAndWithoutMerging() throws Exception {
+    List<String> rows =
+        List.of(
+            "(1, E'a\\\\b\\n', 0.30000000000000004, -1.005, '2024-02-29T01:02:03+05:30'::timestamptz, '\\x005c'::bytea, ARRAY[1])",
+            "('2', 7, 1e-7, '2.5', '2024-02-29 01:02:03.5-08', NULL, NULL), (3, 1.50, 'NaN'::float, 4, '2024-01-01', 'a', '[2]')",
+            "(4.5, 'it''s', 0.1::float, ('1.23456'::numeric), NULL::date, ''::bytea, '{3}'::int[])");
+    try (Connection connection = connect("&preferQueryMode=simple")) {
+      for (String table : List.of("alone", "together")) {
+        run(
+            connection,
+            "CREATE TABLE "
+                + table
+                + " (i INT, s TEXT, d DOUBLE, n DECIMAL(9,2), tz TIMESTAMPTZ, y BLOB, a INT[])");
+      }
+      StringJoiner script = new StringJoiner(";");
+      for (String row : rows) {
+        run(connection, "INSERT INTO alone VALUES " + row);
+        script.add("INSERT INTO together VALUES " + row);
+      }
+      run(connection, script.toString());
+
+      assertThat(rows(connection, "FROM together ORDER BY i"))
+          .isEqualTo(rows(connection, "FROM alone ORDER BY i"));
+      assertThat(snapshots("together")).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void shouldStoreTheSameParametersWithAndWithoutMerging() throws Exception {
+    List<List<Object>> rows =
+        List.of(
+            List.of(7, "a\\b", 1.1f, 0.1 + 0.2, new BigDecimal("-1.005"), true),
+            List.of(8L, 5, 0.1, new BigDecimal("0.30000000000000004"), 2.5, "f"),
+            List.of("9", new BigDecimal("1.50"), 3, Double.NaN, 0.125, 1),
+            List.of(new BigDecimal("2.5"), 1e20, new BigDecimal("0.1"), "1e-7", "1.239", false));
+    List<Object> others =
+        List.of(
+            LocalDate.of(1500, 2, 28),
+            LocalTime.of(10, 0),
+            LocalDateTime.of(2024, 2, 29, 1, 2, 3, 4_000),
+            OffsetDateTime.parse("2024-02-29T01:02:00+05:30"),
+            new UUID(-1, 2),
+            new byte[] {0, '\\', -1});
+    try (Connection connection = connect()) {
+      for (String table : List.of("single", "merged")) {
+        run(
+            connection,
+            "CREATE TABLE "
+                + table
+                + " (i INT, s TEXT, f REAL, d DOUBLE, n DECIMAL(9,2), b BOOLEAN, day DATE, t TIME,"
+                + " ts TIMESTAMP, tz TIMESTAMPTZ, u UUID, y BLOB, e TEXT, k INT DEFAULT 4)");
+        String sql = "INSERT INTO " + table + " VALUES (" + "?, ".repeat(12) + "upper(?), DEFAULT)";
+        try (PreparedStatement insert = connection.prepareStatement(sql)) {
+          connection.setAutoCommit(table.equals("single"));
+          for (List<Object> row : rows) {
+            for (int i = 0; i < 12; i++) {
+              insert.setObject(i + 1, i < 6 ? row.get(i) : others.get(i - 6));
+            }
+            insert.setString(13, "row " + row.getFirst());
+            insert.addBatch();
+            if (connection.getAutoCommit()) {
+              insert.executeBatch();
+            }
+          }
+          insert.executeBatch();
+          connection.setAutoCommit(true);
+        }
+      }
+
+      assertThat(rows(connection, "FROM merged ORDER BY e"))
+          .hasSize(rows.size())
+          .isEqualTo(rows(connection, "FROM single ORDER BY e"));
+      assertThat(snapshots("merged")).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void shouldMergeTheInsertsOfATransactionAndStillReportEachErrorAtOnce() throws Exception {
+    try (Connection connection = connect("&preferQueryMode=simple")) {
+      run(connection, "CREATE TABLE a (k TEXT, day DATE, n INT NOT NULL, PRIMARY KEY (k, day))");
+      run(connection, "CREATE TABLE b (n INT, at_ TIMESTAMPTZ, note TEXT DEFAULT 'none')");
+      run(connection, "BEGIN");
+      for (int i = 0; i < 20; i++) {
+        run(connection, "INSERT INTO a VALUES ('k%d', '2024-02-29'::date, -%d)".formatted(i, i));
+        run(connection, "INSERT INTO b (n, at_) VALUES (%d, now()), (NULL, NULL)".formatted(i));
+      }
+      assertThat(rows(connection, "SELECT sum(n), (FROM b SELECT count(note)) FROM a"))
+          .containsExactly("-190|40");
+      run(connection, "COMMIT");
+      assertThat(List.of(snapshots("a"), snapshots("b"))).containsExactly(1, 1);
+
+      Map.of(
+              "'k7', '2024-02-29', 1", "23505",
+              "'new', '2024-01-01', 1", "23505",
+              "'x', '2024-01-01', NULL", "23502",
+              "'x', '2023-02-29', 1", "22000",
+              "'x', '2024-01-01', 3000000000", "22000",
+              "'x', '2024-01-01'", "42804")
+          .forEach(
+              (bad, state) -> {
+                assertThatThrownBy(
+                        () -> {
+                          run(connection, "ROLLBACK; BEGIN");
+                          run(connection, "INSERT INTO a VALUES ('new', '2024-01-01', 0)");
+                          run(connection, "INSERT INTO a VALUES (" + bad + ")");
+                        })
+                    .isInstanceOfSatisfying(
+                        SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo(state));
+              });
+      run(connection, "COMMIT");
+      assertThat(rows(connection, "SELECT count(*) FROM a")).containsExactly("20");
+    }
+  }
+
+  @Test
+  void shouldReportTheFirstBadRowOfABatchAndWriteNone() throws Exception {
+    try (Connection connection = connect();
+        PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES (? || '')")) {
+      for (String id : List.of("40", "41", "42", "bad", "43", "40")) {
+        insert.setString(1, id);
+        insert.addBatch();
+      }
+
+      assertThatThrownBy(insert::executeBatch)
+          .hasMessageContaining("Batch entry 3 ")
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("22000"));
+      assertFails(connection, "INSERT INTO t VALUES (44); SELECT missing", "42703");
+      assertFails(connection, "INSERT INTO t VALUES (45); UPDATE t SET missing = 1", "42703");
+      assertThat(committed(40, 49)).isEqualTo("[]");
+    }
+  }
+
   @Test
   void shouldRollBackToASavepointOnlyIfThatIsExact() throws Exception {
     try (Connection connection = connect()) {
@@ -124,11 +324,15 @@ class PostgresTransactionsIT {
       assertFails(connection, "INSERT INTO t VALUES (21)", "23505");
       run(connection, "ROLLBACK TO b; COMMIT");
 
-      run(connection, "INSERT INTO t VALUES (22); SAVEPOINT c; INSERT INTO t VALUES (23)");
+      run(connection, "INSERT INTO t VALUES (22); SAVEPOINT c; INSERT INTO t SELECT 23");
       assertFails(connection, "ROLLBACK TO c", "0A000");
       run(connection, "COMMIT");
 
-      assertThat(committed(20, 29)).isEqualTo("[[21]]");
+      // The second row has not been written yet.
+      run(connection, "INSERT INTO t VALUES (24); SAVEPOINT d; INSERT INTO t VALUES (25)");
+      run(connection, "ROLLBACK TO d; COMMIT");
+
+      assertThat(committed(20, 29)).isEqualTo("[[21],[24]]");
     }
   }
 
@@ -147,8 +351,45 @@ class PostgresTransactionsIT {
   }
 
   private static Connection connect() throws SQLException {
+    return connect("");
+  }
+
+  private static Connection connect(String properties) throws SQLException {
     return DriverManager.getConnection(
-        "jdbc:postgresql://127.0.0.1:" + server.port() + "/weir?user=admin&password=token");
+        "jdbc:postgresql://127.0.0.1:"
+            + server.port()
+            + "/weir?user=admin&password=token"
+            + properties);
+  }
+
+  private static Connection reference() throws SQLException {
+    return DriverManager.getConnection(
+        "jdbc:postgresql://127.0.0.1:"
+            + postgres.port()
+            + "/"
+            + postgres.name()
+            + "?user=postgres");
+  }
+
+  private static List<String> rows(Connection connection, String sql) throws SQLException {
+    List<String> rows = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet result = statement.executeQuery(sql)) {
+      while (result.next()) {
+        StringJoiner row = new StringJoiner("|");
+        for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+          row.add(result.getString(i));
+        }
+        rows.add(row.toString());
+      }
+    }
+    return rows;
+  }
+
+  private static int snapshots(String table) throws SQLException {
+    try (Connection connection = connect()) {
+      return rows(connection, "SHOW SNAPSHOTS FROM " + table).size();
+    }
   }
 
   private static void run(Connection connection, String sql) throws SQLException {

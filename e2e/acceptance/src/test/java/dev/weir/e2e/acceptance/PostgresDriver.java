@@ -54,6 +54,7 @@ final class PostgresDriver {
         assertThat(user.getString(1)).isEqualTo("admin");
       }
       assertThat(fetchInParts(connection)).isEqualTo(ROWS);
+      insertBatch(connection, suite.admin);
       connection.setAutoCommit(true);
       verifyCommands(connection, suite.admin);
 
@@ -66,6 +67,22 @@ final class PostgresDriver {
       statement.execute("DROP TABLE wired");
     }
     interpolateValues(url, suite.cli("token").strip());
+  }
+
+  private static void insertBatch(Connection connection, AcceptanceRestClient admin)
+      throws Exception {
+    int before = admin.sql("SHOW SNAPSHOTS FROM wired").size();
+    try (PreparedStatement insert =
+        connection.prepareStatement("INSERT INTO wired VALUES (?, ?) ON CONFLICT DO NOTHING")) {
+      for (int id = ROWS - 100; id < ROWS + 500; id++) {
+        insert.setLong(1, id);
+        insert.setObject(2, LocalDate.of(2024, 3, 1));
+        insert.addBatch();
+      }
+      assertThat(IntStream.of(insert.executeBatch()).sum()).isEqualTo(500);
+    }
+    connection.commit();
+    assertThat(admin.sql("SHOW SNAPSHOTS FROM wired").size()).isEqualTo(before + 1);
   }
 
   private static void verifyCommands(Connection connection, AcceptanceRestClient admin)

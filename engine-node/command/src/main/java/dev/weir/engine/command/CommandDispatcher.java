@@ -19,6 +19,7 @@ import dev.weir.engine.analyzer.command.ConnectionCommand;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.DynamicTableCommand;
+import dev.weir.engine.analyzer.command.InsertTarget;
 import dev.weir.engine.analyzer.command.LogCommand;
 import dev.weir.engine.analyzer.command.SessionCommand;
 import dev.weir.engine.analyzer.command.ShowCommand;
@@ -35,6 +36,7 @@ import dev.weir.engine.transaction.ScopeAudit;
 import dev.weir.engine.transaction.TransactionStatements;
 import dev.weir.engine.write.commit.ResubmittedWrites;
 import dev.weir.engine.write.ddl.TransactionRebase;
+import dev.weir.engine.write.dml.InsertTargets;
 import dev.weir.engine.write.dml.ParameterRows;
 import dev.weir.engine.write.dml.QueryColumns;
 import dev.weir.engine.write.dml.StatementParameters;
@@ -70,6 +72,7 @@ public final class CommandDispatcher implements CommandRunner {
   private final LogStatements logStatements;
   private final ColumnRefresher columnRefresher;
   private final StatementParameters parameters;
+  private final InsertTargets insertTargets;
   private final TransactionStatements transactions;
   private final StatementTables tables;
   private final WriteOrder order;
@@ -157,6 +160,7 @@ public final class CommandDispatcher implements CommandRunner {
     this.logStatements = new LogStatements(meta, access);
     this.columnRefresher = new ColumnRefresher(catalogs, connections, databases);
     this.parameters = new StatementParameters(catalogs, access, sessions);
+    this.insertTargets = new InsertTargets(data.writer(), catalogs, access);
     this.transactions =
         new TransactionStatements(meta, catalogs, new TransactionRebase(data.writer()));
   }
@@ -196,6 +200,11 @@ public final class CommandDispatcher implements CommandRunner {
   @Override
   public boolean supportsBatch(Command command) {
     return ParameterRows.supports(command);
+  }
+
+  @Override
+  public Optional<InsertTarget> findInsertTarget(DataCommand.Insert insert, QueryContext context) {
+    return Optional.of(insertTargets.load(insert, context));
   }
 
   @Override

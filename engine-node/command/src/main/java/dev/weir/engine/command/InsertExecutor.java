@@ -45,7 +45,7 @@ record InsertExecutor(
     DataCommand.Insert insert = InsertColumns.byPosition(written, sessions, context);
     if (insert.conflict() != null) {
       return new UpsertExecutor(writer.commits(), new RowReplacement(writer), catalogs, sessions)
-          .run(insert, relation, context, progress);
+          .run(insert, relation, rows, context, progress);
     }
     if (insert.orReplace()) {
       TableAccess.requirePrivilege(relation, Privilege.UPDATE, context.caller());

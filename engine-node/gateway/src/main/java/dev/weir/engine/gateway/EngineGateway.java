@@ -6,7 +6,9 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.engine.analyzer.command.Descriptor;
+import dev.weir.engine.analyzer.command.InsertTarget;
 import dev.weir.engine.result.BatchSink;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -34,6 +36,16 @@ public interface EngineGateway extends QueryGateway {
    * QueryRequest#parameterRows}), rather than once per row.
    */
   boolean supportsBatch(QueryRequest request);
+
+  /**
+   * Resolves the table of an INSERT without running it. In a transaction, this fixes the table's
+   * version. Empty for any other statement, and on a Trino cluster.
+   *
+   * @throws dev.weir.contracts.error.WeirException if every execution would fail
+   */
+  default Optional<InsertTarget> findInsertTarget(QueryRequest request) {
+    return Optional.empty();
+  }
 
   /** Returns whether the request's cluster runs Trino, whose dialect then applies to queries. */
   boolean usesTrino(QueryRequest request);

@@ -11,7 +11,9 @@ import dev.weir.contracts.query.Removal;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.Descriptor;
+import dev.weir.engine.analyzer.command.InsertTarget;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.RemovalPreview;
@@ -24,6 +26,7 @@ import dev.weir.engine.result.ResultSpool;
 import dev.weir.engine.result.SharedResultCache;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.task.ClusterLimits;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
@@ -159,6 +162,19 @@ final class QueryExecution implements AutoCloseable {
     return !models.isQueryOnModel(request.sql())
         && parse(request) instanceof StatementCache.CommandStatement commandStatement
         && commands.supportsBatch(commandStatement.command());
+  }
+
+  /** Implements {@link EngineGateway#findInsertTarget}. */
+  Optional<InsertTarget> findInsertTarget(QueryContext context) {
+    if (!(parse(context.request())
+        instanceof StatementCache.CommandStatement(DataCommand.Insert insert))) {
+      return Optional.empty();
+    }
+    context.caller().requireNoViewer();
+    try (CommandRunner.Activity activity = commands.enter(context.caller())) {
+      commandExecution.beforeDescribe(context, insert.descriptor());
+      return commands.findInsertTarget(insert, context);
+    }
   }
 
   /** Describes a statement's result from table schemas alone, without reading data files. */

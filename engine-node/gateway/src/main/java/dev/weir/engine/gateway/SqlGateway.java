@@ -18,6 +18,7 @@ import dev.weir.contracts.task.OnDemandTask;
 import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.Descriptor;
+import dev.weir.engine.analyzer.command.InsertTarget;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.result.BatchSink;
@@ -208,6 +209,14 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   public boolean supportsBatch(QueryRequest request) {
     statements.checkSize(request.sql());
     return execution.supportsBatch(numbered(request));
+  }
+
+  @Override
+  public Optional<InsertTarget> findInsertTarget(QueryRequest request) {
+    ClusterLimits limits = lifecycle.validate(request);
+    return limits.isTrino()
+        ? Optional.empty()
+        : execution.findInsertTarget(lifecycle.context(numbered(request), limits));
   }
 
   @Override

@@ -44,6 +44,15 @@ public interface CommandRunner {
   boolean supportsBatch(Command command);
 
   /**
+   * Resolves the table of an INSERT without running it; empty if this runner cannot.
+   *
+   * @throws dev.weir.contracts.error.WeirException if every execution would fail
+   */
+  default Optional<InsertTarget> findInsertTarget(DataCommand.Insert insert, QueryContext context) {
+    return Optional.empty();
+  }
+
+  /**
    * Applies the streamed rows that a statement must follow. Call it before the statement is
    * admitted, because applying them needs a slot too.
    *

@@ -16,6 +16,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.iceberg.types.Types;
@@ -100,11 +101,16 @@ public final class InsertRows {
 
   /** Returns the query of a batch execution, which has one row for each parameter row. */
   public ComposedSql batchQuery(ParameterRows rows) {
-    SqlSlice row = ValuesList.singleRow(query);
-    if (row == null) {
-      return addTo(new ComposedSql());
-    }
-    ComposedSql sql = new ComposedSql(rows).add("SELECT ");
+    return ValuesList.singleRow(query) == null
+        ? addTo(new ComposedSql())
+        : addBatchQuery(new ComposedSql(rows));
+  }
+
+  /** Appends that query. The statement must have a single row, and {@code sql} parameter rows. */
+  ComposedSql addBatchQuery(ComposedSql sql) {
+    SqlSlice row = Objects.requireNonNull(ValuesList.singleRow(query));
+    ParameterRows rows = Objects.requireNonNull(sql.rows());
+    sql.add("SELECT ");
     if (values == null) {
       sql.add(row).add("\n, ");
     } else {

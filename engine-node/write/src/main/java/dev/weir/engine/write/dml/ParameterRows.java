@@ -86,6 +86,10 @@ public record ParameterRows(Path file, List<String> types) {
 
   /** Replaces {@link #placeholder} in a validated query with the actual rows. */
   String substitute(String sql) {
+    if (!sql.contains(placeholder())) {
+      // The statement would otherwise run once, with NULL for every parameter.
+      throw new IllegalStateException("the query has lost the placeholder of its parameter rows");
+    }
     String names =
         IntStream.range(0, types.size())
             .mapToObj(i -> COLUMN + i)

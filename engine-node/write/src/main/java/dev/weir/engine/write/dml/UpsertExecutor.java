@@ -23,6 +23,7 @@ import java.util.List;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Executes INSERT … ON CONFLICT. A query joins the new rows with the table to compute the resulting
@@ -46,7 +47,17 @@ public final class UpsertExecutor {
     this.sessions = sessions;
   }
 
-  public WriteResult run(Insert insert, Relation relation, QueryContext context, Progress progress)
+  /**
+   * Executes the statement.
+   *
+   * @param batch the parameter rows of a statement with one row of VALUES; null to run it once
+   */
+  public WriteResult run(
+      Insert insert,
+      Relation relation,
+      @Nullable ParameterRows batch,
+      QueryContext context,
+      Progress progress)
       throws InterruptedException {
     TableIdentifier name = TableAccess.identifier(relation);
     if (!insert.conflict().assignments().isEmpty()) {
@@ -58,27 +69,34 @@ public final class UpsertExecutor {
         context,
         table -> {
           try {
-            return runOnce(table, name, insert, context, progress);
+            return runOnce(table, name, insert, batch, context, progress);
           } catch (WeirException failure) {
-            throw new InsertRows(insert, TableLayout.of(table)).explain(failure, sessions, context);
+            throw batch != null
+                ? failure
+                : new InsertRows(insert, TableLayout.of(table)).explain(failure, sessions, context);
           }
         });
   }
 
   private WriteResult runOnce(
-      Table table, TableIdentifier name, Insert insert, QueryContext context, Progress progress)
+      Table table,
+      TableIdentifier name,
+      Insert insert,
+      @Nullable ParameterRows batch,
+      QueryContext context,
+      Progress progress)
       throws InterruptedException {
     TableLayout layout = TableLayout.of(table);
     RowReplacement.requireKey(layout);
     List<String> columns = InsertColumns.of(insert, layout);
     InsertRows values = new InsertRows(insert, layout);
-    ComposedSql rows = values.addTo(new ComposedSql());
+    ComposedSql rows = batch == null ? values.addTo(new ComposedSql()) : values.batchQuery(batch);
     OpenQuery given = open(rows, rows.bind(context), progress);
     InsertColumns.requireMatching(columns, given);
     given.session().close();
     UpsertStatement statement =
         new UpsertStatement(name, insert, insert.conflict(), columns, values, layout);
-    ComposedSql text = statement.query();
+    ComposedSql text = statement.query(batch);
     QueryContext bound = text.bind(context);
     OpenQuery query = open(text, bound, progress);
     List<String> all = layout.schema().columns().stream().map(Types.NestedField::name).toList();

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An INSERT … ON CONFLICT, bound to the table's current layout.
@@ -32,11 +33,17 @@ record UpsertStatement(
     InsertRows rows,
     TableLayout layout) {
 
+  UpsertStatement {
+    requireValid(insert, conflict, layout);
+  }
+
   /**
+   * Checks the ON CONFLICT clause.
+   *
    * @throws WeirException STATEMENT_NOT_SUPPORTED if the conflict target is not the primary key, or
    *     a key column is assigned
    */
-  UpsertStatement {
+  static void requireValid(Insert insert, Conflict conflict, TableLayout layout) {
     Set<String> key = Set.copyOf(layout.keyColumns());
     Set<String> desired = new HashSet<>();
     conflict.key().forEach(column -> desired.add(layout.column(column).name()));
@@ -71,7 +78,17 @@ record UpsertStatement(
 
   /** Returns a query for the rows to write, with all table columns in order. */
   ComposedSql query() {
-    ComposedSql query = new ComposedSql().add(insert.with());
+    return query(null);
+  }
+
+  /**
+   * Like {@link #query()}, with a last column for the number of the parameter row. As in a single
+   * execution, DO UPDATE fails if two rows have the same key.
+   *
+   * @param batch null for a single execution, whose query has no such column
+   */
+  ComposedSql query(@Nullable ParameterRows batch) {
+    ComposedSql query = new ComposedSql(batch).add(insert.with());
     return conflict.assignments().isEmpty() ? newRows(query) : allRows(query);
   }
 
@@ -82,11 +99,11 @@ record UpsertStatement(
     // Compute the values in a subquery, so that a volatile default is evaluated once per row.
     Function<Types.NestedField, String> value = field -> "weir_value_" + field.fieldId();
     List<Types.NestedField> fields = layout.schema().columns();
-    query.add("SELECT " + join(fields, value) + " FROM (SELECT ");
+    boolean batch = query.rows() != null;
+    query.add("SELECT " + join(fields, value) + (batch ? ", weir_row" : "") + " FROM (SELECT ");
     query.add(join(fields, field -> given(field) + " AS " + value.apply(field)));
-    rows.addQuery(query.add(", row_number() OVER () AS weir_row FROM ("));
-    query.add(
-        "\n) AS weir_rows(" + columnAliases() + ")) AS weir_new ANTI JOIN " + table() + " ON ");
+    addRows(query.add(batch ? ", weir_row" : ", row_number() OVER () AS weir_row"));
+    query.add(") AS weir_new ANTI JOIN " + table() + " ON ");
     query.add(sameKey(value));
     return query
         .add(" QUALIFY row_number() OVER (PARTITION BY " + join(key(), value))
@@ -112,6 +129,10 @@ record UpsertStatement(
       query.add(" END");
       before = ", ";
     }
+    ParameterRows batch = query.rows();
+    if (batch != null) {
+      query.add(", weir_new.weir_row");
+    }
     // Pack the new row into one struct named "excluded", so that unqualified names resolve to the
     // existing row.
     query.add(
@@ -119,13 +140,25 @@ record UpsertStatement(
             + join(
                 layout.schema().columns(),
                 field -> SqlText.name(field.name()) + " := " + given(field))
-            + ") AS excluded FROM (");
-    rows.addQuery(query).add("\n) AS weir_rows(" + columnAliases() + ")) AS weir_new LEFT JOIN ");
-    query.add(table() + " ON " + sameKey(this::excluded));
+            + ") AS excluded");
+    addRows(query.add(batch == null ? "" : ", weir_row")).add(") AS weir_new");
+    if (batch != null) {
+      // The assignments may have parameters too.
+      query.add(" JOIN " + batch.placeholder() + " ON weir_new.weir_row = " + ParameterRows.NUMBER);
+    }
+    query.add(" LEFT JOIN " + table() + " ON " + sameKey(this::excluded));
     if (conflict.where() != null) {
       query.add(" WHERE " + isNew + " OR (").add(conflict.where()).add("\n)");
     }
     return query;
+  }
+
+  /** Appends a FROM clause with the given rows. */
+  private ComposedSql addRows(ComposedSql query) {
+    query.add(" FROM (");
+    return query.rows() == null
+        ? rows.addQuery(query).add("\n) AS weir_rows(" + columnAliases() + ")")
+        : rows.addBatchQuery(query).add(") AS weir_rows(" + columnAliases() + ", weir_row)");
   }
 
   private List<Types.NestedField> key() {

@@ -1,8 +1,11 @@
 package dev.weir.engine.write.file;
 
 import dev.weir.engine.write.table.TableLayout;
+import java.time.LocalDate;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Comparators;
@@ -49,6 +52,37 @@ public final class KeyRange {
     return layout.keyColumns().isEmpty() || files.isEmpty()
         ? Expressions.alwaysFalse()
         : of(files, layout.keyColumns().stream().map(layout::column).toList());
+  }
+
+  /**
+   * Returns a predicate that matches every row with one of the primary keys.
+   *
+   * @param keys at least one key, with integers in decimal and dates in ISO notation
+   */
+  public static Expression ofValues(List<List<String>> keys, TableLayout layout) {
+    Expression range = Expressions.alwaysTrue();
+    for (int i = 0; i < layout.keyColumns().size(); i++) {
+      Types.NestedField field = layout.column(layout.keyColumns().get(i));
+      Function<String, Object> parser =
+          switch (field.type().typeId()) {
+            case INTEGER -> Integer::valueOf;
+            case LONG -> Long::valueOf;
+            case DATE -> day -> (int) LocalDate.parse(day).toEpochDay();
+            case STRING -> text -> text;
+            default -> null;
+          };
+      if (parser != null) {
+        int index = i;
+        List<Object> values = keys.stream().map(key -> parser.apply(key.get(index))).toList();
+        Comparator<Object> order = Comparators.forType(field.type().asPrimitiveType());
+        range =
+            Expressions.and(
+                range,
+                Expressions.greaterThanOrEqual(field.name(), Collections.min(values, order)),
+                Expressions.lessThanOrEqual(field.name(), Collections.max(values, order)));
+      }
+    }
+    return range;
   }
 
   private static Object first(Comparator<Object> order, @Nullable Object a, Object b) {

@@ -3,8 +3,11 @@ package dev.weir.engine.write.file;
 import dev.weir.engine.execution.duckdb.FileRows;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
+import dev.weir.types.SqlTypeNames;
 import java.nio.file.Path;
 import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -56,6 +59,48 @@ public final class RowLocator {
 
   private RowPositions findKeys(List<LiveFile> files, String wanted) throws InterruptedException {
     return locate(files, layout.keyColumns(), match(layout.keyColumns(), wanted)::rows);
+  }
+
+  /**
+   * Returns the indexes of the primary keys that a row in the files has.
+   *
+   * @param files at least one file
+   * @param keys for each column of the key, a string that DuckDB casts to its type
+   */
+  public BitSet findStored(List<LiveFile> files, List<List<String>> keys)
+      throws InterruptedException {
+    List<String> key = layout.keyColumns();
+    String names = keyNames(key.size());
+    String values =
+        IntStream.range(0, key.size())
+            .mapToObj(
+                i ->
+                    "CAST(unnest(%s) AS %s) AS %s"
+                        .formatted(
+                            SqlText.strings(keys.stream().map(each -> each.get(i)).toList()),
+                            SqlTypeNames.of(layout.column(key.get(i)).type()),
+                            keyName(i)))
+            .collect(Collectors.joining(", "));
+    return scope.read(
+        files,
+        fields(key),
+        (connection, rows) -> {
+          String numbered = "SELECT unnest(range(" + keys.size() + ")) AS weir_index, " + values;
+          String staged = StoredFiles.writtenRelation(List.of(scope.stage(connection, numbered)));
+          String wanted = "(SELECT " + names + " FROM " + staged + ")";
+          String query =
+              "SELECT weir_index FROM %s AS weir_wanted SEMI JOIN (SELECT %s FROM %s) AS weir_found USING (%s)"
+                  .formatted(staged, asKeys(key), match(key, wanted).rows(connection, rows), names);
+          return scope.run().query(connection, query, RowLocator::indexes);
+        });
+  }
+
+  private static BitSet indexes(ResultSet rows) throws SQLException {
+    BitSet indexes = new BitSet();
+    while (rows.next()) {
+      indexes.set(rows.getInt(1));
+    }
+    return indexes;
   }
 
   /** Finds, for each wanted row, a different stored row that is equal in every column. */

@@ -72,6 +72,11 @@ public final class TableWriter {
     return engine.config();
   }
 
+  /** Lists the current data files that may contain rows in {@code range}. */
+  public List<LiveFile> listFiles(Table table, Expression range) {
+    return stored.version(table, table.currentSnapshot(), range).all();
+  }
+
   public StagedWork begin(QueryContext context) {
     try {
       return staging.begin(context.queryId());

@@ -17,11 +17,12 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.vector.ipc.ArrowReader;
 
 /**
  * Stores the data of COPY FROM STDIN as a Parquet file, which the gateway's COPY then loads in one
  * commit. The data is first received as it is, so that a slow client occupies no thread of DuckDB.
- * Thread-safe.
+ * The parameter rows of merged INSERT statements are stored in the same way. Thread-safe.
  */
 public final class CopyStager implements AutoCloseable {
   private static final String FILE_NAME = "STDIN";
@@ -60,20 +61,43 @@ public final class CopyStager implements AutoCloseable {
       Upload raw = uploads.receive(caller, FILE_NAME, -1, data);
       try (InputStream in = Files.newInputStream(raw.file());
           CopyBatches batches = new CopyBatches(allocator, in, content, cancellation)) {
-        return uploads.store(caller, FILE_NAME, file -> convert(batches, file, cancellation));
+        return uploads.store(
+            caller,
+            FILE_NAME,
+            file -> {
+              convert(batches, file, cancellation);
+              batches.requireComplete();
+            });
       } finally {
         uploads.discard(raw);
       }
     } catch (IOException failure) {
-      throw new WeirException(
-          ErrorCode.UNAVAILABLE,
-          "cannot stage the COPY data: " + failure.getMessage(),
-          "No rows were written. Send the rows again.",
-          failure);
+      throw unavailable("the COPY data", failure);
     }
   }
 
-  private void convert(CopyBatches batches, Path file, Cancellation cancellation)
+  /**
+   * Stores the parameter rows of a statement and returns their file, which the caller must discard.
+   *
+   * @throws WeirException if the rows cannot be stored
+   */
+  public Upload stage(Caller caller, ArrowReader rows, Cancellation cancellation) {
+    try {
+      return uploads.store(caller, "parameters", file -> convert(rows, file, cancellation));
+    } catch (IOException failure) {
+      throw unavailable("the rows of the batch", failure);
+    }
+  }
+
+  private static WeirException unavailable(String data, IOException failure) {
+    return new WeirException(
+        ErrorCode.UNAVAILABLE,
+        "cannot stage " + data + ": " + failure.getMessage(),
+        "No rows were written. Send the rows again.",
+        failure);
+  }
+
+  private void convert(ArrowReader batches, Path file, Cancellation cancellation)
       throws IOException {
     try {
       while (!conversions.tryAcquire(CANCEL_CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
@@ -88,7 +112,6 @@ public final class CopyStager implements AutoCloseable {
     } finally {
       conversions.release();
     }
-    batches.requireComplete();
   }
 
   public void discard(Upload upload) throws IOException {

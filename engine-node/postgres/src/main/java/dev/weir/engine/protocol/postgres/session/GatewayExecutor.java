@@ -104,6 +104,9 @@ public final class GatewayExecutor implements StatementExecutor {
 
   private static QueryRequest toGateway(PgRequest request, String sql) {
     ((SessionState) request.session()).submitted(sql);
-    return request.session().request(sql, request.parameters());
+    QueryRequest query = request.session().request(sql, request.parameters());
+    return request.parameterRows() == null
+        ? query
+        : query.withParameterRows(request.parameterRows());
   }
 }

@@ -37,16 +37,15 @@ public final class MessageHandler {
   private final PreparedObjects prepared;
   private final ControlStatements controls;
   private final PortalRunner runner;
+  private final PendingInserts inserts;
 
   /** After an error in the extended protocol, all messages up to the next Sync are discarded. */
   private boolean skipping;
 
   private boolean ready;
 
-  /** The client's text from which the current statement comes, and the statement's offset in it. */
-  private String source = "";
-
-  private int sourceOffset;
+  /** The origin of the current statement. */
+  private ClientText source = ClientText.NONE;
 
   public MessageHandler(SessionState session, ClientChannel client) {
     this.session = session;
@@ -55,6 +54,7 @@ public final class MessageHandler {
     this.prepared = new PreparedObjects(client.memory());
     this.controls = new ControlStatements(session, prepared);
     this.runner = new PortalRunner(session, controls, client, out);
+    this.inserts = new PendingInserts(session, prepared, client, out);
   }
 
   /** Tells the client that it is signed in, and gives it the key for cancel requests. */
@@ -85,20 +85,29 @@ public final class MessageHandler {
     ready = false;
     try {
       dispatch(MessageParser.parse(frame), frame.body().length);
-      if (endsCycle && !transaction.isBlock()) {
+      if (!endsCycle) {
+        inserts.limitOutput();
+      } else if (transaction.isBlock()) {
+        inserts.respond();
+      } else {
+        inserts.writeLast();
         controls.endTransaction(true);
       }
     } catch (RuntimeException | OutOfMemoryError failure) {
       fail(failure);
       skipping = true;
     }
-    source = "";
+    source = ClientText.NONE;
     session.submitted("");
     if (endsCycle) {
       readyForQuery();
-    } else if (out.size() >= MessageBuffer.CHUNK_BYTES) {
+    } else if (hasChunk()) {
       client.send(out);
     }
+  }
+
+  private boolean hasChunk() {
+    return out.size() >= MessageBuffer.CHUNK_BYTES && !inserts.withholdsOutput();
   }
 
   private void dispatch(FrontendMessage message, int length) throws IOException {
@@ -113,10 +122,12 @@ public final class MessageHandler {
       case FrontendMessage.Execute execute -> execute(execute, false);
       case FrontendMessage.Close close -> close(close);
       case FrontendMessage.Signal.FLUSH -> {
+        inserts.respond();
         client.endStatements();
         client.send(out);
       }
       case FrontendMessage.Signal.TERMINATE -> {
+        inserts.discard();
         client.send(out);
         client.close();
       }
@@ -130,15 +141,14 @@ public final class MessageHandler {
   private void query(String sql) throws IOException {
     prepared.closeStatement("");
     prepared.closePortal("");
-    source = sql;
+    source = new ClientText(sql, 0);
     session.submitted(sql);
-    sourceOffset = 0;
     List<SqlScript.Statement> statements = Refusals.recording(session, sql, () -> split(sql));
     if (statements.isEmpty()) {
       out.message('I');
     }
     for (int i = 0; i < statements.size(); i++) {
-      sourceOffset = statements.get(i).offset();
+      source = new ClientText(sql, statements.get(i).offset());
       Prepared statement = runner.prepare(statements.get(i).sql(), List.of());
       if (statement.parameterCount() > 0) {
         throw Refusals.recorded(
@@ -150,8 +160,8 @@ public final class MessageHandler {
                 "Use a prepared statement."));
       }
       transaction.expectMore(i < statements.size() - 1);
-      runner.execute(new Portal(statement, List.of(), Formats.TEXT), 0, true);
-      if (out.size() >= MessageBuffer.CHUNK_BYTES) {
+      run(new Portal(statement, List.of(), Formats.TEXT), 0, true);
+      if (hasChunk()) {
         client.send(out);
         client.awaitWritable(true);
       }
@@ -176,8 +186,7 @@ public final class MessageHandler {
     if (parse.name().isEmpty()) {
       prepared.closeStatement("");
     }
-    source = parse.sql();
-    sourceOffset = 0;
+    source = new ClientText(parse.sql(), 0);
     List<SqlScript.Statement> statements =
         Refusals.recording(session, parse.sql(), () -> split(parse.sql()));
     if (statements.size() > 1) {
@@ -196,10 +205,11 @@ public final class MessageHandler {
             .findFirst()
             .orElse("");
     prepared.add(parse.name(), runner.prepare(sql, parse.parameterOids()));
+    inserts.parsed(parse.name());
     out.message('1');
   }
 
-  private void bind(FrontendMessage.Bind bind, int length) {
+  private void bind(FrontendMessage.Bind bind, int length) throws IOException {
     if (bind.portal().isEmpty()) {
       prepared.closePortal("");
     }
@@ -211,15 +221,25 @@ public final class MessageHandler {
     }
     bind.parameterFormats().requireCount(bind.values().size());
     if (statement.hasUnknownTypes()) {
-      List<PgColumn> unused = runner.describe(statement);
+      List<PgColumn> unused = describe(statement);
     }
     List<PgValue> values = statement.decode(bind, session.timeZone());
     prepared.add(bind.portal(), new Portal(statement, values, bind.resultFormats()), length);
     out.message('2');
   }
 
-  private void describeStatement(Prepared statement) {
-    List<PgColumn> columns = runner.describe(use(statement));
+  private List<PgColumn> describe(Prepared statement) throws IOException {
+    if (statement.statement().returnsRows()) {
+      // The columns of PIVOT depend on the rows.
+      inserts.write();
+      return runner.describe(statement);
+    }
+    inserts.inferTypes(statement, () -> runner.describe(statement));
+    return List.of();
+  }
+
+  private void describeStatement(Prepared statement) throws IOException {
+    List<PgColumn> columns = describe(use(statement));
     int start = out.beginMessage('t');
     out.int16(statement.parameterCount());
     for (int i = 0; i < statement.parameterCount(); i++) {
@@ -253,7 +273,7 @@ public final class MessageHandler {
       columns =
           statement.isDescribed()
               ? Objects.requireNonNull(statement.columns())
-              : runner.describe(statement);
+              : describe(statement);
       portal.columns(columns);
       statement.reported(columns, false);
     }
@@ -271,13 +291,48 @@ public final class MessageHandler {
     Portal portal = prepared.portal(execute.portal());
     use(portal.prepared());
     Frame next = client.peek();
-    transaction.expectMore(next == null || next.type() != Frame.SYNC);
-    runner.execute(portal, execute.rowsMax(), describe);
+    boolean more = next == null || next.type() != Frame.SYNC;
+    transaction.expectMore(more);
+    run(portal, execute.rowsMax(), describe);
+    // A full inbox stops the reading, so only sending reveals that the client of a batch has gone.
+    if (more
+        && !inserts.withholdsOutput()
+        && portal.prepared().statement() instanceof ClientStatement.Sql) {
+      client.send(out);
+    }
+  }
+
+  private void run(Portal portal, int rowsMax, boolean describe) throws IOException {
+    if (inserts.add(portal, source)) {
+      return;
+    }
+    switch (portal.prepared().statement()) {
+      case ClientStatement.End(boolean commit) when commit -> writeBeforeCommit();
+      // All pending executions follow the last savepoint, because SAVEPOINT writes the earlier ones.
+      case ClientStatement.End _, ClientStatement.RollbackTo _ -> {
+        inserts.respond();
+        inserts.discard();
+      }
+      default -> inserts.write();
+    }
+    runner.execute(portal, rowsMax, describe);
+  }
+
+  /** If an execution that was acknowledged fails, then COMMIT fails, which ends the transaction. */
+  private void writeBeforeCommit() throws IOException {
+    boolean acknowledged = !inserts.withholdsOutput();
+    try {
+      inserts.write();
+    } catch (RuntimeException | OutOfMemoryError failure) {
+      if (acknowledged) {
+        rollBack();
+      }
+      throw failure;
+    }
   }
 
   private Prepared use(Prepared statement) {
-    source = statement.sql();
-    sourceOffset = 0;
+    source = new ClientText(statement.sql(), 0);
     if (!statement.statement().endsFailure()) {
       transaction.requireNotFailed();
     }
@@ -296,7 +351,17 @@ public final class MessageHandler {
   /**
    * Reports an error and aborts the transaction. A token that is no longer valid ends the session.
    */
-  private void fail(Throwable failure) {
+  private void fail(Throwable raised) throws IOException {
+    Throwable failure = raised;
+    String submitted = session.submitted();
+    try {
+      inserts.respond();
+    } catch (RuntimeException | OutOfMemoryError earlier) {
+      failure = earlier;
+      submitted = session.submitted();
+    }
+    inserts.discard();
+    ClientText text = Objects.requireNonNullElse(inserts.takeFailed(), source);
     ErrorReport report = ErrorReport.of(failure);
     if (failure instanceof WeirException known && known.code() == ErrorCode.UNAUTHENTICATED) {
       client.send(out);
@@ -304,32 +369,21 @@ public final class MessageHandler {
       return;
     }
     session.writeWarnings(out);
-    report.withPosition(position(failure)).writeError(out);
+    SourcePosition position = failure instanceof WeirException known ? known.position() : null;
+    report.withPosition(position == null ? 0 : text.indexOf(position, submitted)).writeError(out);
     client.send(out);
     transaction.fail();
     if (!transaction.isBlock()) {
-      try {
-        controls.endTransaction(false);
-      } catch (WeirException rollback) {
-        session.warn(
-            "the transaction is rolled back at its idle timeout: " + rollback.getMessage());
-      }
+      rollBack();
     }
   }
 
-  /** Returns the 1-based position of an error; 0 if it refers to a rewritten statement. */
-  private int position(Throwable failure) {
-    String sql = session.submitted();
-    SourcePosition position = failure instanceof WeirException known ? known.position() : null;
-    if (position == null || sql.isEmpty() || !source.startsWith(sql, sourceOffset)) {
-      return 0;
+  private void rollBack() {
+    try {
+      controls.endTransaction(false);
+    } catch (WeirException rollback) {
+      session.warn("the transaction is rolled back at its idle timeout: " + rollback.getMessage());
     }
-    int lineStart = 0;
-    for (int line = 1; line < position.line(); line++) {
-      lineStart = sql.indexOf('\n', lineStart) + 1;
-    }
-    int offset = sourceOffset + Math.min(sql.length(), lineStart + position.column() - 1);
-    return source.codePointCount(0, offset) + 1;
   }
 
   private void readyForQuery() {
@@ -347,8 +401,10 @@ public final class MessageHandler {
 
   /** Prepares the session to wait for the client. */
   public void pause() {
-    client.send(out);
-    out.shrink();
+    if (!inserts.withholdsOutput()) {
+      client.send(out);
+      out.shrink();
+    }
     session.expireAuthentication();
   }
 
@@ -361,6 +417,7 @@ public final class MessageHandler {
 
   /** Stops the session's queries, rolls back its transaction and drops its temporary tables. */
   public void close() {
+    inserts.discard();
     prepared.closePortals();
     session.close();
   }

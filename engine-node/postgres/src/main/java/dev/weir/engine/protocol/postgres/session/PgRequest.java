@@ -14,9 +14,22 @@ import org.jspecify.annotations.Nullable;
  *     QueryRequest} accepts; empty unless the statement is being executed
  * @param onCancel registers the action that stops the statement. The action is called on another
  *     thread, or immediately if the statement is already cancelled, and must not block
+ * @param parameterRows the file of a write that runs once for each of its rows, as in {@code
+ *     QueryRequest}; null if {@code parameters} is the only row
  */
 public record PgRequest(
     String sql,
     List<@Nullable Object> parameters,
     PgSession session,
-    Consumer<Runnable> onCancel) {}
+    Consumer<Runnable> onCancel,
+    @Nullable String parameterRows) {
+
+  /** Creates the request for a single execution. */
+  public PgRequest(
+      String sql,
+      List<@Nullable Object> parameters,
+      PgSession session,
+      Consumer<Runnable> onCancel) {
+    this(sql, parameters, session, onCancel, null);
+  }
+}

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Portal {
   private final Prepared prepared;
-  private final String sql;
-  private final List<@Nullable Object> values;
+  private final List<PgValue> values;
   private final Formats formats;
   private @Nullable List<PgColumn> columns;
   private @Nullable Cursor cursor;
@@ -25,8 +24,7 @@ final class Portal {
    */
   Portal(Prepared prepared, List<PgValue> values, Formats formats) {
     this.prepared = prepared;
-    this.sql = prepared.sqlFor(values);
-    this.values = values.stream().<@Nullable Object>map(PgValue::value).toList();
+    this.values = values;
     this.formats = formats;
   }
 
@@ -35,10 +33,14 @@ final class Portal {
   }
 
   String sql() {
-    return sql;
+    return prepared.sqlFor(values);
   }
 
   List<@Nullable Object> values() {
+    return values.stream().<@Nullable Object>map(PgValue::value).toList();
+  }
+
+  List<PgValue> typedValues() {
     return values;
   }
 

@@ -203,9 +203,7 @@ final class PortalRunner {
 
   private void complete(String tag) {
     session.writeWarnings(out);
-    int start = out.beginMessage('C');
-    out.string(tag);
-    out.endMessage(start);
+    out.commandComplete(tag);
   }
 
   private static String rowsTag(Portal portal, long rows) {

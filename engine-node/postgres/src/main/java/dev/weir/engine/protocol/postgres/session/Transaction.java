@@ -63,6 +63,11 @@ final class Transaction {
     moreFollow = more;
   }
 
+  /** Returns whether a write is allowed, and may share its commit with later ones. */
+  boolean mayDeferWrites() {
+    return (block || moreFollow) && !failed && !settings.get(Setting.READ_ONLY).equals("on");
+  }
+
   void requireNotFailed() {
     if (failed) {
       throw new PgException(

@@ -62,6 +62,13 @@ public final class MessageBuffer {
     endMessage(beginMessage(type));
   }
 
+  /** Appends a CommandComplete message. */
+  public void commandComplete(String tag) {
+    int start = beginMessage('C');
+    string(tag);
+    endMessage(start);
+  }
+
   /** Appends {@code length} bytes that the caller fills in {@link #array}; returns their offset. */
   public int extend(int length) {
     if (length > bytes.length - size) {

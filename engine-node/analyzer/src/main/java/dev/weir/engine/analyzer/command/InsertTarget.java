@@ -1,0 +1,44 @@
+package dev.weir.engine.analyzer.command;
+
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * The table of an INSERT … VALUES, as far as a server needs it to merge executions of the statement
+ * and to predict their results. It is valid until the caller's transaction changes the table.
+ *
+ * @param table the table's UUID
+ * @param columns the column of each value in a row
+ * @param assigned the column of each assignment of ON CONFLICT DO UPDATE
+ * @param key the columns on which rows can collide; empty if the table has no primary key, or if a
+ *     random default makes each key unique
+ * @param predictable whether a row with valid values and a new key is certain to be accepted. It is
+ *     not under a policy, or if an omitted column requires a value
+ */
+public record InsertTarget(
+    String table,
+    List<Column> columns,
+    List<Column> assigned,
+    List<Column> key,
+    boolean predictable,
+    StoredKeys storedKeys) {
+
+  /**
+   * A column of the table.
+   *
+   * @param type the SQL type name
+   * @param required whether NULL is rejected
+   */
+  public record Column(String name, String type, boolean required, boolean hasDefault) {}
+
+  /** Searches the table for primary keys. */
+  @FunctionalInterface
+  public interface StoredKeys {
+    /**
+     * Returns the indexes of the keys that the table has.
+     *
+     * @param keys for each column of the key, a string without NUL that DuckDB casts to its type
+     */
+    BitSet find(List<List<String>> keys);
+  }
+}

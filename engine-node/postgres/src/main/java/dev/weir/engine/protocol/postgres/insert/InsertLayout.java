@@ -1,0 +1,123 @@
+package dev.weir.engine.protocol.postgres.insert;
+
+import dev.weir.engine.analyzer.command.InsertTarget;
+import dev.weir.engine.analyzer.command.InsertTarget.Column;
+import dev.weir.engine.protocol.postgres.insert.InsertShape.OnConflict;
+import dev.weir.engine.protocol.postgres.type.PgValue;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statements of one template, resolved against their table. A row has a cell for each value in
+ * VALUES, and then for each assigned value that varies. Immutable.
+ */
+public final class InsertLayout {
+  private final InsertShape.Template template;
+  private final InsertTarget target;
+  private final OnConflict onConflict;
+  private final List<Column> columns;
+  private final List<@Nullable ExactType> types = new ArrayList<>();
+
+  /** The position of each key column in a row; -1 for an omitted one. */
+  private final int[] key;
+
+  private final boolean predictable;
+  private final boolean overwrites;
+
+  public InsertLayout(InsertShape shape, InsertTarget target) {
+    this.template = shape.template();
+    this.target = target;
+    this.onConflict = shape.onConflict();
+    this.columns = new ArrayList<>(target.columns());
+    Set<Column> replaced = new HashSet<>(target.key());
+    boolean computes = false;
+    for (int i = 0; i < target.assigned().size(); i++) {
+      if (shape.varies(i)) {
+        columns.add(target.assigned().get(i));
+      } else if (shape.copies(i)) {
+        replaced.add(target.assigned().get(i));
+      } else {
+        computes = true;
+      }
+    }
+    columns.forEach(column -> types.add(ExactType.ofEngine(column.type())));
+    this.key = target.key().stream().mapToInt(target.columns()::indexOf).toArray();
+    this.predictable = target.predictable() && !computes;
+    this.overwrites =
+        onConflict == OnConflict.REPLACE
+            || (shape.assigned().isEmpty() && replaced.containsAll(target.columns()));
+  }
+
+  public InsertTarget target() {
+    return target;
+  }
+
+  public OnConflict onConflict() {
+    return onConflict;
+  }
+
+  InsertShape.Template template() {
+    return template;
+  }
+
+  /** Returns the column of each cell in a row. */
+  List<Column> columns() {
+    return columns;
+  }
+
+  /** Returns whether an upsert leaves the same row whether or not an earlier one has run. */
+  boolean overwrites() {
+    return overwrites;
+  }
+
+  /** Returns the rows of one execution; null if it must run on its own. */
+  public @Nullable BoundRows bind(InsertShape shape, List<PgValue> values) {
+    int width = target.columns().size();
+    List<List<Cell>> rows = new ArrayList<>();
+    boolean certain = predictable;
+    for (List<InsertValue> row : shape.rows()) {
+      if (row.size() != width) {
+        return null;
+      }
+      List<Cell> cells = new ArrayList<>(columns.size());
+      for (int i = 0; i < columns.size(); i++) {
+        InsertValue value = i < width ? row.get(i) : shape.assigned().get(i - width);
+        Cell cell = value.bind(values, columns.get(i), types.get(i));
+        if (cell == null) {
+          return null;
+        }
+        certain &= cell.certain();
+        cells.add(cell);
+      }
+      rows.add(cells);
+    }
+    List<List<String>> keys = keysOf(rows);
+    if (onConflict == OnConflict.SKIP) {
+      // The keys determine how many rows the execution inserts.
+      return keys == null ? null : new BoundRows(rows, keys, certain);
+    }
+    return new BoundRows(
+        rows,
+        keys,
+        certain && keys != null && (keys.size() < 2 || Set.copyOf(keys).size() == keys.size()));
+  }
+
+  private @Nullable List<List<String>> keysOf(List<List<Cell>> rows) {
+    List<List<String>> keys = new ArrayList<>();
+    for (List<Cell> row : key.length == 0 ? List.<List<Cell>>of() : rows) {
+      List<String> values = new ArrayList<>(key.length);
+      for (int position : key) {
+        String value = position < 0 ? null : row.get(position).canonical();
+        if (value == null) {
+          return null;
+        }
+        values.add(value);
+      }
+      keys.add(List.copyOf(values));
+    }
+    return keys;
+  }
+}
