@@ -54,6 +54,8 @@ final class PostgresDriver {
         assertThat(user.getString(1)).isEqualTo("admin");
       }
       assertThat(fetchInParts(connection)).isEqualTo(ROWS);
+      statement.execute("DECLARE early CURSOR FOR SELECT id FROM wired");
+      assertThat(statement.executeUpdate("MOVE ALL IN early")).isEqualTo(ROWS);
       insertBatch(connection, suite.admin);
       connection.setAutoCommit(true);
       verifyCommands(connection, suite.admin);

@@ -36,6 +36,8 @@ class PostgresDifferentialIT {
       3\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N
       """;
 
+  private static final String SERIES = "SELECT i, 'row ' || i FROM generate_series(1::BIGINT, 9) AS g(i)";
+
   @TempDir static Path folder;
 
   private static TestingNode node;
@@ -269,6 +271,16 @@ class PostgresDifferentialIT {
         "SET timezone = 'GMT-02:00' | SELECT TIMESTAMPTZ '2024-06-01' | SET timezone TO DEFAULT",
         "SET app.tenant = 'x' | SHOW app.tenant | SET statement_timeout = '5s' | SHOW statement_timeout | DISCARD ALL",
         "SET no_such = 1 | SHOW no_such | SET server_version = 1 | SET timezone = 'Mars'",
+        "BEGIN | DECLARE c NO SCROLL CURSOR FOR " + SERIES + " | FETCH 0 c | MOVE 0 c | MOVE BACKWARD ALL c | FETCH c | MOVE 0 IN c | FETCH FORWARD 2 FROM c | MOVE 1 c | FETCH ABSOLUTE 6 c | FETCH RELATIVE 2 c | FETCH ALL c | MOVE 0 c | FETCH NEXT c | CLOSE c | FETCH c | END",
+        "BEGIN | DECLARE c BINARY NO SCROLL CURSOR FOR " + SERIES + " | FETCH FIRST c | MOVE RELATIVE 20 c | MOVE BACKWARD ALL c | END",
+        "BEGIN | DECLARE c CURSOR FOR " + SERIES + " | DECLARE c CURSOR FOR SELECT 1 | END | CLOSE c",
+        "DECLARE c CURSOR FOR SELECT 1 | DECLARE c CURSOR FOR SELECT 1; FETCH c | DECLARE c CURSOR WITH HOLD FOR FROBNICATE",
+        "BEGIN | DECLARE h CURSOR WITH HOLD FOR " + SERIES + " | FETCH h | COMMIT | FETCH 2 h | BEGIN; ROLLBACK | FETCH h | CLOSE ALL | FETCH h",
+        "BEGIN | DECLARE h CURSOR WITH HOLD FOR SELECT 1 | ROLLBACK | FETCH h | DECLARE h CURSOR WITH HOLD FOR SELECT * FROM missing",
+        "BEGIN | DECLARE a CURSOR FOR SELECT 1 WHERE false | SAVEPOINT s | DECLARE b CURSOR FOR SELECT 2 | ROLLBACK TO s | FETCH a | FETCH b | END",
+        "PREPARE p (int, numeric(5,2), text, date, bool, bigint[]) AS SELECT $1, $2, $3, $4, $5, $6 | EXECUTE p (-1, 1.23456, 'it''s', '2024-02-29', true, '{1,NULL}') | EXECUTE p (1.5, 1.5 * 2, upper('a'), DATE '2024-02-29' + 1, NULL, ARRAY[2]) | EXECUTE p (1) | EXECUTE p ('x', 1, 1, NULL, NULL, NULL) | PREPARE p AS SELECT 1 | DEALLOCATE p | EXECUTE p",
+        "PREPARE q AS " + SERIES + " WHERE i > $1 | EXECUTE q (7) | EXECUTE q ((SELECT 1)) | DEALLOCATE PREPARE q",
+        "PREPARE r (nosuch) AS SELECT 1 | PREPARE r AS CREATE TABLE never (id INT) | PREPARE r AS SELECT * FROM missing",
         "CLOSE ALL; UNLISTEN *; RESET ALL; DEALLOCATE ALL | DEALLOCATE missing"
       })
   void shouldRunSimpleQueriesLikePostgres(String queries) throws IOException {
@@ -313,6 +325,57 @@ class PostgresDifferentialIT {
         client ->
             client.send('C', 'S', "s").send('C', 'P', "missing").send('D', 'S', "s").send('S'));
     same(client -> client.send('d', 'x').send('c').send('D', 'X', "").send('S'));
+  }
+
+  @Test
+  void shouldFetchFromACursorInTheExtendedProtocolLikePostgres() throws IOException {
+    short none = 0;
+    short one = 1;
+    same("BEGIN");
+    same(
+        client ->
+            client
+                .send('P', "", "DECLARE c CURSOR FOR " + SERIES + " WHERE i > $1", none)
+                .send('B', "", "", none, one, 1, '1', none)
+                .send('D', 'P', "")
+                .send('E', "", 0)
+                .send('D', 'P', "c")
+                .send('S'));
+    same(client -> client.bind("", "FETCH 1 c", true).send('D', 'P', "").send('E', "", 0).send('S'));
+    same(
+        client ->
+            client
+                .send('P', "", "FETCH 3 c", none)
+                .send('D', 'S', "")
+                .send('B', "", "", none, none, (short) 2, one, none)
+                .send('E', "", 2)
+                .send('B', "", "", none, none, none)
+                .send('E', "", 2)
+                .send('E', "", 2)
+                .send('S'));
+    assertThat(same("FETCH ALL c; COMMIT")).contains("C FETCH 1");
+  }
+
+  @Test
+  void shouldWriteThroughExecuteAndNotShowItToAnOpenCursor() throws IOException {
+    same("CREATE TABLE planned (id BIGINT PRIMARY KEY, s TEXT)");
+    same("PREPARE put AS INSERT INTO planned VALUES ($1, $2)");
+    same("EXECUTE put (1, 'a')");
+    same("DECLARE earlier CURSOR WITH HOLD FOR SELECT * FROM planned");
+    same("EXECUTE put (1 + 1, NULL)");
+    same("EXECUTE put (2, 'twice')");
+    same("PREPARE find AS SELECT * FROM planned WHERE id = $1");
+
+    assertThat(same("FETCH ALL earlier; CLOSE earlier")).contains("C FETCH 1");
+    assertThat(
+            same(
+                client ->
+                    client
+                        .bind("", "EXECUTE find (2)", true)
+                        .send('D', 'S', "")
+                        .send('E', "", 0)
+                        .send('S')))
+        .contains("C SELECT 1");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.weir.engine.protocol.postgres.session;
 
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.protocol.postgres.copy.CopyCommand;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,37 @@ sealed interface ClientStatement {
 
   /** SHOW of a setting, or of all settings if {@code name} is null. */
   record Show(@Nullable String name) implements ClientStatement {}
+
+  /**
+   * DECLARE of a cursor.
+   *
+   * @param hold whether the cursor outlives a transaction that commits
+   */
+  record Declare(String name, boolean binary, boolean hold, String query)
+      implements ClientStatement {}
+
+  /**
+   * FETCH or MOVE.
+   *
+   * @param count negative for a backward direction; {@link #ALL} or its negation for all rows
+   */
+  record Fetch(String cursor, Direction direction, long count, boolean move)
+      implements ClientStatement {
+    static final long ALL = Long.MAX_VALUE;
+
+    /** The meaning of the count: so many rows, the row at that position, or so many rows ahead. */
+    enum Direction {
+      FORWARD,
+      ABSOLUTE,
+      RELATIVE
+    }
+  }
+
+  /** PREPARE, with the OIDs of the first parameters. */
+  record Prepare(String name, List<Integer> parameterOids, String sql) implements ClientStatement {}
+
+  /** EXECUTE of a prepared statement, with an expression for each parameter. */
+  record Execute(String name, List<String> arguments) implements ClientStatement {}
 
   /** A statement that changes the state of the session and returns no rows. */
   sealed interface Control extends ClientStatement {}
@@ -44,6 +76,9 @@ sealed interface ClientStatement {
   /** DEALLOCATE of a prepared statement, or of all of them if {@code name} is null. */
   record Deallocate(@Nullable String name) implements Control {}
 
+  /** CLOSE of one cursor. */
+  record Close(String cursor) implements Control {}
+
   /** The statements with which connection pools clean a session. */
   enum Cleanup implements Control {
     DISCARD_ALL,
@@ -53,6 +88,7 @@ sealed interface ClientStatement {
 
   default boolean returnsRows() {
     return this instanceof Show
+        || (this instanceof Fetch fetch && !fetch.move)
         || (this instanceof Sql sql && sql.descriptor.result().returnsRows());
   }
 

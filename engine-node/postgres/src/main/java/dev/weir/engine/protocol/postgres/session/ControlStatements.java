@@ -36,7 +36,9 @@ final class ControlStatements {
         yield "RELEASE";
       }
       case ClientStatement.RollbackTo rollback -> {
-        transaction.rollbackTo(session.lastCaller(), rollback.name());
+        long savepoint = transaction.rollbackTo(session.lastCaller(), rollback.name());
+        prepared.closePortals(
+            portal -> portal.declared() instanceof SqlCursor cursor && cursor.follows(savepoint));
         yield "ROLLBACK";
       }
       case ClientStatement.Assign assign -> {
@@ -45,6 +47,11 @@ final class ControlStatements {
       }
       case ClientStatement.Reset reset -> reset(reset);
       case ClientStatement.Deallocate deallocate -> deallocate(deallocate.name());
+      case ClientStatement.Close close -> {
+        Portal unused = prepared.portal(close.cursor());
+        prepared.closePortal(close.cursor());
+        yield "CLOSE CURSOR";
+      }
       case ClientStatement.Cleanup cleanup -> cleanUp(cleanup);
     };
   }
@@ -67,12 +74,20 @@ final class ControlStatements {
     return commits ? "COMMIT" : "ROLLBACK";
   }
 
-  /** Closes the portals and ends the transaction. */
+  /** Closes the portals, except for the cursors WITH HOLD, and ends the transaction. */
   void endTransaction(boolean commit) {
-    prepared.closePortals();
+    prepared.closePortals(
+        portal -> !(portal.declared() instanceof SqlCursor cursor && cursor.outlives(commit)));
     // A revoked token must not publish the changes that it staged.
     boolean publishes = commit && transaction.id() != null;
-    transaction.end(publishes ? session.caller() : session.lastCaller(), commit);
+    try {
+      transaction.end(publishes ? session.caller() : session.lastCaller(), commit);
+    } catch (RuntimeException failure) {
+      prepared.closePortals(
+          portal -> portal.declared() instanceof SqlCursor cursor && !cursor.outlives(false));
+      throw failure;
+    }
+    prepared.cursors().forEach(SqlCursor::committed);
   }
 
   private String reset(ClientStatement.Reset reset) {

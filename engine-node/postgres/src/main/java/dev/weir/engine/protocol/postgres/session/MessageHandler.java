@@ -53,7 +53,7 @@ public final class MessageHandler {
     this.client = client;
     this.prepared = new PreparedObjects(client.memory());
     this.controls = new ControlStatements(session, prepared);
-    this.runner = new PortalRunner(session, controls, client, out);
+    this.runner = new PortalRunner(session, prepared, controls, client, out);
     this.inserts = new PendingInserts(session, prepared, client, out);
   }
 
@@ -160,7 +160,7 @@ public final class MessageHandler {
                 "Use a prepared statement."));
       }
       transaction.expectMore(i < statements.size() - 1);
-      run(new Portal(statement, List.of(), Formats.TEXT), 0, true);
+      run(runner.bind(statement, List.of(), null), 0, true);
       if (hasChunk()) {
         client.send(out);
         client.awaitWritable(true);
@@ -224,7 +224,7 @@ public final class MessageHandler {
       List<PgColumn> unused = describe(statement);
     }
     List<PgValue> values = statement.decode(bind, session.timeZone());
-    prepared.add(bind.portal(), new Portal(statement, values, bind.resultFormats()), length);
+    prepared.add(bind.portal(), runner.bind(statement, values, bind.resultFormats()), length);
     out.message('2');
   }
 
@@ -239,15 +239,16 @@ public final class MessageHandler {
   }
 
   private void describeStatement(Prepared statement) throws IOException {
-    List<PgColumn> columns = describe(use(statement));
+    Prepared resolved = runner.resolve(use(statement));
+    List<PgColumn> columns = describe(resolved);
     int start = out.beginMessage('t');
     out.int16(statement.parameterCount());
     for (int i = 0; i < statement.parameterCount(); i++) {
       out.int32(statement.oid(i));
     }
     out.endMessage(start);
-    if (statement.statement().returnsRows()) {
-      statement.reported(columns, true);
+    if (resolved.statement().returnsRows()) {
+      resolved.reported(columns, true);
       DataRows.describe(columns, Formats.TEXT, out);
     } else {
       out.message('n');
@@ -257,7 +258,7 @@ public final class MessageHandler {
   private void describePortal(String name) throws IOException {
     Portal portal = prepared.portal(name);
     Prepared statement = use(portal.prepared());
-    if (!statement.statement().returnsRows()) {
+    if (!statement.statement().returnsRows() && portal.declared() == null) {
       out.message('n');
       return;
     }
@@ -271,7 +272,7 @@ public final class MessageHandler {
         return;
       }
       columns =
-          statement.isDescribed()
+          statement.isDescribed() && !(statement.statement() instanceof ClientStatement.Fetch)
               ? Objects.requireNonNull(statement.columns())
               : describe(statement);
       portal.columns(columns);
@@ -308,7 +309,8 @@ public final class MessageHandler {
     }
     switch (portal.prepared().statement()) {
       case ClientStatement.End(boolean commit) when commit -> writeBeforeCommit();
-      // All pending executions follow the last savepoint, because SAVEPOINT writes the earlier ones.
+      // All pending executions follow the last savepoint, because SAVEPOINT writes the earlier
+      // ones.
       case ClientStatement.End _, ClientStatement.RollbackTo _ -> {
         inserts.respond();
         inserts.discard();

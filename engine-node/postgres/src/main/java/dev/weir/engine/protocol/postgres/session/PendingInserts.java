@@ -1,11 +1,10 @@
 package dev.weir.engine.protocol.postgres.session;
 
+import dev.weir.contracts.query.Caller;
 import dev.weir.engine.protocol.postgres.insert.InsertShape;
-import dev.weir.engine.protocol.postgres.type.PgValue;
 import dev.weir.engine.protocol.postgres.wire.ClientChannel;
 import dev.weir.engine.protocol.postgres.wire.MessageBuffer;
 import dev.weir.types.PgType;
-import dev.weir.contracts.query.Caller;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -119,18 +118,10 @@ final class PendingInserts {
     }
     if (newShape) {
       // A long expression has a token for every few characters.
-      size += Math.max((long) EXPRESSION_BYTES * shape.valueCount(), 16L * statement.sql().length());
-    }
-    for (PgValue value : portal.typedValues()) {
       size +=
-          PARAMETER_BYTES
-              + switch (value.value()) {
-                case String string -> 2L * string.length();
-                case byte[] binary -> binary.length;
-                case null, default -> 0;
-              };
+          Math.max((long) EXPRESSION_BYTES * shape.valueCount(), 16L * statement.sql().length());
     }
-    return size;
+    return size + (long) PARAMETER_BYTES * portal.typedValues().size() + portal.valueBytes();
   }
 
   private boolean reserve(long size) {
@@ -212,7 +203,9 @@ final class PendingInserts {
     write(true);
   }
 
-  /** Like {@link #write}, at the end of an implicit transaction. A lone write commits on its own. */
+  /**
+   * Like {@link #write}, at the end of an implicit transaction. A lone write commits on its own.
+   */
   void writeLast() throws IOException {
     write(false);
   }
@@ -249,7 +242,9 @@ final class PendingInserts {
     discard();
   }
 
-  /** Inserts the tags of the first withheld executions into the output, and stops withholding it. */
+  /**
+   * Inserts the tags of the first withheld executions into the output, and stops withholding it.
+   */
   private void release(int count) {
     if (count > 0) {
       int start = withheld.getFirst().offset();

@@ -15,6 +15,7 @@ final class Portal {
   private final Formats formats;
   private @Nullable List<PgColumn> columns;
   private @Nullable Cursor cursor;
+  private @Nullable SqlCursor declared;
   private boolean started;
 
   /**
@@ -65,6 +66,29 @@ final class Portal {
 
   void suspendIn(Cursor running) {
     cursor = running;
+  }
+
+  /** Returns the cursor of a portal that DECLARE has created; null for any other portal. */
+  @Nullable SqlCursor declared() {
+    return declared;
+  }
+
+  void declare(SqlCursor position) {
+    declared = position;
+  }
+
+  /** Returns the approximate size of the strings and byte arrays among the values. */
+  long valueBytes() {
+    long bytes = 0;
+    for (PgValue value : values) {
+      bytes +=
+          switch (value.value()) {
+            case String string -> 2L * string.length();
+            case byte[] binary -> binary.length;
+            case null, default -> 0;
+          };
+    }
+    return bytes;
   }
 
   boolean isStarted() {

@@ -2,12 +2,15 @@ package dev.weir.engine.protocol.postgres.session;
 
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.tracing.Tracing;
+import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.protocol.driver.UpdateCount;
 import dev.weir.engine.protocol.postgres.type.DataRows;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
+import dev.weir.engine.protocol.postgres.type.PgValue;
 import dev.weir.engine.protocol.postgres.type.ValueEncoders;
 import dev.weir.engine.protocol.postgres.wire.Cancellation;
 import dev.weir.engine.protocol.postgres.wire.ClientChannel;
+import dev.weir.engine.protocol.postgres.wire.Formats;
 import dev.weir.engine.protocol.postgres.wire.MessageBuffer;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
@@ -16,32 +19,107 @@ import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes and executes the statements of one session, and writes the responses. Not thread-safe.
  */
 final class PortalRunner {
+  private static final Set<String> PREPARABLE =
+      Set.of("SELECT", "INSERT", "UPDATE", "DELETE", "MERGE");
 
   private final SessionState session;
   private final StatementExecutor executor;
   private final ControlStatements controls;
   private final ClientChannel client;
   private final MessageBuffer out;
+  private final PreparedObjects objects;
   private final CopyRunner copies;
+  private final CursorRunner cursors;
 
   PortalRunner(
-      SessionState session, ControlStatements controls, ClientChannel client, MessageBuffer out) {
+      SessionState session,
+      PreparedObjects objects,
+      ControlStatements controls,
+      ClientChannel client,
+      MessageBuffer out) {
     this.session = session;
     this.executor = session.services().executor();
     this.controls = controls;
     this.client = client;
     this.out = out;
     this.copies = new CopyRunner(session, client, out, this::request, this::drain);
+    this.objects = objects;
+    this.cursors = new CursorRunner(session, objects, client, out, this::drain);
   }
 
   /** Parses a single statement. */
   Prepared prepare(String sql, List<Integer> parameterOids) {
-    return Refusals.recording(session, sql, () -> new Prepared(sql, parse(sql), parameterOids));
+    return Refusals.recording(
+        session,
+        sql,
+        () -> {
+          ClientStatement statement = parse(sql);
+          return statement instanceof ClientStatement.Declare declare
+              ? new Prepared(requireQuery(declare.query()), statement, parameterOids)
+              : new Prepared(sql, statement, parameterOids);
+        });
+  }
+
+  private String requireQuery(String sql) {
+    if (!(parse(sql) instanceof ClientStatement.Sql query
+        && query.descriptor().equals(Descriptor.QUERY))) {
+      throw new PgException(
+          SqlState.SYNTAX_ERROR, "a cursor needs a query", "Write DECLARE … FOR SELECT ….");
+    }
+    return sql;
+  }
+
+  /** Returns the statement that EXECUTE names, and any other statement itself. */
+  Prepared resolve(Prepared statement) {
+    return statement.statement() instanceof ClientStatement.Execute execute
+        ? objects.statement(execute.name())
+        : statement;
+  }
+
+  /**
+   * Creates the portal of a statement.
+   *
+   * @param formats null in a simple query
+   */
+  Portal bind(Prepared statement, List<PgValue> values, @Nullable Formats formats)
+      throws IOException {
+    Formats chosen = Objects.requireNonNullElse(formats, Formats.TEXT);
+    return switch (statement.statement()) {
+      case ClientStatement.Execute execute -> {
+        Prepared named = resolve(statement);
+        yield new Portal(named, new Arguments(session, client).evaluate(execute, named), chosen);
+      }
+      case ClientStatement.Fetch fetch when formats == null ->
+          new Portal(statement, values, cursors.formatsOf(fetch));
+      default -> new Portal(statement, values, chosen);
+    };
+  }
+
+  /** Runs PREPARE. As in PostgreSQL, it resolves the names and fixes the result columns. */
+  private void define(ClientStatement.Prepare definition) {
+    Prepared statement = prepare(definition.sql(), definition.parameterOids());
+    if (!(statement.statement() instanceof ClientStatement.Sql sql
+        && PREPARABLE.contains(sql.descriptor().kind()))) {
+      throw Refusals.recorded(
+          session,
+          definition.sql(),
+          new PgException(
+              SqlState.SYNTAX_ERROR,
+              "only a query, INSERT, UPDATE, DELETE or MERGE can be prepared",
+              "Run the statement directly."));
+    }
+    List<PgColumn> columns = describe(statement);
+    if (sql.returnsRows()) {
+      statement.reported(columns, true);
+    }
+    objects.add(definition.name(), statement);
   }
 
   private ClientStatement parse(String sql) {
@@ -62,6 +140,11 @@ final class PortalRunner {
           case ClientStatement.Sql sql when sql.returnsRows() || prepared.hasUnknownTypes() ->
               Refusals.recording(
                   session, prepared.sql(), () -> executor.describe(request(prepared.typedSql())));
+          case ClientStatement.Declare _ when prepared.hasUnknownTypes() ->
+              Refusals.recording(
+                  session, prepared.sql(), () -> executor.describe(request(prepared.typedSql())));
+          case ClientStatement.Fetch fetch when !fetch.move() ->
+              new PgDescription(List.of(), cursors.describe(fetch));
           default -> new PgDescription(List.of(), List.of());
         };
     prepared.infer(description.parameterTypes());
@@ -80,6 +163,22 @@ final class PortalRunner {
       session.transaction().requireNotFailed();
       client.cancellation().check();
     }
+    if (portal.declared() != null) {
+      throw new PgException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a cursor from DECLARE cannot be read with an Execute message",
+          "Use FETCH.");
+    }
+    if (statement instanceof ClientStatement.Fetch fetch && !(fetch.move() && portal.isStarted())) {
+      String tag = cursors.fetch(portal, fetch, rowsMax, describe && !fetch.move());
+      if (tag == null) {
+        out.message('s');
+      } else {
+        complete(tag);
+      }
+      session.expireAuthentication();
+      return;
+    }
     if (portal.isStarted()) {
       resume(portal, rowsMax);
       return;
@@ -93,6 +192,14 @@ final class PortalRunner {
         } catch (PgException refusal) {
           throw Refusals.recorded(session, portal.sql(), refusal);
         }
+      }
+      case ClientStatement.Declare declare -> {
+        cursors.declare(portal, declare);
+        complete("DECLARE CURSOR");
+      }
+      case ClientStatement.Prepare definition -> {
+        define(definition);
+        complete("PREPARE");
       }
       case ClientStatement.Copy copy -> complete("COPY " + copies.run(copy.command()));
       case ClientStatement.Sql sql when !sql.returnsRows() -> {

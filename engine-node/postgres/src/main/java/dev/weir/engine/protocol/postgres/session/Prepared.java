@@ -40,13 +40,16 @@ final class Prepared {
   /**
    * Creates the statement.
    *
+   * @param sql for DECLARE, only the query
    * @param declared the OIDs of the first parameters
    */
   Prepared(String sql, ClientStatement statement, List<Integer> declared) {
     this.sql = sql;
     this.statement = statement;
     int highest = 0;
-    for (Token token : statement instanceof ClientStatement.Sql ? parameters() : List.<Token>of()) {
+    boolean takesParameters =
+        statement instanceof ClientStatement.Sql || statement instanceof ClientStatement.Declare;
+    for (Token token : takesParameters ? parameters() : List.<Token>of()) {
       highest = Math.max(highest, number(token));
     }
     this.used = highest;

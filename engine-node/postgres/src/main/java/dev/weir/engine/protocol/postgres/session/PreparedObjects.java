@@ -6,6 +6,8 @@ import dev.weir.engine.protocol.postgres.wire.SqlState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 
 /** The prepared statements and portals of a session, by name. Bounded. Not thread-safe. */
 final class PreparedObjects {
@@ -56,7 +58,7 @@ final class PreparedObjects {
    *
    * @param valueBytes the length of its Bind message
    */
-  void add(String name, Portal portal, int valueBytes) {
+  void add(String name, Portal portal, long valueBytes) {
     requireFree(portals, name, "portal", PORTALS_MAX, SqlState.DUPLICATE_CURSOR);
     // A portal retains its statement even if the client closes that.
     portals.put(name, charged(portal, valueBytes + bytes(portal.prepared())));
@@ -108,6 +110,22 @@ final class PreparedObjects {
   }
 
   void closePortals() {
-    List.copyOf(portals.keySet()).forEach(this::closePortal);
+    closePortals(portal -> true);
+  }
+
+  void closePortals(Predicate<Portal> selected) {
+    for (String name : List.copyOf(portals.keySet())) {
+      if (selected.test(portal(name))) {
+        closePortal(name);
+      }
+    }
+  }
+
+  /** Lists the cursors that DECLARE has created. */
+  List<SqlCursor> cursors() {
+    return portals.values().stream()
+        .map(entry -> entry.object.declared())
+        .filter(Objects::nonNull)
+        .toList();
   }
 }

@@ -72,24 +72,23 @@ final class SessionStatementParser {
         yield new ClientStatement.Deallocate(tokens.accept("ALL") ? null : tokens.foldedName());
       }
       case "DISCARD" -> tokens.accept("ALL") ? ClientStatement.Cleanup.DISCARD_ALL : null;
-      case "CLOSE" -> tokens.accept("ALL") ? ClientStatement.Cleanup.CLOSE_ALL : refuseCursor();
+      case "CLOSE" ->
+          tokens.accept("ALL")
+              ? ClientStatement.Cleanup.CLOSE_ALL
+              : new ClientStatement.Close(tokens.foldedName());
       case "UNLISTEN" -> {
         tokens.next();
         yield ClientStatement.Cleanup.UNLISTEN;
       }
-      case "DECLARE", "FETCH", "MOVE" -> refuseCursor();
+      case "DECLARE" -> CursorParser.declare(tokens);
+      case "FETCH", "MOVE" -> CursorParser.fetch(tokens, first.isWord("MOVE"));
+      case "PREPARE" -> PrepareParser.prepare(tokens);
+      case "EXECUTE" -> PrepareParser.execute(tokens);
       case "LISTEN", "NOTIFY" ->
           throw new PgException(
               SqlState.FEATURE_NOT_SUPPORTED, "notifications are not supported", "Poll a table.");
       default -> null;
     };
-  }
-
-  private static ClientStatement refuseCursor() {
-    throw new PgException(
-        SqlState.FEATURE_NOT_SUPPORTED,
-        "SQL cursors are not supported",
-        "Set the driver's fetch size, or stream the result with COPY (…) TO STDOUT.");
   }
 
   private void skipNoiseWord() {

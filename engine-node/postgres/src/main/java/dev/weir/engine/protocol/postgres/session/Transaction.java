@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Transaction {
   private static final int SAVEPOINTS_MAX = 100;
 
-  private record Savepoint(String name, long writes, Settings.Snapshot settings) {}
+  private record Savepoint(String name, long number, long writes, Settings.Snapshot settings) {}
 
   private final SessionStatements statements;
   private final DriverTransaction warehouse;
@@ -32,6 +32,7 @@ final class Transaction {
   private boolean failed;
   private boolean moreFollow;
   private long writes;
+  private long savepointsSet;
 
   Transaction(SessionStatements statements, Settings settings) {
     this.statements = statements;
@@ -63,9 +64,14 @@ final class Transaction {
     moreFollow = more;
   }
 
+  /** Returns whether further statements may follow the next one in its transaction. */
+  boolean mayContinue() {
+    return block || moreFollow;
+  }
+
   /** Returns whether a write is allowed, and may share its commit with later ones. */
   boolean mayDeferWrites() {
-    return (block || moreFollow) && !failed && !settings.get(Setting.READ_ONLY).equals("on");
+    return mayContinue() && !failed && !settings.get(Setting.READ_ONLY).equals("on");
   }
 
   void requireNotFailed() {
@@ -150,7 +156,12 @@ final class Transaction {
     if (savepoints.size() == SAVEPOINTS_MAX) {
       savepoints.removeFirst();
     }
-    savepoints.add(new Savepoint(name, writes, settings.snapshot()));
+    savepoints.add(new Savepoint(name, ++savepointsSet, writes, settings.snapshot()));
+  }
+
+  /** Returns the number of the session's last savepoint. They are numbered from 1. */
+  long savepointsSet() {
+    return savepointsSet;
   }
 
   void release(String name) {
@@ -158,7 +169,8 @@ final class Transaction {
     savepoints.subList(indexOf(name), savepoints.size()).clear();
   }
 
-  void rollbackTo(Caller caller, String name) {
+  /** Rolls back to a savepoint, and returns its number. */
+  long rollbackTo(Caller caller, String name) {
     requireBlock("ROLLBACK TO SAVEPOINT");
     int index = indexOf(name);
     Savepoint savepoint = savepoints.get(index);
@@ -175,6 +187,7 @@ final class Transaction {
     savepoints.subList(index + 1, savepoints.size()).clear();
     settings.restore(savepoint.settings);
     failed = false;
+    return savepoint.number;
   }
 
   private int indexOf(String name) {
