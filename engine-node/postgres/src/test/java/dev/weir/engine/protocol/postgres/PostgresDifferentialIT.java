@@ -239,6 +239,22 @@ class PostgresDifferentialIT {
   }
 
   @Test
+  void shouldForceNullsAndQuotesLikePostgres() throws IOException {
+    same("CREATE TABLE forced (id BIGINT, a TEXT, b TEXT, c TEXT)");
+    byte[] data = "1,,,\n2,\"\",\"\",\"\"\n".getBytes(StandardCharsets.UTF_8);
+    copyIn("COPY forced FROM STDIN (FORMAT CSV, FORCE_NULL(a, \"c\"), FORCE_NOT_NULL (b, c))", data);
+    copyIn("COPY forced FROM STDIN CSV FORCE NOT NULL a FORCE NULL b, c", data);
+    String rows = "COPY (SELECT * FROM forced ORDER BY id, a NULLS FIRST) TO STDOUT ";
+
+    assertThat(same(rows + "(FORMAT csv, NULL 'none', FORCE_QUOTE (id))")).contains("C COPY 4");
+    same(rows + "CSV HEADER FORCE QUOTE id, c");
+    same(rows + "(FORMAT csv, FORCE_QUOTE (missing))");
+    // The SQLSTATE of these errors depends on PostgreSQL's version.
+    assertThat(weir.query(rows + "(FORMAT csv, FORCE_NULL (a))")).contains("E 0A000");
+    assertThat(weir.query("COPY forced FROM STDIN (FORCE_NULL (a))")).contains("E 0A000");
+  }
+
+  @Test
   void shouldRejectBadCopyDataLikePostgres() throws IOException {
     same("CREATE TABLE strict (id BIGINT, s TEXT)");
     for (String data : List.of("1\n", "1,a,b\n", "x,a\n", "1,\"open\n", "1,a\n2,\377\n")) {

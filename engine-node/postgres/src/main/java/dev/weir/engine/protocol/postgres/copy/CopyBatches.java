@@ -52,7 +52,7 @@ final class CopyBatches extends ArrowReader {
       Cancellation cancellation) {
     super(allocator);
     this.columns = content.columns();
-    this.reader = new CopyReader(data, content.options(), columns.size());
+    this.reader = new CopyReader(data, content.options(), columns);
     this.binary = content.options().format() == CopyOptions.Format.BINARY;
     this.decoder = new ValueDecoder(content.zone());
     this.cancellation = cancellation;

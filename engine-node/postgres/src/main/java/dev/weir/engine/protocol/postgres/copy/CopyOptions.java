@@ -1,20 +1,24 @@
 package dev.weir.engine.protocol.postgres.copy;
 
+import dev.weir.engine.protocol.postgres.type.PgColumn;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
+import dev.weir.sql.SqlText;
 import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * The format of COPY data. The characters are ASCII.
  *
  * @param nullText the field that stands for NULL
  * @param header whether the first line holds the column names
- * @param forceQuote whether CSV output quotes all values
+ * @param forced the columns of each FORCE option that is given; empty for all columns
  */
 public record CopyOptions(
     Format format,
@@ -23,7 +27,17 @@ public record CopyOptions(
     boolean header,
     byte quote,
     byte escape,
-    boolean forceQuote) {
+    Map<Force, List<String>> forced) {
+
+  /** The options of the CSV format that apply to selected columns. */
+  public enum Force {
+    /** Output quotes every value other than NULL. */
+    FORCE_QUOTE,
+    /** Input reads the null string as NULL even in quotes. */
+    FORCE_NULL,
+    /** Input reads the null string as a string even without quotes. */
+    FORCE_NOT_NULL
+  }
 
   /** The formats of PostgreSQL's COPY. */
   public enum Format {
@@ -47,20 +61,60 @@ public record CopyOptions(
               "header",
               "quote",
               "escape",
-              "force_quote"));
+              "force_quote",
+              "force_null",
+              "force_not_null"));
 
   /** Returns the bytes with which binary data begins, before its flags. */
   static byte[] signature() {
     return "PGCOPY\n\377\r\n\0".getBytes(StandardCharsets.ISO_8859_1);
   }
 
+  /** Returns the indexes of the columns to which an option applies. */
+  BitSet indexesOf(Force option, List<PgColumn> columns) {
+    BitSet indexes = new BitSet();
+    List<String> names = forced.get(option);
+    if (names == null) {
+      return indexes;
+    }
+    indexes.set(0, columns.size(), names.isEmpty());
+    for (String name : names) {
+      indexes.set(
+          IntStream.range(0, columns.size())
+              .filter(i -> columns.get(i).name().equalsIgnoreCase(name))
+              .findFirst()
+              .orElseThrow(
+                  () ->
+                      new PgException(
+                          SqlState.UNDEFINED_COLUMN,
+                          option
+                              + " names the column "
+                              + SqlText.name(name)
+                              + ", which is not copied",
+                          "List only columns that the data has.")));
+    }
+    return indexes;
+  }
+
+  /**
+   * Checks that the options name only the given columns.
+   *
+   * @throws PgException UNDEFINED_COLUMN
+   */
+  public void requireColumns(List<PgColumn> columns) {
+    for (Force option : forced.keySet()) {
+      BitSet unused = indexesOf(option, columns);
+    }
+  }
+
   /**
    * Validates options.
    *
    * @param given the values by their names in lower case
+   * @param forced the columns of the FORCE options among them
    * @throws PgException FEATURE_NOT_SUPPORTED, INVALID_PARAMETER_VALUE
    */
-  static CopyOptions of(Map<String, String> given) {
+  static CopyOptions of(Map<String, String> given, Map<Force, List<String>> forced) {
     Format format = Format.valueOf(choice(given, "format", "text|csv|binary"));
     for (String name : given.keySet()) {
       if (!SUPPORTED.get(format).contains(name)) {
@@ -90,7 +144,7 @@ public record CopyOptions(
         choice(given, "header", "false|off|0|true|on|1").matches("TRUE|ON|1"),
         quote,
         character(given, "escape", (char) quote),
-        given.containsKey("force_quote") && choice(given, "force_quote", "*").equals("*"));
+        Map.copyOf(forced));
   }
 
   /** Returns one of the alternatives in upper case. The first is the default. */

@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.copy;
 
+import dev.weir.engine.protocol.postgres.type.PgColumn;
 import dev.weir.engine.protocol.postgres.wire.MessageBuffer;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
@@ -8,6 +9,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,8 @@ final class CopyReader {
   private final InputStream in;
   private final CopyOptions options;
   private final int columns;
+  private final BitSet forcedNull;
+  private final BitSet forcedNotNull;
   private final byte[] nullText;
   private final byte[] buffer = new byte[64 << 10];
   private final MessageBuffer field = new MessageBuffer();
@@ -29,13 +33,15 @@ final class CopyReader {
   private long rowBytes;
   private boolean started;
 
-  /** Whether the last field had quotes, and can therefore be neither NULL nor the end marker. */
+  /** Whether the last field had quotes, which distinguish a string from NULL and the end marker. */
   private boolean quoted;
 
-  CopyReader(InputStream in, CopyOptions options, int columns) {
+  CopyReader(InputStream in, CopyOptions options, List<PgColumn> columns) {
     this.in = in;
     this.options = options;
-    this.columns = columns;
+    this.columns = columns.size();
+    this.forcedNull = options.indexesOf(CopyOptions.Force.FORCE_NULL, columns);
+    this.forcedNotNull = options.indexesOf(CopyOptions.Force.FORCE_NOT_NULL, columns);
     this.nullText = options.nullText().getBytes(StandardCharsets.UTF_8);
   }
 
@@ -83,17 +89,20 @@ final class CopyReader {
         read();
       }
       more = end == options.delimiter();
-      if (!more && row.isEmpty() && fieldIs(END_MARKER)) {
+      if (!more && row.isEmpty() && !quoted && fieldIs(END_MARKER)) {
         return null;
       }
+      boolean mayBeNull = quoted ? forcedNull.get(row.size()) : !forcedNotNull.get(row.size());
       row.add(
-          fieldIs(nullText) ? null : csv ? Arrays.copyOf(field.array(), field.size()) : unescape());
+          mayBeNull && fieldIs(nullText)
+              ? null
+              : csv ? Arrays.copyOf(field.array(), field.size()) : unescape());
     }
     return row;
   }
 
   private boolean fieldIs(byte[] text) {
-    return !quoted && Arrays.equals(field.array(), 0, field.size(), text, 0, text.length);
+    return Arrays.equals(field.array(), 0, field.size(), text, 0, text.length);
   }
 
   private boolean endsField(int b) {

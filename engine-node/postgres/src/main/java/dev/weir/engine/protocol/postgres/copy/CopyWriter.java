@@ -9,6 +9,7 @@ import dev.weir.engine.protocol.postgres.wire.MessageBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
@@ -59,6 +60,7 @@ public final class CopyWriter {
       };
     }
     List<FieldVector> vectors = batch.getFieldVectors();
+    BitSet quoted = options.indexesOf(CopyOptions.Force.FORCE_QUOTE, columns);
     Encoder[] encoders = new Encoder[vectors.size()];
     Arrays.setAll(
         encoders, i -> ValueEncoders.of(vectors.get(i), columns.get(i).type(), false, zone));
@@ -70,7 +72,7 @@ public final class CopyWriter {
         } else {
           value.truncate(0);
           encoders[i].write(row, value);
-          field(options.forceQuote(), out);
+          field(quoted.get(i), out);
         }
         out.int8(i < encoders.length - 1 ? options.delimiter() : '\n');
       }

@@ -74,6 +74,7 @@ final class CopyRunner {
             out,
             drain,
             columns -> {
+              copy.options().requireColumns(columns);
               respond('H', copy.options(), columns.size());
               writer.start(columns, out);
               return batch -> writer.rows(batch, columns);
@@ -86,6 +87,7 @@ final class CopyRunner {
 
   private long copyIn(CopyCommand.In copy) throws IOException {
     List<PgColumn> columns = columnsOf(copy);
+    copy.options().requireColumns(columns);
     respond('G', copy.options(), columns.size());
     client.send(out);
     CopyStager stager = session.services().stager();

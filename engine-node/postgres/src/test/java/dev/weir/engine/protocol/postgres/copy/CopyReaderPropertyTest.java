@@ -2,6 +2,7 @@ package dev.weir.engine.protocol.postgres.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.engine.protocol.postgres.type.PgColumn;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
 import java.io.ByteArrayInputStream;
@@ -32,8 +33,10 @@ class CopyReaderPropertyTest {
       data.writeBytes(new byte[Long.BYTES]);
     }
     data.writeBytes(text.getBytes(StandardCharsets.ISO_8859_1));
-    CopyOptions options = CopyOptions.of(Map.of("format", format.name()));
-    CopyReader reader = new CopyReader(new ByteArrayInputStream(data.toByteArray()), options, 2);
+    CopyOptions options = CopyOptions.of(Map.of("format", format.name()), Map.of());
+    List<PgColumn> columns = List.of(PgColumn.of("a", "VARCHAR"), PgColumn.of("b", "VARCHAR"));
+    CopyReader reader =
+        new CopyReader(new ByteArrayInputStream(data.toByteArray()), options, columns);
 
     try {
       int rows = 0;
