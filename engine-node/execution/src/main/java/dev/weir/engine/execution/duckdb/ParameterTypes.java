@@ -41,6 +41,25 @@ public final class ParameterTypes {
    */
   public static List<String> find(
       DuckDBConnection connection, String sql, Map<Integer, String> known) throws SQLException {
+    ListParameters lists = ListParameters.of(numbered(sql), known.keySet());
+    if (!lists.isEmpty()) {
+      try {
+        Map<Integer, String> all = new HashMap<>(known);
+        all.putAll(lists.types(findScalars(connection, lists.asComparisons(), known)));
+        return findScalars(connection, sql, all);
+      } catch (SQLException otherMeaning) {
+        // The statement may still be valid with other types.
+      }
+    }
+    return findScalars(connection, sql, known);
+  }
+
+  private static String numbered(String sql) {
+    return replaceParameters(sql, number -> "$" + number);
+  }
+
+  private static List<String> findScalars(
+      DuckDBConnection connection, String sql, Map<Integer, String> known) throws SQLException {
     Map<Integer, String> types = new HashMap<>(known);
     List<@Nullable String> found = infer(connection, known.isEmpty() ? sql : withCasts(sql, types));
     for (int guesses = 0; found.contains(null) && guesses < GUESSES_MAX; guesses++) {

@@ -140,6 +140,10 @@ final class FlightParameters {
    * and accepts a decimal only if its scale matches exactly.
    */
   private static Field bindable(Field field) {
+    if (field.getType() instanceof ArrowType.List) {
+      // A list cannot be bound, but DuckDB casts a string to it.
+      return Field.nullable(field.getName(), ArrowType.Utf8.INSTANCE);
+    }
     ArrowType type =
         switch (field.getType()) {
           case ArrowType.Timestamp timestamp ->

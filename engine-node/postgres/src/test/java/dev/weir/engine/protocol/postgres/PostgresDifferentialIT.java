@@ -36,7 +36,8 @@ class PostgresDifferentialIT {
       3\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N
       """;
 
-  private static final String SERIES = "SELECT i, 'row ' || i FROM generate_series(1::BIGINT, 9) AS g(i)";
+  private static final String SERIES =
+      "SELECT i, 'row ' || i FROM generate_series(1::BIGINT, 9) AS g(i)";
 
   @TempDir static Path folder;
 
@@ -189,6 +190,41 @@ class PostgresDifferentialIT {
         .contains("C SELECT 1");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          SELECT id FROM listed WHERE id = ANY($1) | {1,3}
+          SELECT id FROM listed WHERE s <> ALL ($1) | {b,"c d"}
+          SELECT id FROM listed WHERE day >= SOME($1) OR $1 IS NULL | {2024-01-01}
+          SELECT id FROM listed WHERE n = ANY($1) | {1.125,1e9}
+          SELECT id FROM listed WHERE tags @> $1 | {7}
+          SELECT id FROM listed WHERE $1 && tags | {7,8}
+          SELECT id FROM listed WHERE $1 = ANY(tags) | 7
+          DELETE FROM listed WHERE id = ANY($1) | {}
+          """)
+  void shouldInferAnArrayParameterLikePostgres(String sql, String value) throws IOException {
+    short none = 0;
+    byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
+    for (TestingPgClient client : List.of(postgres, weir)) {
+      client.query(
+          "CREATE TABLE IF NOT EXISTS listed AS SELECT 1 AS id, 'a'::TEXT AS s,"
+              + " DATE '2024-02-29' AS day, 1.125::NUMERIC(4,3) AS n, ARRAY[7] AS tags");
+    }
+
+    assertThat(
+            same(
+                client ->
+                    client
+                        .send('P', "", sql, none)
+                        .send('D', 'S', "")
+                        .send('B', "", "", none, (short) 1, bytes.length, bytes, none)
+                        .send('E', "", 0)
+                        .send('S')))
+        .containsAnyOf("C SELECT 1", "C DELETE 0");
+  }
+
   @Test
   void shouldStoreAndFindInterpolatedValuesLikePostgres() throws IOException {
     String bytes = "'\\xdeadbeef005c78'::bytea";
@@ -242,7 +278,8 @@ class PostgresDifferentialIT {
   void shouldForceNullsAndQuotesLikePostgres() throws IOException {
     same("CREATE TABLE forced (id BIGINT, a TEXT, b TEXT, c TEXT)");
     byte[] data = "1,,,\n2,\"\",\"\",\"\"\n".getBytes(StandardCharsets.UTF_8);
-    copyIn("COPY forced FROM STDIN (FORMAT CSV, FORCE_NULL(a, \"c\"), FORCE_NOT_NULL (b, c))", data);
+    copyIn(
+        "COPY forced FROM STDIN (FORMAT CSV, FORCE_NULL(a, \"c\"), FORCE_NOT_NULL (b, c))", data);
     copyIn("COPY forced FROM STDIN CSV FORCE NOT NULL a FORCE NULL b, c", data);
     String rows = "COPY (SELECT * FROM forced ORDER BY id, a NULLS FIRST) TO STDOUT ";
 
@@ -287,15 +324,25 @@ class PostgresDifferentialIT {
         "SET timezone = 'GMT-02:00' | SELECT TIMESTAMPTZ '2024-06-01' | SET timezone TO DEFAULT",
         "SET app.tenant = 'x' | SHOW app.tenant | SET statement_timeout = '5s' | SHOW statement_timeout | DISCARD ALL",
         "SET no_such = 1 | SHOW no_such | SET server_version = 1 | SET timezone = 'Mars'",
-        "BEGIN | DECLARE c NO SCROLL CURSOR FOR " + SERIES + " | FETCH 0 c | MOVE 0 c | MOVE BACKWARD ALL c | FETCH c | MOVE 0 IN c | FETCH FORWARD 2 FROM c | MOVE 1 c | FETCH ABSOLUTE 6 c | FETCH RELATIVE 2 c | FETCH ALL c | MOVE 0 c | FETCH NEXT c | CLOSE c | FETCH c | END",
-        "BEGIN | DECLARE c BINARY NO SCROLL CURSOR FOR " + SERIES + " | FETCH FIRST c | MOVE RELATIVE 20 c | MOVE BACKWARD ALL c | END",
-        "BEGIN | DECLARE c CURSOR FOR " + SERIES + " | DECLARE c CURSOR FOR SELECT 1 | END | CLOSE c",
+        "BEGIN | DECLARE c NO SCROLL CURSOR FOR "
+            + SERIES
+            + " | FETCH 0 c | MOVE 0 c | MOVE BACKWARD ALL c | FETCH c | MOVE 0 IN c | FETCH FORWARD 2 FROM c | MOVE 1 c | FETCH ABSOLUTE 6 c | FETCH RELATIVE 2 c | FETCH ALL c | MOVE 0 c | FETCH NEXT c | CLOSE c | FETCH c | END",
+        "BEGIN | DECLARE c BINARY NO SCROLL CURSOR FOR "
+            + SERIES
+            + " | FETCH FIRST c | MOVE RELATIVE 20 c | MOVE BACKWARD ALL c | END",
+        "BEGIN | DECLARE c CURSOR FOR "
+            + SERIES
+            + " | DECLARE c CURSOR FOR SELECT 1 | END | CLOSE c",
         "DECLARE c CURSOR FOR SELECT 1 | DECLARE c CURSOR FOR SELECT 1; FETCH c | DECLARE c CURSOR WITH HOLD FOR FROBNICATE",
-        "BEGIN | DECLARE h CURSOR WITH HOLD FOR " + SERIES + " | FETCH h | COMMIT | FETCH 2 h | BEGIN; ROLLBACK | FETCH h | CLOSE ALL | FETCH h",
+        "BEGIN | DECLARE h CURSOR WITH HOLD FOR "
+            + SERIES
+            + " | FETCH h | COMMIT | FETCH 2 h | BEGIN; ROLLBACK | FETCH h | CLOSE ALL | FETCH h",
         "BEGIN | DECLARE h CURSOR WITH HOLD FOR SELECT 1 | ROLLBACK | FETCH h | DECLARE h CURSOR WITH HOLD FOR SELECT * FROM missing",
         "BEGIN | DECLARE a CURSOR FOR SELECT 1 WHERE false | SAVEPOINT s | DECLARE b CURSOR FOR SELECT 2 | ROLLBACK TO s | FETCH a | FETCH b | END",
         "PREPARE p (int, numeric(5,2), text, date, bool, bigint[]) AS SELECT $1, $2, $3, $4, $5, $6 | EXECUTE p (-1, 1.23456, 'it''s', '2024-02-29', true, '{1,NULL}') | EXECUTE p (1.5, 1.5 * 2, upper('a'), DATE '2024-02-29' + 1, NULL, ARRAY[2]) | EXECUTE p (1) | EXECUTE p ('x', 1, 1, NULL, NULL, NULL) | PREPARE p AS SELECT 1 | DEALLOCATE p | EXECUTE p",
-        "PREPARE q AS " + SERIES + " WHERE i > $1 | EXECUTE q (7) | EXECUTE q ((SELECT 1)) | DEALLOCATE PREPARE q",
+        "PREPARE q AS "
+            + SERIES
+            + " WHERE i > $1 | EXECUTE q (7) | EXECUTE q ((SELECT 1)) | DEALLOCATE PREPARE q",
         "PREPARE r (nosuch) AS SELECT 1 | PREPARE r AS CREATE TABLE never (id INT) | PREPARE r AS SELECT * FROM missing",
         "CLOSE ALL; UNLISTEN *; RESET ALL; DEALLOCATE ALL | DEALLOCATE missing"
       })
@@ -357,7 +404,8 @@ class PostgresDifferentialIT {
                 .send('E', "", 0)
                 .send('D', 'P', "c")
                 .send('S'));
-    same(client -> client.bind("", "FETCH 1 c", true).send('D', 'P', "").send('E', "", 0).send('S'));
+    same(
+        client -> client.bind("", "FETCH 1 c", true).send('D', 'P', "").send('E', "", 0).send('S'));
     same(
         client ->
             client

@@ -113,6 +113,7 @@ final class TestingPgClient implements AutoCloseable {
         case 'C', 'S' -> type + " " + text.replace('\0', ' ').strip();
         case 'Z', 'd' -> type + " " + text;
         case 'D' -> "D " + values(ByteBuffer.wrap(body));
+        case 't' -> "t " + oids(ByteBuffer.wrap(body));
         case 'T' -> "T " + types(ByteBuffer.wrap(body));
         default -> String.valueOf(type);
       };
@@ -130,6 +131,14 @@ final class TestingPgClient implements AutoCloseable {
       values.add(length < 0 ? "null" : new String(value, StandardCharsets.ISO_8859_1));
     }
     return values.toString();
+  }
+
+  private static String oids(ByteBuffer description) {
+    StringJoiner oids = new StringJoiner("|");
+    for (int left = description.getShort(); left > 0; left--) {
+      oids.add(Integer.toString(description.getInt()));
+    }
+    return oids.toString();
   }
 
   private static String types(ByteBuffer description) {
