@@ -8,6 +8,7 @@ import dev.weir.bench.data.DirectoryCache;
 import dev.weir.bench.measurement.BucketBenchmark;
 import dev.weir.bench.measurement.ChartsBenchmark;
 import dev.weir.bench.measurement.CloneBenchmark;
+import dev.weir.bench.measurement.ExecuteManyBenchmark;
 import dev.weir.bench.measurement.ExternalJoinBenchmark;
 import dev.weir.bench.measurement.FairnessBenchmark;
 import dev.weir.bench.measurement.IdleBenchmark;
@@ -69,6 +70,7 @@ public final class WeirBench implements Callable<Integer> {
           new TpchBenchmark(),
           new LookupBenchmark(),
           new PostgresProtocolBenchmark(),
+          new ExecuteManyBenchmark(),
           new WritesBenchmark(),
           new IngestBenchmark(),
           new SustainedIngestBenchmark(),

@@ -16,7 +16,7 @@ import picocli.CommandLine;
 class BenchSmokeIT {
   @Test
   void shouldRunLoadWriteStreamAndTpchBenchmarks() throws Exception {
-    BenchReport report = measure("load,writes,stream,tpch,lookup,postgres");
+    BenchReport report = measure("load,writes,stream,tpch,lookup,postgres,executemany");
 
     assertThat(report.lines())
         .extracting(BenchResult::description)
@@ -26,6 +26,7 @@ class BenchSmokeIT {
         .anyMatch(what -> what.startsWith("TPC-H SF0.01, hot tier"))
         .anyMatch(what -> what.startsWith("TPC-H SF0.01, no warm-up, pass 1"))
         .anyMatch(what -> what.startsWith("lookup by primary key"))
+        .anyMatch(what -> what.startsWith("a batch of 500 upserts"))
         .anyMatch(what -> what.startsWith("SELECT 1 through pgjdbc"));
     assertResultsAreEqual(report, 6);
   }
