@@ -9,7 +9,8 @@ public final class MainKeyword {
 
   /**
    * Returns the first token after any leading semicolons, parentheses and WITH clause. The SQL need
-   * not be valid; the result is the END token if nothing follows.
+   * not be valid; the result is the END token if nothing follows. For {@code SELECT … INTO table},
+   * which creates a table, it is the INTO.
    */
   public static Token of(String sql) {
     TokenCursor tokens = new TokenCursor(sql, 0, false);
@@ -18,7 +19,27 @@ public final class MainKeyword {
         skipDefinitions(tokens);
       }
     }
-    return tokens.peek();
+    Token first = tokens.peek();
+    return first.isWord("SELECT") && skipToInto(tokens) ? tokens.peek() : first;
+  }
+
+  /** Skips a select list, and returns whether INTO ends it. */
+  private static boolean skipToInto(TokenCursor tokens) {
+    int outer = tokens.depth();
+    while (!tokens.atEnd() && tokens.depth() >= outer) {
+      Token before = tokens.next();
+      // After AS or a dot, a keyword is a name.
+      if (tokens.depth() == outer && !before.isWord("AS") && !before.isSymbol('.')) {
+        Token token = tokens.peek();
+        if (token.isWord("INTO")) {
+          return true;
+        }
+        if (token.isWord("UNION") || (token.isWord("FROM") && !before.isWord("DISTINCT"))) {
+          return false;
+        }
+      }
+    }
+    return false;
   }
 
   /** Skips {@code name [(columns)] [USING KEY (columns)] AS (query), …}. */

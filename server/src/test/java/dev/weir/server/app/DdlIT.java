@@ -184,6 +184,32 @@ class DdlIT {
   }
 
   @Test
+  void shouldDropSeveralTablesOrNone() {
+    run(
+        "CREATE NAMESPACE several",
+        "WITH t AS (SELECT 1 AS a) SELECT a + 1 AS b INTO several.a FROM t UNION ALL SELECT 3",
+        "SELECT * INTO TABLE several.b FROM several.a WHERE b = 3",
+        "CREATE VIEW several.v AS FROM several.b");
+    addUser("partial");
+    run(
+        "GRANT SELECT ON NAMESPACE several TO ROLE partial",
+        "GRANT DROP ON several.a TO ROLE partial");
+    String both = "DROP TABLE several.a, several.b";
+
+    assertFails(ErrorCode.TABLE_NOT_FOUND, "several.c", () -> run(both + ", several.c"));
+    assertFails(ErrorCode.IN_USE, "several.v", () -> run(both + " RESTRICT"));
+    assertFails(ErrorCode.PERMISSION_DENIED, "several.b", () -> runAs("partial", both));
+    assertFails(ErrorCode.PERMISSION_DENIED, "", () -> runAs("partial", "SELECT 1 INTO several.c"));
+    assertThat(node.rows("FROM several.a, several.v ORDER BY 1")).isEqualTo("[[2,3],[3,3]]");
+
+    assertThat(node.rows("DROP TABLE IF EXISTS several.a, several.c, several.b, several.A CASCADE"))
+        .contains(
+            "table several.a, table several.b dropped, with view several.v;"
+                + " table several.c does not exist");
+    assertThat(node.rows("SHOW TABLES FROM several")).isEqualTo("[]");
+  }
+
+  @Test
   void shouldDropANamespaceWithItsContents() {
     run(
         "CREATE NAMESPACE outer_",

@@ -337,6 +337,25 @@ class PostgresTransactionsIT {
   }
 
   @Test
+  void shouldCreateAndDropTemporaryTablesAsTableauDoes() throws Exception {
+    try (Connection connection = connect()) {
+      run(connection, "CREATE LOCAL TEMPORARY TABLE \"#a\" (id BIGINT) ON COMMIT PRESERVE ROWS");
+      run(connection, "BEGIN; INSERT INTO \"#a\" VALUES (40); COMMIT");
+      run(connection, "SELECT * INTO TEMPORARY TABLE \"#b\" FROM (SELECT id FROM \"#a\") s LIMIT 1");
+      run(connection, "SELECT id INTO lasting FROM pg_temp.\"#b\"");
+      run(connection, "INSERT INTO t FROM lasting");
+      assertFails(connection, "CREATE TEMP TABLE c (id BIGINT) ON COMMIT DROP", "0A000");
+
+      run(connection, "BEGIN; DROP TABLE \"#a\", lasting; ROLLBACK");
+      run(connection, "DROP TABLE \"#a\", lasting, \"#b\"");
+
+      assertFails(connection, "FROM \"#b\"", "42P01");
+      assertFails(connection, "FROM lasting", "42P01");
+      assertThat(committed(40, 49)).isEqualTo("[[40]]");
+    }
+  }
+
+  @Test
   void shouldReleaseTheSessionOfAClientThatDisconnects() throws Exception {
     try (Connection connection = connect();
         Connection other = connect()) {

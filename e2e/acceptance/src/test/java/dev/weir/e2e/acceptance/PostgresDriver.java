@@ -66,7 +66,8 @@ final class PostgresDriver {
           .isInstanceOfSatisfying(
               SQLException.class, failure -> assertThat(failure.getSQLState()).isEqualTo("57014"));
       statement.setQueryTimeout(0);
-      statement.execute("DROP TABLE wired");
+      statement.execute("SELECT id INTO wired_ids FROM wired");
+      statement.execute("DROP TABLE wired, wired_ids");
     }
     interpolateValues(url, suite.cli("token").strip());
   }

@@ -127,7 +127,14 @@ record BrokenContentWarnings(
     return switch (command) {
       case TableCommand.AlterIfExists alter -> findRemoval(alter.change(), context);
       case TableCommand.DropDynamic dynamic -> findRemoval(dynamic.drop(), context);
-      case TableCommand.DropRelation drop -> find(drop.name(), Map.of(), context);
+      case TableCommand.DropRelation drop ->
+          Optional.of(
+              Removal.ofRelations(
+                  drop.names().stream()
+                      .flatMap(name -> findChangeable(name, context).stream())
+                      .map(relation -> TableAccess.identifier(relation).toString())
+                      .distinct()
+                      .toList()));
       case TableCommand.RenameRelation rename
           when !rename.name().toString().equalsIgnoreCase(rename.newName().toString()) ->
           find(rename.name(), Map.of(), context);

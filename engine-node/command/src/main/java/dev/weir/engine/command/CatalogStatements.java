@@ -83,7 +83,7 @@ final class CatalogStatements {
               new CopiedDefinition(catalogs, access).expand(create, context), context, progress);
       case TableCommand.DropRelation drop -> drops.relation(drop, context, progress);
       case TableCommand.DropDynamic(TableCommand.DropRelation drop) -> {
-        access.find(drop.name(), context).ifPresent(dynamicTables::requireDynamic);
+        access.find(drop.names().getFirst(), context).ifPresent(dynamicTables::requireDynamic);
         yield drops.relation(drop, context, progress);
       }
       case TableCommand.AlterIfExists alter -> alterIfExists(alter, context, progress);

@@ -1,5 +1,8 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.meta.v1.TableName;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
@@ -49,32 +52,51 @@ final class DropStatements {
 
   CommandOutput relation(TableCommand.DropRelation drop, QueryContext context, Progress progress) {
     String noun = drop.view() ? "view " : "table ";
-    TableIdentifier name = TableAccess.qualified(drop.name(), context);
-    if (drop.ifExists() && access.find(drop.name(), context).isEmpty()) {
-      return CommandOutput.status(noun + name + " does not exist");
+    RelationKind kind = drop.view() ? RelationKind.VIEW : RelationKind.TABLE;
+    Map<TableName, Relation> found = new LinkedHashMap<>();
+    List<String> outcomes = new ArrayList<>();
+    for (TableIdentifier name : drop.names()) {
+      if (drop.ifExists() && access.find(name, context).isEmpty()) {
+        outcomes.add(noun + TableAccess.qualified(name, context) + " does not exist");
+      } else {
+        Relation relation = access.require(name, kind, Privilege.DROP, context);
+        found.put(relation.getName(), relation);
+      }
     }
-    Relation relation =
-        access.require(
-            drop.name(),
-            drop.view() ? RelationKind.VIEW : RelationKind.TABLE,
-            Privilege.DROP,
-            context);
-    TableIdentifier exact = TableAccess.identifier(relation);
+    if (found.isEmpty()) {
+      return CommandOutput.status(String.join("; ", outcomes));
+    }
+    List<Relation> relations = List.copyOf(found.values());
     List<Relation> views =
         drop.dependents() == Dependents.IGNORE
             ? List.of()
-            : dependents(List.of(relation), access.list(context.caller(), null), context, progress);
+            : dependents(relations, access.list(context.caller(), null), context, progress);
     if (drop.dependents() == Dependents.RESTRICT && !views.isEmpty()) {
+      String subject = relations.size() == 1 ? ": it is" : ": at least one of them is";
       throw new WeirException(
           ErrorCode.IN_USE,
-          "cannot drop " + noun + exact + ": it is read by " + names(views),
+          "cannot drop " + names(relations) + subject + " read by " + names(views),
           "Drop those views first, or use CASCADE to drop them too.");
     }
     views.forEach(view -> TableAccess.requirePrivilege(view, Privilege.DROP, context.caller()));
-    send(
-        request(Stream.concat(Stream.of(relation), views.stream()).toList(), context.caller())
-            .setPurge(drop.purge()));
-    return CommandOutput.status(noun + exact + " dropped" + with(views));
+    dropAll(
+        Stream.concat(relations.stream(), views.stream()).toList(), drop.purge(), context.caller());
+    outcomes.addFirst(names(relations) + " dropped" + with(views));
+    return CommandOutput.status(String.join("; ", outcomes));
+  }
+
+  /** Outside a transaction, the meta service cannot drop temporary tables together with others. */
+  private void dropAll(List<Relation> relations, boolean purge, Caller caller) {
+    Map<Boolean, List<Relation>> temporary =
+        relations.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    each ->
+                        !caller.inTransaction()
+                            && Scopes.isTemporary(each.getName().getNamespaceList())));
+    Stream.of(temporary.get(false), temporary.get(true))
+        .filter(part -> !part.isEmpty())
+        .forEach(part -> send(request(part, caller).setPurge(purge)));
   }
 
   CommandOutput namespace(

@@ -26,6 +26,11 @@ record ManagedObjectEdits(OwnershipStore owners, TableAccess access) {
     return switch (target) {
       case Target.Table table ->
           table.change().redefines() ? findTable(table.name(), context) : List.of();
+      case Target.Tables several ->
+          several.tables().stream()
+              .flatMap(table -> list(table, context).stream())
+              .distinct()
+              .toList();
       case Target.Schema schema ->
           schema.dropsTables() ? listTables(schema.name(), context) : List.of();
       case Target.Named named ->

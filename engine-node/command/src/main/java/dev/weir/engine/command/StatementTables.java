@@ -50,10 +50,9 @@ record StatementTables(TableAccess access, SessionOpener sessions) {
   /** Returns the UUIDs of the tables that a command names outside its queries. */
   Set<String> findNamed(Descriptor statement, QueryContext context) {
     List<TableIdentifier> names = new ArrayList<>(statement.execution().sources().tables());
-    if (statement.target() instanceof Target.Table table
-        && table.change() != Target.Change.CREATE) {
-      names.add(table.name());
-    }
+    statement.target().tables().stream()
+        .filter(table -> table.change() != Target.Change.CREATE)
+        .forEach(table -> names.add(table.name()));
     return find(names.stream(), context);
   }
 

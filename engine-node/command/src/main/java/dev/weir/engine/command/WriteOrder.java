@@ -50,8 +50,7 @@ record WriteOrder(Backlogs backlogs, StatementTables tables, MetaServiceCalls me
     for (LogStatus log : logs) {
       if (needs.containsKey(log.getTable().getUuid())) {
         apply(log, needs.get(log.getTable().getUuid()), context, warnings);
-        if (statement.target() instanceof Target.Table table
-            && table.change() == Target.Change.DROP
+        if (statement.target().tables().stream().anyMatch(table -> table.change() == Target.Change.DROP)
             && !context.caller().inTransaction()) {
           warnings.accept(
               nameOf(log)
@@ -68,6 +67,7 @@ record WriteOrder(Backlogs backlogs, StatementTables tables, MetaServiceCalls me
         statement.equals(Descriptor.QUERY) || !statement.execution().sources().equals(Sources.NONE);
     return switch (statement.target()) {
       case Target.Table table -> table.backlog() == Backlog.AS_READ ? read : table.backlog();
+      case Target.Tables _ -> Backlog.OPTIONAL;
       case Target.Schema schema -> schema.dropsTables() ? Backlog.OPTIONAL : null;
       case Target.Staged _ -> read;
       case Target.None _, Target.Named _ -> hasSources ? read : null;

@@ -1,10 +1,10 @@
 package dev.weir.engine.transaction;
 
+import java.util.List;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.Audit;
 import dev.weir.engine.analyzer.command.Descriptor;
-import dev.weir.engine.analyzer.command.Target;
 import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.TableAccess;
@@ -25,18 +25,23 @@ public final class ScopeAudit {
     if (object == null || !Scopes.has(caller)) {
       return;
     }
-    if (statement.audit() instanceof Audit.OfRelation
-        && statement.target() instanceof Target.Table table
-        && !table.change().creates()
-        && !table.name().hasNamespace()) {
-      TableIdentifier temporary = TableIdentifier.of(Scopes.TEMPORARY, table.name().name());
-      if (access.find(temporary, context).isPresent()) {
-        object = "Table " + temporary;
+    if (statement.audit() instanceof Audit.OfRelation audit
+        && statement.target().tables().stream().anyMatch(table -> !table.change().creates())) {
+      List<TableIdentifier> names =
+          audit.names().stream().map(name -> preferTemporary(name, context, access)).toList();
+      if (!names.equals(audit.names())) {
+        object = new Audit.OfRelation(audit.type(), names, audit.options()).object(context);
       }
     }
     usage.auditAs(
         caller.inTransaction()
             ? object + " (pending in transaction " + caller.transaction() + ")"
             : object);
+  }
+
+  private static TableIdentifier preferTemporary(
+      TableIdentifier name, QueryContext context, TableAccess access) {
+    TableIdentifier temporary = TableIdentifier.of(Scopes.TEMPORARY, name.name());
+    return !name.hasNamespace() && access.find(temporary, context).isPresent() ? temporary : name;
   }
 }

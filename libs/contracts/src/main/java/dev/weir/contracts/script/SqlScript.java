@@ -1,5 +1,6 @@
 package dev.weir.contracts.script;
 
+import dev.weir.sql.MainKeyword;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlSyntaxException;
@@ -46,11 +47,15 @@ public final class SqlScript {
     return first.isWord("COMMIT") || first.isWord("END");
   }
 
-  /** Returns whether a statement is CREATE TEMPORARY TABLE, in any spelling. */
+  /** Returns whether a statement is CREATE TEMPORARY TABLE or SELECT INTO TEMPORARY. */
   public static boolean createsTemporaryTable(String sql) {
     SqlLexer lexer = new SqlLexer(sql);
     if (!lexer.next().isWord("CREATE")) {
-      return false;
+      Token main = MainKeyword.of(sql);
+      if (!main.isWord("INTO")) {
+        return false;
+      }
+      lexer = new SqlLexer(sql.substring(main.end()));
     }
     Token token = lexer.next();
     while (Stream.of("OR", "REPLACE", "LOCAL", "GLOBAL").anyMatch(token::isWord)) {

@@ -32,7 +32,7 @@ final class JoinOperations {
     table.awaitBacklog();
     world
         .admin
-        .execute("CREATE TABLE %s AS SELECT range AS k FROM range(%d)".formatted(facts, FACTS))
+        .execute("SELECT range AS k INTO %s FROM range(%d)".formatted(facts, FACTS))
         .require();
     String path = "dashboards/" + slug;
     world.admin.put(path, dashboard(slug, facts, table, twoRoles, roles)).require();

@@ -15,6 +15,9 @@ final class AlterParser {
   /** Maximum number of changes in one ALTER TABLE. Each adds a schema to the table's metadata. */
   private static final int CHANGES_MAX = 200;
 
+  /** Maximum number of names in one DROP. Each costs several calls of the meta service. */
+  private static final int DROPPED_NAMES_MAX = 200;
+
   private AlterParser() {}
 
   static Command drop(TokenCursor reader) {
@@ -28,18 +31,32 @@ final class AlterParser {
     }
     if (reader.accept("TABLE") || reader.accept("VIEW")) {
       boolean ifExists = reader.accept("IF", "EXISTS");
-      TableIdentifier name = NameParser.table(reader, "the name of a table or view");
+      List<TableIdentifier> names = droppedNames(reader);
       boolean view = keyword.isWord("VIEW");
       boolean purge = !view && reader.accept("PURGE");
       Dependents dependents = dependents(reader);
       purge = purge || (!view && reader.accept("PURGE"));
-      return new TableCommand.DropRelation(name, view, ifExists, dependents, purge);
+      return new TableCommand.DropRelation(names, view, ifExists, dependents, purge);
     }
     throw CommandParser.notSupported(
         reader,
         keyword,
         "DROP " + keyword.upper() + " is not supported",
         "DROP supports NAMESPACE, TABLE, VIEW, ROLE and USER.");
+  }
+
+  private static List<TableIdentifier> droppedNames(TokenCursor reader) {
+    List<TableIdentifier> names = new ArrayList<>();
+    do {
+      if (names.size() == DROPPED_NAMES_MAX) {
+        throw reader.error(
+            reader.peek(),
+            "DROP names at most " + DROPPED_NAMES_MAX + " tables or views",
+            "Use several statements.");
+      }
+      names.add(NameParser.table(reader, "the name of a table or view"));
+    } while (reader.accept(','));
+    return List.copyOf(names);
   }
 
   static Command optimize(TokenCursor reader) {

@@ -1,5 +1,7 @@
 package dev.weir.engine.analyzer.command;
 
+import java.util.stream.Collectors;
+import java.util.List;
 import dev.weir.engine.session.QueryContext;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +26,17 @@ public interface Audit {
     return new OfRelation("Table", name, "");
   }
 
-  /** Logs the qualified name of a table or view, followed by options such as PURGE. */
-  record OfRelation(String type, TableIdentifier name, String options) implements Audit {
+  /** Logs the qualified names of tables or views, followed by options such as PURGE. */
+  record OfRelation(String type, List<TableIdentifier> names, String options) implements Audit {
+    OfRelation(String type, TableIdentifier name, String options) {
+      this(type, List.of(name), options);
+    }
+
     @Override
     public String object(QueryContext context) {
-      String namespace = name.hasNamespace() ? "" : context.defaultNamespace() + ".";
-      return type + " " + namespace + name + options;
+      return names.stream()
+          .map(name -> (name.hasNamespace() ? "" : context.defaultNamespace() + ".") + name)
+          .collect(Collectors.joining(", ", type + " ", options));
     }
   }
 }

@@ -106,6 +106,9 @@ public final class CommandParser {
     if (VacuumParser.isNext(reader)) {
       return VacuumParser.vacuum(reader);
     }
+    if (SelectIntoParser.isNext(reader)) {
+      return SelectIntoParser.parse(reader);
+    }
     return switch (head) {
       case "CREATE", "DROP", "ALTER" -> changeCatalog(reader, head);
       case "INSERT" -> DataParser.insert(reader, null);

@@ -76,6 +76,9 @@ final class CreateParser {
       like = like(reader);
     }
     clauses.read(reader);
+    if (temporary) {
+      SessionParser.acceptOnCommit(reader);
+    }
     if (like != null) {
       return new TableCommand.CreateTableLike(
           new TableCommand.CreateTable(

@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.command;
 
+import java.util.List;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenCursor;
@@ -100,7 +101,7 @@ final class DynamicTableParser {
     TableIdentifier name = NameParser.table(reader, NAME);
     return new TableCommand.DropDynamic(
         new TableCommand.DropRelation(
-            name, false, ifExists, TableCommand.Dependents.IGNORE, reader.accept("PURGE")));
+            List.of(name), false, ifExists, TableCommand.Dependents.IGNORE, reader.accept("PURGE")));
   }
 
   private static Command show(TokenCursor reader) {

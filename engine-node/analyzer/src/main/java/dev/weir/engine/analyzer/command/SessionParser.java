@@ -58,10 +58,7 @@ final class SessionParser {
   /** Consumes {@code [LOCAL] TEMP[ORARY] TABLE} if it is next. */
   static boolean acceptTemporaryTable(TokenCursor reader) {
     Token first = reader.peek();
-    if (!reader.accept("TEMP")
-        && !reader.accept("TEMPORARY")
-        && !reader.accept("LOCAL", "TEMP")
-        && !reader.accept("LOCAL", "TEMPORARY")) {
+    if (!acceptTemporary(reader)) {
       return false;
     }
     if (!reader.accept("TABLE")) {
@@ -72,6 +69,27 @@ final class SessionParser {
           "Use CREATE TEMP TABLE … AS, or a WITH clause.");
     }
     return true;
+  }
+
+  /** Consumes {@code [LOCAL] TEMP[ORARY]} if it is next and not the start of a dotted name. */
+  static boolean acceptTemporary(TokenCursor reader) {
+    return !reader.peek(1).isSymbol('.')
+        && (reader.accept("TEMP")
+            || reader.accept("TEMPORARY")
+            || reader.accept("LOCAL", "TEMP")
+            || reader.accept("LOCAL", "TEMPORARY"));
+  }
+
+  /** Consumes {@code ON COMMIT PRESERVE ROWS}, which describes every temporary table. */
+  static void acceptOnCommit(TokenCursor reader) {
+    Token first = reader.peek();
+    if (reader.accept("ON", "COMMIT") && !reader.accept("PRESERVE", "ROWS")) {
+      throw CommandParser.notSupported(
+          reader,
+          first,
+          "ON COMMIT is only supported as ON COMMIT PRESERVE ROWS",
+          "Run DROP TABLE or TRUNCATE before COMMIT.");
+    }
   }
 
   /** Parses the name of a new temporary table and qualifies it. */

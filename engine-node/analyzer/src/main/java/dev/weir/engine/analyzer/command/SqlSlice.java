@@ -94,6 +94,15 @@ public record SqlSlice(
     return subSlice(part.getFirst().start(), part.getLast().end());
   }
 
+  /** Replaces a range of the statement by spaces, which preserves the positions of errors. */
+  SqlSlice withBlanks(int start, int end) {
+    StringBuilder blanked = new StringBuilder(text);
+    for (int i = start - offset; i < end - offset; i++) {
+      blanked.setCharAt(i, text.charAt(i) == '\n' ? '\n' : ' ');
+    }
+    return new SqlSlice(statement, offset, blanked.toString(), parameters);
+  }
+
   /** Tokenizes the text. The tokens' offsets are relative to the slice. */
   public TokenSpan tokens() {
     return TokenSpan.of(text);

@@ -170,17 +170,25 @@ public sealed interface TableCommand extends WarehouseCommand {
    * @param purge whether the table's files are deleted now rather than after its retention
    */
   record DropRelation(
-      TableIdentifier name, boolean view, boolean ifExists, Dependents dependents, boolean purge)
+      List<TableIdentifier> names,
+      boolean view,
+      boolean ifExists,
+      Dependents dependents,
+      boolean purge)
       implements TableCommand {
     @Override
     public Descriptor descriptor() {
       String options =
           (dependents == Dependents.CASCADE ? " CASCADE" : "") + (purge ? " PURGE" : "");
+      List<Target.Table> targets =
+          names.stream()
+              .map(name -> new Target.Table(name, Change.DROP, Backlog.OPTIONAL))
+              .toList();
       return Descriptor.ddl(
           view ? "DROP VIEW" : "DROP TABLE",
           InTransaction.ALLOWED,
-          new Audit.OfRelation(view ? "View" : "Table", name, options),
-          new Target.Table(name, Change.DROP, Backlog.OPTIONAL),
+          new Audit.OfRelation(view ? "View" : "Table", names, options),
+          targets.size() == 1 ? targets.getFirst() : new Target.Tables(targets),
           ifExists ? Retry.IF_CHANGED_OR_DROPPED : Retry.NEVER);
     }
   }

@@ -15,6 +15,9 @@ public sealed interface Target {
   /** A table or view, named as in the statement. */
   record Table(TableIdentifier name, Change change, Backlog backlog) implements Target {}
 
+  /** Several tables or views that one statement drops. */
+  record Tables(List<Table> tables) implements Target {}
+
   /** A namespace, which the statement may drop together with its tables. */
   record Schema(Namespace name, boolean dropsTables) implements Target {}
 
@@ -66,6 +69,11 @@ public sealed interface Target {
     OPTIONAL,
     /** As OPTIONAL, but only in a transaction, where a read fixes the version for later writes. */
     AS_READ
+  }
+
+  /** Returns the tables and views that the statement names as its target. */
+  default List<Table> tables() {
+    return this instanceof Table table ? List.of(table) : List.of();
   }
 
   static Table described(TableIdentifier name) {

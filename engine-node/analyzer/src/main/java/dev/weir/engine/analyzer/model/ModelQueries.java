@@ -69,7 +69,12 @@ public final class ModelQueries {
     if (main == null && !(command instanceof DataCommand)) {
       return List.of();
     }
-    TokenSpan tokens = TokenSpan.of(sql);
+    StringBuilder text = new StringBuilder(sql);
+    if (main != null) {
+      // The query of SELECT … INTO lacks the INTO clause.
+      text.replace(main.offset(), main.offset() + main.text().length(), main.text());
+    }
+    TokenSpan tokens = TokenSpan.of(text.toString());
     List<String> queries = new ArrayList<>();
     int next = 0;
     while (next < tokens.size()) {
