@@ -24,7 +24,10 @@ final class Calls {
   private static final Set<String> QUANTIFIERS = Set.of("any", "all", "some");
 
   /** The functions that convert their arguments to text. */
-  private static final Set<String> PRINTING = Set.of("concat", "concat_ws", "format");
+  private static final Set<String> PRINTING = Set.of("array_to_string", "concat", "concat_ws", "format");
+
+  /** The functions whose result has the type of their arguments, or of those arrays' elements. */
+  private static final Set<String> TYPE_PRESERVING = Set.of("coalesce", "unnest");
 
   private Calls() {}
 
@@ -61,6 +64,11 @@ final class Calls {
     }
     if (name.startsWith("to_") && Casts.OBJECT_TYPES.contains(name.substring("to_".length()))) {
       return Casts.object(name.substring("to_".length()), call, name);
+    }
+    if (TYPE_PRESERVING.contains(name)
+        && arguments.stream().allMatch(term -> term.isObject() || term.is(","))) {
+      String printed = Term.join(arguments.stream().map(Term::asPrinted).toList());
+      return new Term(Term.Kind.EXPRESSION, call, name, function + "(" + printed + ")", null);
     }
     return Term.expression(
         switch (name) {

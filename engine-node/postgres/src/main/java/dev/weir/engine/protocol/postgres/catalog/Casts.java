@@ -12,7 +12,6 @@ final class Casts {
   /** The types whose values are OIDs that are read and printed as the names of objects. */
   static final Set<String> OBJECT_TYPES = Set.of("regclass", "regtype", "regnamespace", "regrole");
 
-  /** The catalog stores functions by name, because it lists none. */
   private static final Set<String> FUNCTION_TYPES = Set.of("regproc", "regprocedure");
 
   private static final Set<String> STRING_TYPES =
@@ -56,11 +55,8 @@ final class Casts {
       }
     }
     String label = value.label().equals(Term.UNNAMED) ? name : value.label();
-    if (!array && OBJECT_TYPES.contains(name)) {
-      return object(name, SystemFunctions.call(name, value.sql()), label);
-    }
-    if (!array && FUNCTION_TYPES.contains(name)) {
-      return Term.expression(SystemFunctions.call("regproc", value.sql()), label);
+    if (OBJECT_TYPES.contains(name) || FUNCTION_TYPES.contains(name)) {
+      return array ? toObjects(name, value, label) : toObject(name, value.sql(), label);
     }
     boolean string = STRING_TYPES.contains(name);
     String type = string ? "VARCHAR" : RENAMED.getOrDefault(name, SqlText.readable(name) + rest);
@@ -69,6 +65,24 @@ final class Casts {
       source = arrayOf(value.value());
     }
     return Term.expression("CAST(" + source + " AS " + type + (array ? "[])" : ")"), label);
+  }
+
+  private static Term toObject(String type, String reference, String label) {
+    if (OBJECT_TYPES.contains(type)) {
+      return object(type, SystemFunctions.call(type, reference), label);
+    }
+    // The name of a function that pg_proc does not list cannot be restored from its OID.
+    String printed = SystemFunctions.call(type + "out", reference);
+    return new Term(
+        Term.Kind.EXPRESSION, SystemFunctions.call("regproc", reference), label, printed, null);
+  }
+
+  private static Term toObjects(String type, Term array, String label) {
+    String source = array.value() == null ? array.sql() : arrayOf(array.value());
+    String each = "list_transform(" + source + ", lambda element: ";
+    Term element = toObject(type, "element", label);
+    return new Term(
+        Term.Kind.EXPRESSION, each + element.sql() + ")", label, each + element.printed() + ")", null);
   }
 
   /** Returns a value of one of the {@link #OBJECT_TYPES}, given the expression for its OID. */

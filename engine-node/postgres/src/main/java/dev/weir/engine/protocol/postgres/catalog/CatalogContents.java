@@ -132,7 +132,7 @@ final class CatalogContents {
   }
 
   /** Returns an unused OID that fits a signed integer, in which some clients store it. */
-  private static long oid(String key, Set<Long> used) {
+  static long oid(String key, Set<Long> used) {
     CRC32C hash = new CRC32C();
     long oid;
     do {

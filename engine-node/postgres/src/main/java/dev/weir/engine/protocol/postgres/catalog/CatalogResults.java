@@ -45,7 +45,7 @@ final class CatalogResults {
       List<PgColumn> columns = new ArrayList<>();
       for (int i = 1; i <= meta.getColumnCount(); i++) {
         String name = meta.getColumnName(i);
-        columns.add(column(name, isVector(meta, i) ? "VARCHAR" : meta.getColumnTypeName(i)));
+        columns.add(column(name, findPrinted(meta, i) != null ? "VARCHAR" : meta.getColumnTypeName(i)));
       }
       return new PgDescription(
           types.stream().map(type -> CatalogTypes.column("", type).type()).toList(), columns);
@@ -66,7 +66,7 @@ final class CatalogResults {
         canceller.enterSession(() -> cancel(statement));
         try (ResultSet result = statement.executeQuery()) {
           ResultSetMetaData meta = result.getMetaData();
-          String printed = withPrintedVectors(sql, meta);
+          String printed = withPrintedColumns(sql, meta);
           if (printed != null) {
             run(connection, printed, parameters, canceller, allocator, sink);
             return;
@@ -125,24 +125,32 @@ final class CatalogResults {
   }
 
   /**
-   * Returns a query that prints vectors as PostgreSQL does, with spaces between the elements; null
-   * if the result has none.
+   * Returns a query that prints columns as PostgreSQL does: vectors with spaces between the
+   * elements, and functions by name. Null if the result has no such column.
    */
-  private static @Nullable String withPrintedVectors(String sql, ResultSetMetaData meta)
+  private static @Nullable String withPrintedColumns(String sql, ResultSetMetaData meta)
       throws SQLException {
     List<String> items = new ArrayList<>();
     boolean found = false;
     for (int i = 1; i <= meta.getColumnCount(); i++) {
-      found |= isVector(meta, i);
-      String value = isVector(meta, i) ? "array_to_string(#" + i + ", ' ')" : "#" + i;
-      items.add(value + " AS " + SqlText.name(meta.getColumnName(i)));
+      String printed = findPrinted(meta, i);
+      found |= printed != null;
+      items.add((printed == null ? "#" + i : printed) + " AS " + SqlText.name(meta.getColumnName(i)));
     }
     return found ? "SELECT " + String.join(", ", items) + " FROM (" + sql + ")" : null;
   }
 
-  private static boolean isVector(ResultSetMetaData meta, int column) throws SQLException {
-    return Term.VECTORS.contains(meta.getColumnName(column))
-        && meta.getColumnTypeName(column).endsWith("[]");
+  private static @Nullable String findPrinted(ResultSetMetaData meta, int column)
+      throws SQLException {
+    String name = meta.getColumnName(column);
+    String type = meta.getColumnTypeName(column);
+    if (SystemRelations.holdsFunction(name, type)) {
+      return SystemFunctions.call("regprocout", "#" + column);
+    }
+    // An array of names is the result of a cast such as regtype[].
+    return Term.VECTORS.contains(name) && type.endsWith("[]") && !type.equals("VARCHAR[]")
+        ? "array_to_string(#" + column + ", ' ')"
+        : null;
   }
 
   private static void cancel(PreparedStatement statement) {

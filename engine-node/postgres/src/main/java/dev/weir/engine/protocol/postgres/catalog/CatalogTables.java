@@ -24,22 +24,43 @@ final class CatalogTables {
         type_oid INTEGER, modifier INTEGER, engine_type VARCHAR, required BOOLEAN, remark VARCHAR,
         default_sql VARCHAR)""";
 
+  private static final String CREATE_SHARED =
+      """
+      CREATE TABLE weir_types (oid INTEGER, name VARCHAR, display_name VARCHAR, length INTEGER,
+        element_oid INTEGER, array_oid INTEGER, input_oid INTEGER, output_oid INTEGER,
+        receive_oid INTEGER, send_oid INTEGER);
+      CREATE TABLE weir_functions (oid INTEGER, name VARCHAR, volatility VARCHAR,
+        arguments VARCHAR, result INTEGER)""";
+
   private CatalogTables() {}
 
-  /** Creates the table of types, which all connections share. */
+  /** Creates the tables of types and their functions, which all connections share. */
   static void createTypes(DuckDBConnection connection) throws SQLException {
-    execute(
-        connection,
-        "CREATE TABLE weir_types (oid INTEGER, name VARCHAR, display_name VARCHAR, length INTEGER,"
-            + " element_oid INTEGER, array_oid INTEGER)");
-    try (DuckDBAppender rows = connection.createAppender("weir_types")) {
+    execute(connection, CREATE_SHARED);
+    try (DuckDBAppender types = connection.createAppender("weir_types");
+        DuckDBAppender functions = connection.createAppender("weir_functions")) {
       for (PgType type : PgType.values()) {
         PgType element = type.element();
-        rows.beginRow().append(type.oid()).append(type.typeName()).append(type.displayName());
-        rows.append(type.length()).append(element == null ? 0 : element.oid());
-        rows.append((int) CatalogTypes.arrayOf(type).map(PgType::oid).orElse(0)).endRow();
+        types.beginRow().append(type.oid()).append(type.typeName()).append(type.displayName());
+        types.append(type.length()).append(element == null ? 0 : element.oid());
+        types.append((int) CatalogTypes.arrayOf(type).map(PgType::oid).orElse(0));
+        for (TypeFunctions.Definition function : TypeFunctions.of(type)) {
+          types.append(function.oid());
+        }
+        types.endRow();
       }
-      rows.flush();
+      for (PseudoType type : PseudoType.values()) {
+        types.beginRow().append(type.oid()).append(type.typeName()).append(type.typeName());
+        types.append(type.length()).append(0).append(0);
+        types.append(0).append(0).append(0).append(0).endRow();
+      }
+      for (TypeFunctions.Definition function : TypeFunctions.all()) {
+        functions.beginRow().append(function.oid()).append(function.name());
+        functions.append(String.valueOf(function.volatility()));
+        functions.append(function.arguments().toString()).append(function.result()).endRow();
+      }
+      types.flush();
+      functions.flush();
     }
   }
 

@@ -15,6 +15,9 @@ final class CatalogTypes {
 
   /** Returns the type of a column. No user table has UINTEGER, which stands for {@code oid}. */
   static PgColumn column(String name, String sqlType) {
+    if (SystemRelations.holdsFunction(name, sqlType)) {
+      return new PgColumn(name, PgType.OID, -1);
+    }
     return switch (sqlType) {
       case "UINTEGER" -> new PgColumn(name, PgType.OID, -1);
       case "UINTEGER[]" -> new PgColumn(name, PgType.OID_ARRAY, -1);
@@ -26,7 +29,7 @@ final class CatalogTypes {
   static String format(long oid, int modifier) {
     PgType type = PgType.find((int) oid).orElse(null);
     if (type == null) {
-      return oid == 0 ? "-" : "???";
+      return PseudoType.find(oid).map(PseudoType::typeName).orElse(oid == 0 ? "-" : "???");
     }
     if (modifier < PgColumn.MODIFIER_OFFSET
         || (type != PgType.NUMERIC && type != PgType.NUMERIC_ARRAY)) {
@@ -38,12 +41,23 @@ final class CatalogTypes {
             digits >> SCALE_BITS, digits % (1 << SCALE_BITS), type == PgType.NUMERIC ? "" : "[]");
   }
 
+  /** Finds the name that {@code regtype} prints. */
+  static Optional<String> findName(long oid) {
+    return PgType.find((int) oid)
+        .map(PgType::displayName)
+        .or(() -> PseudoType.find(oid).map(PseudoType::typeName));
+  }
+
   /** Finds a type by its internal or its SQL name. */
-  static Optional<PgType> find(String written) {
+  static Optional<Integer> findOid(String written) {
     String name =
         written.strip().toLowerCase(Locale.ROOT).replaceAll("^pg_catalog\\.|\\([0-9, ]*\\)", "");
+    return find(name).map(PgType::oid).or(() -> PseudoType.findByName(name).map(PseudoType::oid));
+  }
+
+  private static Optional<PgType> find(String name) {
     if (name.endsWith("[]")) {
-      String element = name.replace("[]", "");
+      String element = name.replace("[]", "").strip();
       return find(element).flatMap(CatalogTypes::arrayOf);
     }
     return PgType.findByName(name).or(() -> PgType.findByName(name.replace("\"", "")));

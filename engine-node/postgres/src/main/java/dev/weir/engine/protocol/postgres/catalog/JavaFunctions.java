@@ -8,7 +8,6 @@ import dev.weir.engine.protocol.postgres.catalog.CatalogContents.Entry;
 import dev.weir.engine.protocol.postgres.session.PgSession;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
-import dev.weir.types.PgType;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,6 +66,11 @@ final class JavaFunctions {
       case "find" -> findOid(view, first, arguments.get(1));
       case "require" -> requireOid(view, first, arguments.get(1));
       case "print" -> print(view, first, arguments.get(1));
+      case "function_oid" -> TypeFunctions.oidOf(first);
+      case "function_name" -> TypeFunctions.print(first, Boolean.parseBoolean(arguments.get(1)));
+      case "function_arguments" -> TypeFunctions.find(first).map(it -> it.printArguments(", "));
+      case "function_result" ->
+          TypeFunctions.find(first).map(it -> CatalogTypes.format(it.result(), -1));
       case "privilege" -> hasPrivilege(view, arguments);
       case "schema_comment" -> view.findSchema(first).map(CatalogContents.Schema::comment);
       default -> view.findRelation(first).map(found -> describe(view, name, found, arguments));
@@ -114,7 +118,7 @@ final class JavaFunctions {
   private static Optional<Long> findOid(SessionView view, String type, String name) {
     return switch (type) {
       case "regclass" -> view.findRelation(name).map(Entry::oid);
-      case "regtype" -> CatalogTypes.find(name).map(found -> (long) found.oid());
+      case "regtype" -> CatalogTypes.findOid(name).map(Integer::longValue);
       case "regrole" -> view.findRole(PostgresText.parseIdentifiers(name).getLast());
       default ->
           view.findSchema(String.join(".", PostgresText.parseIdentifiers(name)))
@@ -132,7 +136,7 @@ final class JavaFunctions {
     Optional<String> name =
         switch (type) {
           case "regclass" -> view.findRelation(oid).map(view::print);
-          case "regtype" -> PgType.find((int) Long.parseLong(oid)).map(PgType::displayName);
+          case "regtype" -> CatalogTypes.findName(Long.parseLong(oid));
           case "regrole" -> view.findRoleName(oid).map(view::quote);
           default -> view.findSchema(oid).map(schema -> view.quote(schema.name()));
         };

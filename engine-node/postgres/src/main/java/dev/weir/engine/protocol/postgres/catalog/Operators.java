@@ -13,6 +13,8 @@ final class Operators {
           "!~~", List.of("not", "like"),
           "!~~*", List.of("not", "ilike"));
 
+  private static final List<String> COMPARISONS = List.of("=", "<>", "!=", "~", "like");
+
   private Operators() {}
 
   /** Translates the operators among the terms of one nesting level. */
@@ -27,7 +29,7 @@ final class Operators {
       } else if (term.isOperand() && i + 2 < terms.size() && isUntypedArray(terms.get(i + 2))) {
         result.add(Term.expression("CAST(" + term.sql() + " AS VARCHAR)", term.label()));
       } else {
-        result.add(concatenated ? term.asPrinted() : term);
+        result.add(concatenated || isComparedWithName(terms, i) ? term.asPrinted() : term);
       }
       inPattern |= result.getLast().is("like") || result.getLast().is("ilike");
       if (inPattern && term.isOperand() && !is(terms, i + 1, "||")) {
@@ -40,6 +42,15 @@ final class Operators {
       }
     }
     return result;
+  }
+
+  /** Returns whether a column such as {@code typinput} is compared with a name, not an OID. */
+  private static boolean isComparedWithName(List<Term> terms, int position) {
+    String other = position + 2 < terms.size() ? terms.get(position + 2).value() : null;
+    return terms.get(position).kind() == Term.Kind.NAME
+        && other != null
+        && !SessionView.isOid(other)
+        && COMPARISONS.stream().anyMatch(terms.get(position + 1)::is);
   }
 
   /** An array of unknown element type is read as text, so the value before it must be text too. */

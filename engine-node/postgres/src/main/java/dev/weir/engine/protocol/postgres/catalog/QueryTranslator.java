@@ -204,9 +204,9 @@ final class QueryTranslator {
     if (word) {
       return UNNAMED_VALUES.contains(last)
           ? Term.of(Term.Kind.EXPRESSION, last)
-          : Term.name(last, last);
+          : Term.column(last, last);
     }
-    return Term.name(name, last);
+    return Term.column(name, last);
   }
 
   private Term withSuffixes(Term operand) {

@@ -24,10 +24,14 @@ final class SystemRelations {
   /** Stands for {@code information_schema} in DuckDB, which reserves that name. */
   static final String ENGINE_INFORMATION_SCHEMA = "pg_information_schema";
 
+  /** Holds a {@code regproc}. It differs from {@code oid}, so that a result can print the name. */
+  private static final String FUNCTION_TYPE = "UBIGINT";
+
   private static final Map<String, String> TYPES =
       Map.of(
           "text", "VARCHAR",
           "oid", "UINTEGER",
+          "regproc", FUNCTION_TYPE,
           "bool", "BOOLEAN",
           "int2", "SMALLINT",
           "int4", "INTEGER",
@@ -45,7 +49,24 @@ final class SystemRelations {
 
   private static final Map<RelationName, Definition> DEFINITIONS = parse(resource("relations.txt"));
 
+  private static final Set<String> FUNCTION_COLUMNS =
+      DEFINITIONS.values().stream()
+          .flatMap(relation -> relation.shape().columns().stream())
+          .filter(column -> column.type().equals(FUNCTION_TYPE))
+          .map(RelationShape.Column::name)
+          .collect(Collectors.toUnmodifiableSet());
+
   private SystemRelations() {}
+
+  /** Returns whether a system relation has a {@code regproc} column of this name. */
+  static boolean holdsFunction(String column) {
+    return FUNCTION_COLUMNS.contains(column);
+  }
+
+  /** Returns whether a result column is such a column, without a cast. */
+  static boolean holdsFunction(String column, String sqlType) {
+    return holdsFunction(column) && sqlType.equals(FUNCTION_TYPE);
+  }
 
   static Collection<Definition> all() {
     return DEFINITIONS.values();

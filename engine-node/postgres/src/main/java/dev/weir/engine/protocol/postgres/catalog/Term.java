@@ -44,6 +44,13 @@ record Term(Kind kind, String sql, String label, String printed, @Nullable Strin
     return new Term(Kind.NAME, sql, label, sql, null);
   }
 
+  /** Returns a name that may refer to a column of a system relation. */
+  static Term column(String sql, String label) {
+    return SystemRelations.holdsFunction(label)
+        ? new Term(Kind.NAME, sql, label, SystemFunctions.call("regprocout", sql), null)
+        : name(sql, label);
+  }
+
   static Term expression(String sql, String label) {
     return new Term(Kind.EXPRESSION, sql, label, sql, null);
   }
@@ -68,7 +75,12 @@ record Term(Kind kind, String sql, String label, String printed, @Nullable Strin
 
   /** Returns this term for a place where PostgreSQL converts its value to text. */
   Term asPrinted() {
-    return printed.equals(sql) ? this : expression(printed, label);
+    return isObject() ? expression(printed, label) : this;
+  }
+
+  /** Returns whether the value is an OID that is printed as a name, or an array of those. */
+  boolean isObject() {
+    return !printed.equals(sql);
   }
 
   static String join(List<Term> terms) {

@@ -38,7 +38,7 @@ CREATE MACRO pg$regclass(reference) AS java('require', 'regclass', reference)::U
 CREATE MACRO pg$regtype(reference) AS java('require', 'regtype', reference)::UINTEGER;
 CREATE MACRO pg$regnamespace(reference) AS java('require', 'regnamespace', reference)::UINTEGER;
 CREATE MACRO pg$regrole(reference) AS java('require', 'regrole', reference)::UINTEGER;
-CREATE MACRO pg$regproc(reference) AS regexp_replace(reference::VARCHAR, '^pg_catalog\.', '');
+CREATE MACRO pg$regproc(reference) AS java('function_oid', reference)::UINTEGER;
 CREATE MACRO pg$to_regclass(reference) AS java('find', 'regclass', reference)::UINTEGER;
 CREATE MACRO pg$to_regtype(reference) AS java('find', 'regtype', reference)::UINTEGER;
 CREATE MACRO pg$to_regnamespace(reference) AS java('find', 'regnamespace', reference)::UINTEGER;
@@ -47,6 +47,8 @@ CREATE MACRO pg$regclassout(id) AS java('print', 'regclass', id::UINTEGER);
 CREATE MACRO pg$regtypeout(id) AS java('print', 'regtype', id::UINTEGER);
 CREATE MACRO pg$regnamespaceout(id) AS java('print', 'regnamespace', id::UINTEGER);
 CREATE MACRO pg$regroleout(id) AS java('print', 'regrole', id::UINTEGER);
+CREATE MACRO pg$regprocout(reference) AS java('function_name', reference, false);
+CREATE MACRO pg$regprocedureout(reference) AS java('function_name', reference, true);
 CREATE MACRO pg$format_type(id, modifier) AS java('format_type', id::UINTEGER, coalesce(modifier::INTEGER, -1));
 CREATE MACRO pg$pg_get_userbyid(id) AS
   CASE id::UINTEGER WHEN 10 THEN 'weir' WHEN 16383 THEN java('user') ELSE 'unknown (OID=' || id || ')' END;
@@ -61,6 +63,9 @@ CREATE MACRO pg$pg_get_viewdef(reference) AS java('query', reference), (referenc
 CREATE MACRO pg$pg_get_constraintdef(id) AS java('key', id::UINTEGER), (id, pretty) AS java('key', id::UINTEGER);
 CREATE MACRO pg$pg_get_indexdef(id) AS java('index', id::UINTEGER, 0, false),
   (id, number, pretty) AS java('index', id::UINTEGER, number::INTEGER, pretty::BOOLEAN);
+CREATE MACRO pg$pg_get_function_result(id) AS java('function_result', id);
+CREATE MACRO pg$pg_get_function_arguments(id) AS java('function_arguments', id);
+CREATE MACRO pg$pg_get_function_identity_arguments(id) AS java('function_arguments', id);
 CREATE MACRO pg$col_description(id, number) AS java('comment', id::UINTEGER, number::INTEGER);
 CREATE MACRO pg$obj_description(id) AS coalesce(java('comment', id::UINTEGER, 0), java('schema_comment', id::UINTEGER)),
   (id, source) AS CASE source::VARCHAR WHEN 'pg_class' THEN java('comment', id::UINTEGER, 0)
@@ -75,9 +80,6 @@ CREATE MACRO pg$pg_get_partkeydef(id) AS NULL::VARCHAR;
 CREATE MACRO pg$pg_get_ruledef(id) AS NULL::VARCHAR, (id, pretty) AS NULL::VARCHAR;
 CREATE MACRO pg$pg_get_triggerdef(id) AS NULL::VARCHAR, (id, pretty) AS NULL::VARCHAR;
 CREATE MACRO pg$pg_get_functiondef(id) AS NULL::VARCHAR;
-CREATE MACRO pg$pg_get_function_result(id) AS NULL::VARCHAR;
-CREATE MACRO pg$pg_get_function_arguments(id) AS NULL::VARCHAR;
-CREATE MACRO pg$pg_get_function_identity_arguments(id) AS NULL::VARCHAR;
 CREATE MACRO pg$pg_get_statisticsobjdef_columns(id) AS NULL::VARCHAR;
 CREATE MACRO pg$pg_partition_ancestors(id) AS unnest([]::UINTEGER[]);
 

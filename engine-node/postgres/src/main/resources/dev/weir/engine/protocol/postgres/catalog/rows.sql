@@ -37,8 +37,10 @@ CREATE VIEW catalog_rows.pg_timezone_names AS FROM pg_timezone_names();
 
 CREATE VIEW catalog_rows.pg_type AS
   SELECT oid, name AS typname, 11 AS typnamespace, 10 AS typowner, length AS typlen, length BETWEEN 1 AND 8 AS typbyval,
-    'b' AS typtype, true AS typisdefined, ',' AS typdelim, element_oid AS typelem, array_oid AS typarray,
+    CASE input_oid WHEN 0 THEN 'p' ELSE 'b' END AS typtype,
+    true AS typisdefined, ',' AS typdelim, element_oid AS typelem, array_oid AS typarray,
     CASE
+      WHEN input_oid = 0 THEN 'P'
       WHEN element_oid <> 0 OR name = 'int2vector' THEN 'A'
       WHEN name = 'bool' THEN 'B'
       WHEN name = 'char' THEN 'Z'
@@ -48,15 +50,19 @@ CREATE VIEW catalog_rows.pg_type AS
       WHEN name = 'date' OR name LIKE 'time%' THEN 'D'
       ELSE 'U'
     END AS typcategory,
-    prefix || 'in' AS typinput, prefix || 'out' AS typoutput, prefix || 'recv' AS typreceive, prefix || 'send' AS typsend,
-    '-' AS typmodin, '-' AS typmodout, '-' AS typanalyze, '-' AS typsubscript,
+    input_oid AS typinput, output_oid AS typoutput, receive_oid AS typreceive, send_oid AS typsend,
     CASE length WHEN 1 THEN 'c' WHEN 2 THEN 's' WHEN 8 THEN 'd' ELSE 'i' END AS typalign,
     CASE length WHEN -1 THEN 'x' ELSE 'p' END AS typstorage, -1 AS typtypmod,
     CASE WHEN ltrim(name, '_') IN ('text', 'bpchar', 'varchar') THEN 100 ELSE 0 END AS typcollation
-  FROM (
-    SELECT *, CASE WHEN element_oid <> 0 THEN 'array_' WHEN regexp_matches(name, '^(date|time|interval|numeric|uuid|json)')
-      THEN name || '_' ELSE name END AS prefix
-    FROM weir_types);
+  FROM weir_types;
+
+CREATE VIEW catalog_rows.pg_proc AS
+  SELECT oid, name AS proname, 11 AS pronamespace, 10 AS proowner, 12 AS prolang, 1 AS procost, 'f' AS prokind,
+    true AS proisstrict, volatility AS provolatile, 's' AS proparallel, arguments::UINTEGER[] AS proargtypes,
+    len(proargtypes) AS pronargs, result AS prorettype, name AS prosrc
+  FROM weir_functions;
+
+CREATE VIEW catalog_rows.pg_language AS SELECT 12 AS oid, 'internal' AS lanname, 10 AS lanowner;
 
 CREATE VIEW catalog_rows.pg_namespace AS SELECT oid, name AS nspname, 10 AS nspowner FROM weir_schemas;
 

@@ -142,6 +142,15 @@ class SystemCatalogIT {
   }
 
   @Test
+  void shouldPrintAndCompareFunctionsByName() throws SQLException {
+    assertThat(query(weir, "SELECT * FROM pg_type WHERE typinput = 'int4in'").getLast())
+        .contains("int4", "int4recv");
+    try (PreparedStatement statement = weir.prepareStatement("SELECT typsend FROM pg_type")) {
+      assertThat(statement.getMetaData().getColumnTypeName(1)).isEqualTo("text");
+    }
+  }
+
+  @Test
   void shouldCreateEverySystemRelation() throws SQLException {
     String all =
         SystemRelations.all().stream()

@@ -175,3 +175,37 @@ SELECT obj_description(oid, 'pg_class') FROM pg_class WHERE relname IN ('orders'
 -- Strings stay strings
 SELECT quote_literal('it''s'), 'pg_catalog.x::regclass' AS plain, $$a'b$$ AS dollar, E'a\'\tb' AS escaped,
   format('%2$s %1$L %%', 'x''', NULL), '{a,"b,\"c",NULL}'::text[] AS items, current_setting('no.such', true)
+
+-- Npgsql: types
+SELECT ns.nspname, a.typname, a.oid, CASE WHEN pg_proc.proname = 'array_recv' THEN a.typelem ELSE rngsubtype END AS element
+FROM pg_type AS a JOIN pg_namespace AS ns ON (ns.oid = a.typnamespace) JOIN pg_proc ON pg_proc.oid = a.typreceive
+LEFT OUTER JOIN pg_class AS cls ON (cls.oid = a.typrelid) LEFT OUTER JOIN pg_range ON (pg_range.rngtypid = a.oid)
+WHERE a.typtype IN ('b', 'r', 'e', 'd') AND a.oid IN (16, 23, 25, 1007, 1184, 1231, 1700, 2950) ORDER BY oid
+
+-- ADBC: types
+SELECT oid, typname, typreceive, typbasetype, typrelid, typarray FROM pg_catalog.pg_type
+WHERE (typreceive != 0 OR typsend != 0) AND typreceive::TEXT != 'array_recv' AND oid IN (20, 114, 1007, 1114, 1700) ORDER BY 1
+
+-- ADBC: constraints
+SELECT con.conname, ARRAY_AGG(attr.attname ORDER BY attr.attnum) AS colnames FROM pg_catalog.pg_constraint AS con
+CROSS JOIN UNNEST(conkey) AS conkeys INNER JOIN pg_catalog.pg_class AS cls ON cls.oid = con.conrelid
+INNER JOIN pg_catalog.pg_attribute AS attr ON attr.attnum = conkeys AND cls.oid = attr.attrelid
+WHERE con.contype IN ('c', 'u', 'p') AND cls.relname = 'orders' GROUP BY conname
+
+-- pgcli: functions
+SELECT p.proname, COALESCE(proallargtypes::regtype[], proargtypes::regtype[])::text[] = ARRAY['cstring'] AS plain,
+  array_to_string(proargtypes::regtype[], '/'), prorettype::regtype::text return_type, p.prokind = 'a' is_aggregate
+FROM pg_catalog.pg_proc p WHERE p.prorettype::regtype != 'trigger'::regtype AND proname IN ('array_in', 'int4in') ORDER BY 1
+
+-- The functions of every type
+SELECT t.typname, typinput, t.typoutput::oid, typreceive AS receiver, 'by ' || typsend, p.oid, p.oid::regproc AS function,
+  p.oid::regprocedure AS signature, p.proargtypes, p.pronargs, p.prorettype, p.provolatile, p.prosrc, l.lanname,
+  pg_get_function_arguments(p.oid), pg_get_function_result(p.oid), typinput = 'pg_catalog.array_in'::regproc AS is_array
+FROM (SELECT typname, typinput, typoutput, typreceive, typsend FROM pg_type WHERE oid IN (16, 17, 18, 19, 20, 21, 22, 23, 25, 26,
+  114, 700, 701, 1007, 1042, 1043, 1082, 1083, 1114, 1184, 1186, 1700, 2950, 3802)) t
+JOIN pg_proc p ON p.oid IN (typinput, typoutput, typreceive, typsend) JOIN pg_language l ON l.oid = p.prolang ORDER BY p.oid
+
+-- Functions and arrays of objects
+SELECT 'now'::regproc, 0::regproc AS nothing, typinput = 'record_in'::regproc AS is_record, typmodin,
+  '{int4,text}'::regtype[] AS types, oid = ANY ('{int4,text}'::regtype[]) AS listed, unnest('{orders}'::regclass[])
+FROM pg_type WHERE oid = 23
