@@ -36,6 +36,7 @@ record Setting(
   static final String MESSAGES = "client_min_messages";
   static final String USER = "session_authorization";
   static final String SUPERUSER = "is_superuser";
+  static final String ROW_SECURITY = "row_security";
   static final String REPEATABLE_READ = "repeatable read";
 
   /**
@@ -72,11 +73,20 @@ record Setting(
               oneOf("bytea_output", "hex", "hex"),
               oneOf("idle_in_transaction_session_timeout", "0", "0"),
               oneOf("role", "none", "none"),
-              fixedSwitch("row_security", "on"),
+              anySwitch(ROW_SECURITY, "on"),
+              oneOf("default_table_access_method", "heap", "heap"),
+              new Setting("default_tablespace", "", false, value -> value.isEmpty() ? "" : null, "''"),
+              fixedSwitch("default_with_oids", "off"),
+              oneOf("ssl_renegotiation_limit", "0", "0"),
+              oneOf("transaction_timeout", "0", "0"),
               fixedSwitch("synchronous_commit", "on"),
               // Any value holds, because Weir takes no locks and compiles no queries.
               new Setting("lock_timeout", "0", false, SettingValues::duration, DURATION),
               anySwitch("jit", "off"),
+              // No value changes a result: scans share no position, and there is no type xml.
+              anySwitch("synchronize_seqscans", "off"),
+              anySwitch("check_function_bodies", "on"),
+              oneOf("xmloption", "content", "content|document"),
               readOnly("server_version", PgSession.SERVER_VERSION).asReported(),
               readOnly("server_version_num", PgSession.SERVER_VERSION_NUMBER),
               readOnly("server_encoding", "UTF8").asReported(),
@@ -84,7 +94,6 @@ record Setting(
               readOnly("in_hot_standby", "off").asReported(),
               readOnly(SUPERUSER, null).asReported(),
               readOnly(USER, null).asReported(),
-              readOnly("default_table_access_method", "heap"),
               readOnly("max_identifier_length", "63"),
               readOnly("max_index_keys", "32"),
               readOnly("lc_collate", "C"),

@@ -109,7 +109,7 @@ final class Settings {
             : new Snapshot(with(current.session, key, canonical), with(current.local, key, null));
   }
 
-  private static String validate(String name, String value) {
+  private String validate(String name, String value) {
     if (name.length() + value.length() > CHARACTERS_MAX) {
       throw limit("a parameter's name and value exceed " + CHARACTERS_MAX + " characters");
     }
@@ -117,7 +117,17 @@ final class Settings {
       throw unknown(name);
     }
     Setting setting = Setting.ALL.get(Setting.key(name));
-    return setting == null ? value : setting.validate(value);
+    String canonical = setting == null ? value : setting.validate(value);
+    // The client relies on getting all rows or an error, which holds only without row filters.
+    if (Setting.key(name).equals(Setting.ROW_SECURITY)
+        && canonical.equals("off")
+        && get(Setting.SUPERUSER).equals("off")) {
+      throw new PgException(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "only an administrator can turn row_security off",
+          "Leave it on to read the rows that you may see; in pg_dump, use --enable-row-security.");
+    }
+    return canonical;
   }
 
   private static Map<String, String> with(

@@ -26,6 +26,8 @@ CREATE MACRO pg$current_setting(setting) AS java('setting', setting, false),
 CREATE MACRO pg$set_config(setting, content, is_local) AS effect('set', setting, content, is_local::BOOLEAN);
 CREATE MACRO pg$pg_cancel_backend(process) AS effect('cancel', process::INTEGER, false)::BOOLEAN;
 CREATE MACRO pg$pg_terminate_backend(process) AS effect('cancel', process::INTEGER, true)::BOOLEAN;
+-- Connection pools call this to reset a session. No session can hold an advisory lock.
+CREATE MACRO pg$pg_advisory_unlock_all() AS '';
 CREATE MACRO pg$pg_is_in_recovery() AS false;
 CREATE MACRO pg$pg_client_encoding() AS 'UTF8';
 CREATE MACRO pg$getdatabaseencoding() AS 'UTF8';

@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import java.sql.DriverManager;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -160,6 +161,29 @@ class SystemCatalogIT {
             .replaceAll("\\.\\w+_(privileges|grants)", ".tables");
 
     assertThat(query(weir, all)).hasSize(1 + SystemRelations.all().size());
+  }
+
+  @Test
+  void shouldAcceptTheSettingsOfPgDumpOnlyWhereTheyHold() throws SQLException {
+    try (Connection admin = server.connect();
+        Connection other =
+            DriverManager.getConnection(
+                "jdbc:postgresql://127.0.0.1:" + server.port() + "/weir",
+                "bob",
+                TestingPostgresServer.BOB)) {
+      execute(
+          admin,
+          """
+          SET synchronize_seqscans TO off; SET row_security = off; SET xmloption = content;
+          SET check_function_bodies = false; SET default_tablespace = '';
+          SET default_table_access_method = heap; SELECT pg_advisory_unlock_all()""");
+      execute(other, "SET row_security = on");
+
+      assertThatThrownBy(() -> execute(other, "SET row_security = false"))
+          .hasMessageContaining("only an administrator");
+      assertThatThrownBy(() -> execute(admin, "SET default_tablespace = fast"))
+          .hasMessageContaining("unsupported value");
+    }
   }
 
   @Test
