@@ -1,5 +1,6 @@
 package dev.weir.bench.cli;
 
+import dev.weir.bench.measurement.CatalogBenchmark;
 import dev.weir.bench.BenchReport;
 import dev.weir.bench.BenchResult;
 import dev.weir.bench.BenchRun;
@@ -76,6 +77,7 @@ public final class WeirBench implements Callable<Integer> {
           new SustainedIngestBenchmark(),
           new TpcdsBenchmark(),
           new PlanningBenchmark(),
+          new CatalogBenchmark(),
           new PeersBenchmark(),
           new ExternalJoinBenchmark(),
           new BucketBenchmark(),
@@ -94,7 +96,7 @@ public final class WeirBench implements Callable<Integer> {
       paramLabel = "BENCHMARK",
       description = {
         "Benchmarks to run. Default: charts, page, load, stream, restart, tpch, lookup, postgres.",
-        "On request: writes, ingest, ingest-sustained, tpcds, planning, peers, outside, bucket, "
+        "On request: writes, ingest, ingest-sustained, tpcds, planning, catalog, peers, outside, bucket, "
             + "small-cache, fairness, trino, idle, clone, clone-empty."
       })
   List<String> only = List.of();

@@ -83,6 +83,14 @@ class BenchSmokeIT {
   }
 
   @Test
+  void shouldRunCatalogBenchmark() throws Exception {
+    assertThat(measure("catalog").lines())
+        .extracting(BenchResult::description)
+        .filteredOn(what -> what.startsWith("columns of 1 of 20 tables after DDL"))
+        .hasSize(2);
+  }
+
+  @Test
   void shouldRunSmallCacheBenchmark() throws Exception {
     assertResultsAreEqual(measure("small-cache"), 2);
   }

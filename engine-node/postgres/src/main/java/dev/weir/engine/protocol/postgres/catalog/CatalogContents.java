@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import dev.weir.contracts.meta.NameFilter;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.Namespace;
@@ -26,11 +27,15 @@ import org.jspecify.annotations.Nullable;
  * The namespaces and relations that one caller may see, including the system's, with their OIDs.
  *
  * <p>An OID is a hash of the object's name, so it is the same in every session and on every
- * gateway. Immutable.
+ * gateway. The contents may be limited to the relations with certain names, but always have all
+ * namespaces. Immutable.
  */
 final class CatalogContents {
   /** The contents for a statement that reads no relation. */
-  static final CatalogContents EMPTY = new CatalogContents(List.of(), List.of());
+  static final CatalogContents EMPTY = new CatalogContents(List.of(), List.of(), null);
+
+  /** Follows the name of a table in the name of its primary key. */
+  static final String INDEX_SUFFIX = "_pkey";
 
   /** PostgreSQL reserves smaller OIDs for its own objects, and clients rely on that. */
   private static final int USER_OID_MIN = 16_384;
@@ -59,10 +64,12 @@ final class CatalogContents {
 
   private final List<Schema> schemas;
   private final List<Entry> entries;
+  private final @Nullable NameFilter filter;
   private final Map<Long, Entry> byOid = new HashMap<>();
   private final Map<RelationName, Entry> byName = new HashMap<>();
 
-  private CatalogContents(List<Schema> schemas, List<Entry> entries) {
+  private CatalogContents(List<Schema> schemas, List<Entry> entries, @Nullable NameFilter filter) {
+    this.filter = filter;
     this.schemas = schemas;
     this.entries = entries;
     for (Entry entry : entries) {
@@ -71,8 +78,15 @@ final class CatalogContents {
     }
   }
 
-  /** Builds the contents from a caller's listing and the shapes of its relations. */
-  static CatalogContents of(ListRelationsResponse listed, Map<RelationName, RelationShape> shapes) {
+  /**
+   * Builds the contents from a caller's listing and the shapes of its relations.
+   *
+   * @param filter the filter that selected the relations; null if they are complete
+   */
+  static CatalogContents of(
+      ListRelationsResponse listed,
+      Map<RelationName, RelationShape> shapes,
+      @Nullable NameFilter filter) {
     Set<Long> used = new HashSet<>();
     Map<String, Schema> schemas = schemas(listed, shapes.keySet(), used);
     List<Entry> entries = new ArrayList<>();
@@ -92,13 +106,13 @@ final class CatalogContents {
           table.shape().columns().stream().filter(RelationShape.Column::key).toList();
       if (!key.isEmpty()) {
         RelationName name =
-            new RelationName(table.name().namespace(), table.name().name() + "_pkey");
+            new RelationName(table.name().namespace(), table.name().name() + INDEX_SUFFIX);
         long oid = oid("index " + name, used);
         RelationShape shape = new RelationShape(key, null, null);
         entries.add(new Entry(oid, table.schema(), name, 'i', shape, List.of(), table.oid()));
       }
     }
-    return new CatalogContents(List.copyOf(schemas.values()), entries);
+    return new CatalogContents(List.copyOf(schemas.values()), entries, filter);
   }
 
   private static Map<String, Schema> schemas(
@@ -140,6 +154,30 @@ final class CatalogContents {
       oid = USER_OID_MIN + hash.getValue() % (Integer.MAX_VALUE - USER_OID_MIN);
     } while (!used.add(oid));
     return oid;
+  }
+
+  static boolean isSystemOid(long oid) {
+    return oid < USER_OID_MIN;
+  }
+
+  /** Returns the table whose index would have this name; otherwise the name itself. */
+  static String tableOfIndex(String name) {
+    return name.endsWith(INDEX_SUFFIX)
+        ? name.substring(0, name.length() - INDEX_SUFFIX.length())
+        : name;
+  }
+
+  /** Returns whether a lookup of this OID has the same result as in the complete contents. */
+  boolean covers(long oid) {
+    return filter == null
+        || isSystemOid(oid)
+        || byOid.containsKey(oid)
+        || findSchema(schema -> schema.oid() == oid).isPresent();
+  }
+
+  /** Returns whether a lookup of this unqualified name has the same result as in the complete contents. */
+  boolean covers(String name) {
+    return filter == null || (filter.matches(name) && filter.matches(tableOfIndex(name)));
   }
 
   List<Schema> schemas() {

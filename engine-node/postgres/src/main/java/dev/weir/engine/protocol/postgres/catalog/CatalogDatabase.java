@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import java.util.Collections;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.syntax.SyntaxConverter;
 import dev.weir.engine.execution.memory.MemoryGuard;
@@ -58,6 +59,7 @@ final class CatalogDatabase implements AutoCloseable {
 
   private final DuckDBConnection root;
   private final Set<String> keywords;
+  private final Map<String, Set<String>> provided = new HashMap<>();
   private final AtomicLong nextId = new AtomicLong();
   private final Map<String, Lease> leases = new ConcurrentHashMap<>();
   private final Deque<Slot> idle = new ArrayDeque<>();
@@ -139,7 +141,6 @@ final class CatalogDatabase implements AutoCloseable {
     CatalogTables.execute(root, SystemFunctions.DEFINITIONS);
     CatalogTables.execute(root, SystemRelations.resource("rows.sql"));
     CatalogTables.execute(root, "CREATE SCHEMA " + SystemRelations.ENGINE_INFORMATION_SCHEMA);
-    Map<String, Set<String>> provided = new HashMap<>();
     String columns =
         "SELECT table_name || '.' || column_name FROM duckdb_columns() WHERE schema_name = ?";
     for (String column : strings(columns, "catalog_rows")) {
@@ -155,6 +156,14 @@ final class CatalogDatabase implements AutoCloseable {
   /** Returns the words that must be quoted to be identifiers. */
   Set<String> keywords() {
     return keywords;
+  }
+
+  /**
+   * Returns the columns that have meaningful values, by the unqualified name of their system
+   * relation. A relation without an entry is empty.
+   */
+  Map<String, Set<String>> providedColumns() {
+    return Collections.unmodifiableMap(provided);
   }
 
   /** Implements {@link SyntaxConverter}. */

@@ -1,5 +1,8 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.Map;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -18,8 +21,9 @@ import java.util.Optional;
  *
  * @param sql the checked query in DuckDB's dialect
  * @param readsRelations false if it only calls functions
+ * @param keys select the only tables and views that matter to the result; null if any may matter
  */
-record CatalogQuery(String sql, boolean readsRelations) {
+record CatalogQuery(String sql, boolean readsRelations, @Nullable List<RelationKey> keys) {
   private static final int LENGTH_MAX = 1 << 20;
 
   /** How strongly the words of a statement suggest a catalog query. */
@@ -55,10 +59,11 @@ record CatalogQuery(String sql, boolean readsRelations) {
   /**
    * Translates and checks a statement.
    *
+   * @param provided see {@link CatalogDatabase#providedColumns}
    * @return empty if the statement is not a catalog query
    * @throws WeirException if it names a system relation and is invalid or not allowed
    */
-  static Optional<CatalogQuery> parse(String sql, Evidence evidence, StatementParser parser) {
+  static Optional<CatalogQuery> parse(String sql, Evidence evidence, StatementParser parser, Map<String, Set<String>> provided) {
     ParsedStatement parsed;
     try {
       parsed = translate(sql, parser);
@@ -84,8 +89,13 @@ record CatalogQuery(String sql, boolean readsRelations) {
     return tables.stream().allMatch(SystemRelations::isEngineName)
             && callsFunction
             && !parsed.hasUnknownPivots()
-        ? Optional.of(new CatalogQuery(translated, !tables.isEmpty()))
+        ? Optional.of(new CatalogQuery(translated, !tables.isEmpty(), RelationPruning.findKeys(parsed, provided).orElse(null)))
         : Optional.empty();
+  }
+
+  /** Returns the relations that matter with these parameters; empty if any may matter. */
+  Optional<RelationSelection> select(List<@Nullable Object> parameters) {
+    return keys == null ? Optional.empty() : RelationSelection.of(keys, parameters);
   }
 
   private static ParsedStatement translate(String sql, StatementParser parser) {

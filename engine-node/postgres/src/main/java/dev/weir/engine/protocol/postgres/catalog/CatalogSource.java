@@ -1,5 +1,9 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import java.util.HashSet;
+import java.util.Set;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.NameFilter;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
@@ -24,6 +28,7 @@ final class CatalogSource {
   private final MetaServiceCalls calls;
   private final MetaClient meta;
   private final IcebergMetadataCache metadata;
+  private final OidIndex oids = new OidIndex();
 
   /** A privilege that was granted to a role on one table or view. */
   record TableGrant(long relation, String grantee, String privilege) {}
@@ -37,7 +42,43 @@ final class CatalogSource {
   /** Loads the contents as the caller's session and transaction see them. */
   CatalogContents load(Caller caller) {
     ListRelationsResponse listed = meta.listRelations(caller);
-    return CatalogContents.of(listed, SchemaRows.shapes(listed, metadata));
+    CatalogContents contents =
+        CatalogContents.of(listed, SchemaRows.shapes(listed, metadata), null);
+    boolean unused = oids.record(contents);
+    return contents;
+  }
+
+  /** Like {@link #load(Caller)}, but may omit the relations that are not selected. */
+  CatalogContents load(Caller caller, RelationSelection selection) {
+    Set<String> names = new HashSet<>(selection.names());
+    selection.oids().forEach(oid -> oids.findTableName(oid).ifPresent(names::add));
+    if (names.size() + selection.patterns().size() > NameFilter.SIZE_MAX) {
+      return load(caller);
+    }
+    NameFilter filter = new NameFilter(names, selection.patterns());
+    ListRelationsResponse listed = retain(meta.listRelations(caller), filter);
+    CatalogContents contents =
+        CatalogContents.of(listed, SchemaRows.shapes(listed, metadata), filter);
+    return oids.record(contents) && selection.oids().stream().allMatch(contents::covers)
+        ? contents
+        : load(caller);
+  }
+
+  /** Removes the relations that a filter does not select, but not their namespaces. */
+  private static ListRelationsResponse retain(ListRelationsResponse listed, NameFilter filter) {
+    ListRelationsResponse.Builder retained = listed.toBuilder().clearRelations();
+    Set<List<String>> namespaces = new HashSet<>();
+    listed.getNamespacesList().forEach(each -> namespaces.add(each.getLevelsList()));
+    for (Relation relation : listed.getRelationsList()) {
+      List<String> namespace = relation.getName().getNamespaceList();
+      if (namespaces.add(namespace)) {
+        retained.addNamespacesBuilder().addAllLevels(namespace);
+      }
+      if (filter.matches(relation.getName().getName())) {
+        retained.addRelations(relation);
+      }
+    }
+    return retained.build();
   }
 
   /** Returns whether the caller may create tables of any name in a namespace. */

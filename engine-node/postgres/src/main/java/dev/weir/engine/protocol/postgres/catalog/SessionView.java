@@ -1,5 +1,7 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import java.util.function.Predicate;
+import dev.weir.contracts.query.Caller;
 import dev.weir.engine.protocol.postgres.catalog.CatalogContents.Entry;
 import dev.weir.engine.protocol.postgres.session.PgSession;
 import java.util.Arrays;
@@ -14,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state that the system functions of one statement read: the session, and the catalog as its
- * caller sees it. Loads the catalog on first use. Used by one thread.
+ * caller sees it. Loads the selected relations on first use, and all of them when a function looks
+ * up another. Used by one thread.
  */
 final class SessionView {
   /** The role that owns every object, because Weir has no owners. */
@@ -30,10 +33,21 @@ final class SessionView {
   private final PgSession session;
   private final CatalogSource source;
   private final Set<String> keywords;
+  private final @Nullable RelationSelection selection;
   private @Nullable CatalogContents contents;
 
-  /** Creates a view; {@code keywords} are the words that an identifier must be quoted to be. */
-  SessionView(PgSession session, CatalogSource source, Set<String> keywords) {
+  /**
+   * Creates a view.
+   *
+   * @param keywords the words that an identifier must be quoted to be
+   * @param selection null if the statement may read any relation
+   */
+  SessionView(
+      PgSession session,
+      CatalogSource source,
+      Set<String> keywords,
+      @Nullable RelationSelection selection) {
+    this.selection = selection;
     this.session = session;
     this.source = source;
     this.keywords = keywords;
@@ -53,9 +67,17 @@ final class SessionView {
 
   CatalogContents contents() {
     if (contents == null) {
-      contents = source.load(session.caller());
+      Caller caller = session.caller();
+      contents = selection == null ? source.load(caller) : source.load(caller, selection);
     }
     return contents;
+  }
+
+  private CatalogContents contentsThat(Predicate<CatalogContents> suffice) {
+    if (!suffice.test(contents())) {
+      contents = source.load(session.caller());
+    }
+    return contents();
   }
 
   List<CatalogSource.TableGrant> grants() {
@@ -68,9 +90,12 @@ final class SessionView {
 
   /** Finds a relation by its OID or by its name as written in SQL. */
   Optional<Entry> findRelation(String reference) {
-    return isOid(reference)
-        ? contents().find(Long.parseLong(reference))
-        : contents().find(PostgresText.parseIdentifiers(reference), session.namespace());
+    if (isOid(reference)) {
+      long oid = Long.parseLong(reference);
+      return contentsThat(loaded -> loaded.covers(oid)).find(oid);
+    }
+    List<String> path = PostgresText.parseIdentifiers(reference);
+    return contentsThat(loaded -> loaded.covers(path.getLast())).find(path, session.namespace());
   }
 
   /** Finds a namespace by its OID or by its exact name. */

@@ -93,10 +93,15 @@ public final class SystemCatalog implements AutoCloseable {
   }
 
   private Optional<CatalogQuery> find(PgRequest request) {
-    CatalogQuery.Evidence evidence = CatalogQuery.scan(request.sql());
+    return find(request.sql());
+  }
+
+  /** Translates a statement; returns empty if it is not a catalog query. */
+  Optional<CatalogQuery> find(String statement) {
+    CatalogQuery.Evidence evidence = CatalogQuery.scan(statement);
     return evidence == CatalogQuery.Evidence.NONE
         ? Optional.empty()
-        : queries.get(request.sql(), sql -> CatalogQuery.parse(sql, evidence, parser));
+        : queries.get(statement, sql -> CatalogQuery.parse(sql, evidence, parser, database().providedColumns()));
   }
 
   private PgDescription describe(String sql) {
@@ -130,7 +135,8 @@ public final class SystemCatalog implements AutoCloseable {
 
   private void run(CatalogQuery query, PgRequest request, QueryCanceller canceller, BatchSink sink)
       throws IOException {
-    SessionView view = new SessionView(request.session(), source, database().keywords());
+    RelationSelection selection = query.select(request.parameters()).orElse(null);
+    SessionView view = new SessionView(request.session(), source, database().keywords(), selection);
     CatalogContents contents =
         query.readsRelations() ? load(view, canceller) : CatalogContents.EMPTY;
     try (CatalogDatabase.Lease lease = database().lease(contents, view)) {

@@ -47,6 +47,11 @@ final class SystemFunctions {
     return FUNCTIONS.getOrDefault(name, false);
   }
 
+  /** Returns the name of a system function in a translated query. */
+  static String nameOf(String name) {
+    return PREFIX + name;
+  }
+
   /** Returns the SQL that calls a system function. */
   static String call(String name, String arguments) {
     return PREFIX + name + "(" + arguments + ")";

@@ -89,6 +89,12 @@ final class SystemRelations {
             && contains(INFORMATION_SCHEMA, path.getLast());
   }
 
+  /** Returns the relation for a path that {@link #isEngineName} accepts. */
+  static Definition ofEngineName(List<String> path) {
+    String schema = path.size() == 1 ? PG_CATALOG : INFORMATION_SCHEMA;
+    return DEFINITIONS.get(new RelationName(schema, path.getLast()));
+  }
+
   /** Returns the SQL for a name that may start with the name of a system relation. */
   static String engineName(List<String> written) {
     List<String> rest = withoutSchema(written);

@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import java.util.HashSet;
 import java.sql.DriverManager;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -100,6 +101,44 @@ class SystemCatalogIT {
   @MethodSource("queries")
   void shouldReturnTheSameResultAsPostgres(String sql) throws SQLException {
     assertThat(query(weir, sql)).isEqualTo(query(postgres, sql));
+  }
+
+  static Stream<String> lookups() throws IOException {
+    return Stream.of(resource("lookups.sql").split("\n\n")).skip(1);
+  }
+
+  @ParameterizedTest
+  @MethodSource("lookups")
+  void shouldLoadOnlyTheRelationsThatAQuerySelects(String sql) throws SQLException {
+    String selected =
+        catalog
+            .find(sql)
+            .orElseThrow()
+            .select(List.of())
+            .map(
+                each ->
+                    Stream.of(each.names(), each.patterns(), each.oids())
+                        .flatMap(values -> values.stream().map(String::valueOf))
+                        .sorted()
+                        .collect(Collectors.joining(" ")))
+            .orElse("*");
+
+    assertThat(sql).startsWith("-- " + selected + "\n");
+    assertThat(query(weir, sql)).isEqualTo(query(postgres, sql));
+  }
+
+  @Test
+  void shouldFindARelationByAnOidThatAnotherGatewayReported() throws SQLException {
+    node.administer("CREATE TABLE \"Back-Office\".unseen (id INTEGER PRIMARY KEY)");
+    try {
+      long oid = CatalogContents.oid("index Back-Office.unseen_pkey", new HashSet<>());
+      String sql = "SELECT indrelid::regclass FROM pg_index WHERE indexrelid = " + oid;
+
+      assertThat(query(weir, sql).getLast()).containsExactly("\"Back-Office\".unseen");
+      assertThat(query(weir, sql).getLast()).containsExactly("\"Back-Office\".unseen");
+    } finally {
+      node.administer("DROP TABLE \"Back-Office\".unseen");
+    }
   }
 
   static Stream<Named<Call>> metadataCalls() {
