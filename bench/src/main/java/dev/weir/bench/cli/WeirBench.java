@@ -1,12 +1,12 @@
 package dev.weir.bench.cli;
 
-import dev.weir.bench.measurement.CatalogBenchmark;
 import dev.weir.bench.BenchReport;
 import dev.weir.bench.BenchResult;
 import dev.weir.bench.BenchRun;
 import dev.weir.bench.Benchmark;
 import dev.weir.bench.data.DirectoryCache;
 import dev.weir.bench.measurement.BucketBenchmark;
+import dev.weir.bench.measurement.CatalogBenchmark;
 import dev.weir.bench.measurement.ChartsBenchmark;
 import dev.weir.bench.measurement.CloneBenchmark;
 import dev.weir.bench.measurement.ExecuteManyBenchmark;

@@ -2,6 +2,7 @@ package dev.weir.meta.service;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.NameFilter;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.Namespace;
@@ -25,8 +26,12 @@ import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.RelationRecord;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -190,15 +195,24 @@ public final class RelationLookup {
     String tenant = request.getTenant();
     List<String> namespace = request.getNamespaceList();
     ListRelationsResponse.Builder response = ListRelationsResponse.newBuilder();
-    byte[] prefix =
-        namespace.isEmpty()
-            ? StateKeys.relations(tenant)
-            : StateKeys.relationsIn(tenant, namespace);
-    for (StateView.Entry entry : view.scan(prefix, FROM_FIRST, RELATIONS_MAX)) {
-      addVisible(response, subject, entry, pending);
+    List<StateView.Entry> namespaces =
+        view.scan(StateKeys.namespacesBelow(tenant, List.of()), FROM_FIRST, RELATIONS_MAX);
+    NameFilter filter = NameFilter.of(request).orElse(null);
+    if (filter != null && namespace.isEmpty()) {
+      for (StateView.Entry each : namespaces) {
+        findMatching(view, tenant, StateKeys.namespaceOf(each.key()), filter)
+            .forEach(entry -> addVisible(response, subject, entry, pending));
+      }
+    } else {
+      byte[] prefix =
+          namespace.isEmpty()
+              ? StateKeys.relations(tenant)
+              : StateKeys.relationsIn(tenant, namespace);
+      for (StateView.Entry entry : view.scan(prefix, FROM_FIRST, RELATIONS_MAX)) {
+        addVisible(response, subject, entry, pending);
+      }
     }
-    for (StateView.Entry entry :
-        view.scan(StateKeys.namespacesBelow(tenant, List.of()), FROM_FIRST, RELATIONS_MAX)) {
+    for (StateView.Entry entry : namespaces) {
       List<String> levels = StateKeys.namespaceOf(entry.key());
       if (subject.canSeeNamespace(levels)) {
         response.addNamespaces(
@@ -209,6 +223,29 @@ public final class RelationLookup {
       }
     }
     return response.setVersion(version(view, tenant)).build();
+  }
+
+  /** Returns the relations of one namespace that a filter selects, in the order of a scan. */
+  private static Collection<StateView.Entry> findMatching(
+      StateView view, String tenant, List<String> namespace, NameFilter filter) {
+    Map<byte[], StateView.Entry> found = new TreeMap<>(Arrays::compareUnsigned);
+    for (String name : filter.names()) {
+      byte[] key = StateKeys.relation(tenant, namespace, name);
+      Versioned<byte[]> value = view.find(key);
+      if (value != null) {
+        found.put(key, new StateView.Entry(key, value));
+      }
+    }
+    for (String pattern : filter.patterns()) {
+      String start = pattern.split(String.valueOf(NameFilter.WILDCARD), 2)[0];
+      byte[] prefix = StateKeys.relation(tenant, namespace, start);
+      for (StateView.Entry entry : view.scan(prefix, FROM_FIRST, RELATIONS_MAX)) {
+        if (NameFilter.matches(pattern, StateKeys.relationNameOf(entry.key()))) {
+          found.put(entry.key(), entry);
+        }
+      }
+    }
+    return found.values();
   }
 
   private static void addVisible(

@@ -7,6 +7,7 @@ import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
+import dev.weir.contracts.meta.NameFilter;
 import dev.weir.contracts.meta.v1.AuthenticateRequest;
 import dev.weir.contracts.meta.v1.ChangeMembersRequest;
 import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
@@ -48,6 +49,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -268,6 +270,20 @@ class MetaServiceIT {
   }
 
   @Test
+  void shouldListOnlyTheVisibleRelationsThatAFilterSelects() {
+    NameFilter both = new NameFilter(Set.of("orders"), Set.of("or_er_"));
+    assertThat(listed(both)).isEmpty();
+
+    putRole("readers-" + ada, select("default.orders", ""));
+
+    assertThat(listed(both)).containsExactly("orders");
+    assertThat(listed(new NameFilter(Set.of("orders"), Set.of()))).containsExactly("orders");
+    assertThat(listed(new NameFilter(Set.of(), Set.of("_rders")))).containsExactly("orders");
+    assertThat(listed(new NameFilter(Set.of("order_"), Set.of("orde_")))).isEmpty();
+    assertThat(listed(new NameFilter(Set.of(), Set.of()))).isEmpty();
+  }
+
+  @Test
   void shouldRejectInvalidGrants() {
     Grant.Builder noPrivilege = Grant.newBuilder().setObject("default");
     Grant.Builder filterWithoutSelect =
@@ -407,6 +423,14 @@ class MetaServiceIT {
         .setObject(object)
         .addPrivileges(Privilege.SELECT)
         .setRowFilter(filter);
+  }
+
+  private List<String> listed(NameFilter filter) {
+    ListRelationsRequest.Builder request =
+        ListRelationsRequest.newBuilder().setTenant("default").setPrincipal(ada);
+    return service.listRelations(filter.addTo(request).build()).getRelationsList().stream()
+        .map(relation -> relation.getName().getName())
+        .toList();
   }
 
   private ResolveResponse resolve(String... names) {

@@ -341,7 +341,9 @@ class PostgresTransactionsIT {
     try (Connection connection = connect()) {
       run(connection, "CREATE LOCAL TEMPORARY TABLE \"#a\" (id BIGINT) ON COMMIT PRESERVE ROWS");
       run(connection, "BEGIN; INSERT INTO \"#a\" VALUES (40); COMMIT");
-      run(connection, "SELECT * INTO TEMPORARY TABLE \"#b\" FROM (SELECT id FROM \"#a\") s LIMIT 1");
+      run(
+          connection,
+          "SELECT * INTO TEMPORARY TABLE \"#b\" FROM (SELECT id FROM \"#a\") s LIMIT 1");
       run(connection, "SELECT id INTO lasting FROM pg_temp.\"#b\"");
       run(connection, "INSERT INTO t FROM lasting");
       assertFails(connection, "CREATE TEMP TABLE c (id BIGINT) ON COMMIT DROP", "0A000");

@@ -50,7 +50,8 @@ record WriteOrder(Backlogs backlogs, StatementTables tables, MetaServiceCalls me
     for (LogStatus log : logs) {
       if (needs.containsKey(log.getTable().getUuid())) {
         apply(log, needs.get(log.getTable().getUuid()), context, warnings);
-        if (statement.target().tables().stream().anyMatch(table -> table.change() == Target.Change.DROP)
+        if (statement.target().tables().stream()
+                .anyMatch(table -> table.change() == Target.Change.DROP)
             && !context.caller().inTransaction()) {
           warnings.accept(
               nameOf(log)

@@ -1,6 +1,5 @@
 package dev.weir.engine.transaction;
 
-import java.util.List;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.Audit;
@@ -8,6 +7,7 @@ import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.TableAccess;
+import java.util.List;
 import org.apache.iceberg.catalog.TableIdentifier;
 
 /** Keeps audit log entries from claiming an effect on the permanent catalog. Stateless. */

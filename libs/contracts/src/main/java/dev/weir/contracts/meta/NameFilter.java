@@ -1,5 +1,7 @@
 package dev.weir.contracts.meta;
 
+import dev.weir.contracts.meta.v1.ListRelationsRequest;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -18,6 +20,24 @@ public record NameFilter(Set<String> names, Set<String> patterns) {
   public NameFilter {
     names = Set.copyOf(names);
     patterns = Set.copyOf(patterns);
+  }
+
+  /** Returns the filter of a request; empty if the request lists all relations. */
+  public static Optional<NameFilter> of(ListRelationsRequest request) {
+    int size = request.getNamesCount() + request.getNamePatternsCount();
+    return size == 0 || size > SIZE_MAX
+        ? Optional.empty()
+        : Optional.of(
+            new NameFilter(
+                Set.copyOf(request.getNamesList()), Set.copyOf(request.getNamePatternsList())));
+  }
+
+  /** Adds the filter to a request. The response may still contain other relations. */
+  public ListRelationsRequest.Builder addTo(ListRelationsRequest.Builder request) {
+    // No relation has the empty name, whereas no name at all would select every relation.
+    return names.isEmpty() && patterns.isEmpty()
+        ? request.addNames("")
+        : request.addAllNames(names).addAllNamePatterns(patterns);
   }
 
   public boolean matches(String name) {

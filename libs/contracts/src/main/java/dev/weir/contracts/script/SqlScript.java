@@ -1,7 +1,7 @@
 package dev.weir.contracts.script;
 
-import dev.weir.sql.MainKeyword;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.sql.MainKeyword;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.Token;

@@ -1,8 +1,8 @@
 package dev.weir.engine.analyzer.command;
 
-import java.util.stream.Collectors;
-import java.util.List;
 import dev.weir.engine.session.QueryContext;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.weir.engine.analyzer.command;
 
-import java.util.List;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenCursor;
+import java.util.List;
 import java.util.Set;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -101,7 +101,11 @@ final class DynamicTableParser {
     TableIdentifier name = NameParser.table(reader, NAME);
     return new TableCommand.DropDynamic(
         new TableCommand.DropRelation(
-            List.of(name), false, ifExists, TableCommand.Dependents.IGNORE, reader.accept("PURGE")));
+            List.of(name),
+            false,
+            ifExists,
+            TableCommand.Dependents.IGNORE,
+            reader.accept("PURGE")));
   }
 
   private static Command show(TokenCursor reader) {

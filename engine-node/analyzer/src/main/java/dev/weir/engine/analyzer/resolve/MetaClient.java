@@ -3,7 +3,9 @@ package dev.weir.engine.analyzer.resolve;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
+import dev.weir.contracts.meta.NameFilter;
 import dev.weir.contracts.meta.Scopes;
+import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.ResolveRequest;
@@ -36,8 +38,16 @@ public final class MetaClient implements RelationSource {
 
   @Override
   public ListRelationsResponse listRelations(Caller caller) {
-    ListRelationsResponse response =
-        call(caller, () -> stub.listRelations(Scopes.list(caller).build()));
+    return list(caller, Scopes.list(caller).build());
+  }
+
+  /** Lists all visible namespaces, and at least the visible relations that a filter selects. */
+  public ListRelationsResponse listRelations(Caller caller, NameFilter filter) {
+    return list(caller, filter.addTo(Scopes.list(caller)).build());
+  }
+
+  private ListRelationsResponse list(Caller caller, ListRelationsRequest request) {
+    ListRelationsResponse response = call(caller, () -> stub.listRelations(request));
     Scopes.requireApplied(caller, response.getScoped());
     return response;
   }

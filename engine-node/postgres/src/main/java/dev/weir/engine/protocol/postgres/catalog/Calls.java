@@ -24,7 +24,8 @@ final class Calls {
   private static final Set<String> QUANTIFIERS = Set.of("any", "all", "some");
 
   /** The functions that convert their arguments to text. */
-  private static final Set<String> PRINTING = Set.of("array_to_string", "concat", "concat_ws", "format");
+  private static final Set<String> PRINTING =
+      Set.of("array_to_string", "concat", "concat_ws", "format");
 
   /** The functions whose result has the type of their arguments, or of those arrays' elements. */
   private static final Set<String> TYPE_PRESERVING = Set.of("coalesce", "unnest");

@@ -82,7 +82,11 @@ final class Casts {
     String each = "list_transform(" + source + ", lambda element: ";
     Term element = toObject(type, "element", label);
     return new Term(
-        Term.Kind.EXPRESSION, each + element.sql() + ")", label, each + element.printed() + ")", null);
+        Term.Kind.EXPRESSION,
+        each + element.sql() + ")",
+        label,
+        each + element.printed() + ")",
+        null);
   }
 
   /** Returns a value of one of the {@link #OBJECT_TYPES}, given the expression for its OID. */

@@ -175,7 +175,10 @@ final class CatalogContents {
         || findSchema(schema -> schema.oid() == oid).isPresent();
   }
 
-  /** Returns whether a lookup of this unqualified name has the same result as in the complete contents. */
+  /**
+   * Returns whether a lookup of this unqualified name has the same result as in the complete
+   * contents.
+   */
   boolean covers(String name) {
     return filter == null || (filter.matches(name) && filter.matches(tableOfIndex(name)));
   }

@@ -1,6 +1,5 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
-import java.util.Collections;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.syntax.SyntaxConverter;
 import dev.weir.engine.execution.memory.MemoryGuard;
@@ -12,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,5 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import java.util.Map;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -13,7 +10,10 @@ import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.Token;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A query that reads only system relations, or that reads no table and calls a system function.
@@ -63,7 +63,8 @@ record CatalogQuery(String sql, boolean readsRelations, @Nullable List<RelationK
    * @return empty if the statement is not a catalog query
    * @throws WeirException if it names a system relation and is invalid or not allowed
    */
-  static Optional<CatalogQuery> parse(String sql, Evidence evidence, StatementParser parser, Map<String, Set<String>> provided) {
+  static Optional<CatalogQuery> parse(
+      String sql, Evidence evidence, StatementParser parser, Map<String, Set<String>> provided) {
     ParsedStatement parsed;
     try {
       parsed = translate(sql, parser);
@@ -89,7 +90,11 @@ record CatalogQuery(String sql, boolean readsRelations, @Nullable List<RelationK
     return tables.stream().allMatch(SystemRelations::isEngineName)
             && callsFunction
             && !parsed.hasUnknownPivots()
-        ? Optional.of(new CatalogQuery(translated, !tables.isEmpty(), RelationPruning.findKeys(parsed, provided).orElse(null)))
+        ? Optional.of(
+            new CatalogQuery(
+                translated,
+                !tables.isEmpty(),
+                RelationPruning.findKeys(parsed, provided).orElse(null)))
         : Optional.empty();
   }
 

@@ -45,7 +45,8 @@ final class CatalogResults {
       List<PgColumn> columns = new ArrayList<>();
       for (int i = 1; i <= meta.getColumnCount(); i++) {
         String name = meta.getColumnName(i);
-        columns.add(column(name, findPrinted(meta, i) != null ? "VARCHAR" : meta.getColumnTypeName(i)));
+        columns.add(
+            column(name, findPrinted(meta, i) != null ? "VARCHAR" : meta.getColumnTypeName(i)));
       }
       return new PgDescription(
           types.stream().map(type -> CatalogTypes.column("", type).type()).toList(), columns);
@@ -135,7 +136,8 @@ final class CatalogResults {
     for (int i = 1; i <= meta.getColumnCount(); i++) {
       String printed = findPrinted(meta, i);
       found |= printed != null;
-      items.add((printed == null ? "#" + i : printed) + " AS " + SqlText.name(meta.getColumnName(i)));
+      items.add(
+          (printed == null ? "#" + i : printed) + " AS " + SqlText.name(meta.getColumnName(i)));
     }
     return found ? "SELECT " + String.join(", ", items) + " FROM (" + sql + ")" : null;
   }

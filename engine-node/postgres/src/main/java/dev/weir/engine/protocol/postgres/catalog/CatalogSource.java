@@ -1,15 +1,13 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
-import java.util.HashSet;
-import java.util.Set;
-import dev.weir.contracts.meta.v1.Relation;
-import dev.weir.contracts.meta.NameFilter;
 import dev.weir.contracts.meta.MetaServiceCalls;
+import dev.weir.contracts.meta.NameFilter;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
@@ -19,8 +17,10 @@ import dev.weir.engine.analyzer.resolve.SchemaRows;
 import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /** Reads the objects and privileges that a caller may see from the meta service. Thread-safe. */
@@ -56,7 +56,7 @@ final class CatalogSource {
       return load(caller);
     }
     NameFilter filter = new NameFilter(names, selection.patterns());
-    ListRelationsResponse listed = retain(meta.listRelations(caller), filter);
+    ListRelationsResponse listed = retain(meta.listRelations(caller, filter), filter);
     CatalogContents contents =
         CatalogContents.of(listed, SchemaRows.shapes(listed, metadata), filter);
     return oids.record(contents) && selection.oids().stream().allMatch(contents::covers)

@@ -8,11 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The tables and views that one execution of a catalog query selects. Not modified after its creation. */
+/**
+ * The tables and views that one execution of a catalog query selects. Not modified after its
+ * creation.
+ */
 record RelationSelection(Set<String> names, Set<String> patterns, Set<Long> oids) {
   /** Evaluates keys; returns empty if they may select any number of relations. */
-  static Optional<RelationSelection> of(
-      List<RelationKey> keys, List<@Nullable Object> parameters) {
+  static Optional<RelationSelection> of(List<RelationKey> keys, List<@Nullable Object> parameters) {
     RelationSelection selection =
         new RelationSelection(new HashSet<>(), new HashSet<>(), new HashSet<>());
     for (RelationKey key : keys) {

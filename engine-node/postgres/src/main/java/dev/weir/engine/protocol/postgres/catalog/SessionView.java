@@ -1,6 +1,5 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
-import java.util.function.Predicate;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.protocol.postgres.catalog.CatalogContents.Entry;
 import dev.weir.engine.protocol.postgres.session.PgSession;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -101,7 +101,9 @@ public final class SystemCatalog implements AutoCloseable {
     CatalogQuery.Evidence evidence = CatalogQuery.scan(statement);
     return evidence == CatalogQuery.Evidence.NONE
         ? Optional.empty()
-        : queries.get(statement, sql -> CatalogQuery.parse(sql, evidence, parser, database().providedColumns()));
+        : queries.get(
+            statement,
+            sql -> CatalogQuery.parse(sql, evidence, parser, database().providedColumns()));
   }
 
   private PgDescription describe(String sql) {

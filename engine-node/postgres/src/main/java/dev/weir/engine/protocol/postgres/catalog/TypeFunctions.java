@@ -1,12 +1,12 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
-import java.util.HashSet;
-import java.util.Locale;
 import dev.weir.types.PgType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -128,7 +128,8 @@ final class TypeFunctions {
         ? 0
         : find(reference)
             .map(function -> (long) function.oid())
-            .orElseGet(() -> CatalogContents.oid("function " + unqualified(reference), new HashSet<>()));
+            .orElseGet(
+                () -> CatalogContents.oid("function " + unqualified(reference), new HashSet<>()));
   }
 
   /** Prints a {@code regproc} or, with its arguments, a {@code regprocedure}. */

@@ -75,7 +75,8 @@ record Setting(
               oneOf("role", "none", "none"),
               anySwitch(ROW_SECURITY, "on"),
               oneOf("default_table_access_method", "heap", "heap"),
-              new Setting("default_tablespace", "", false, value -> value.isEmpty() ? "" : null, "''"),
+              new Setting(
+                  "default_tablespace", "", false, value -> value.isEmpty() ? "" : null, "''"),
               fixedSwitch("default_with_oids", "off"),
               oneOf("ssl_renegotiation_limit", "0", "0"),
               oneOf("transaction_timeout", "0", "0"),

@@ -193,7 +193,7 @@ INNER JOIN pg_catalog.pg_attribute AS attr ON attr.attnum = conkeys AND cls.oid 
 WHERE con.contype IN ('c', 'u', 'p') AND cls.relname = 'orders' GROUP BY conname
 
 -- pgcli: functions
-SELECT p.proname, COALESCE(proallargtypes::regtype[], proargtypes::regtype[])::text[] = ARRAY['cstring'] AS plain,
+SELECT p.proname, COALESCE(proallargtypes::regtype[], proargtypes::regtype[])::text[] @> ARRAY['cstring'] AS plain,
   array_to_string(proargtypes::regtype[], '/'), prorettype::regtype::text return_type, p.prokind = 'a' is_aggregate
 FROM pg_catalog.pg_proc p WHERE p.prorettype::regtype != 'trigger'::regtype AND proname IN ('array_in', 'int4in') ORDER BY 1
 
