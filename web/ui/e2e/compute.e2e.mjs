@@ -167,6 +167,7 @@ describe('compute and cost', () => {
       .waitFor();
     await page.getByText('12 files were streamed').waitFor();
     await screenshot(page, 'activity-trino');
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
     assert.deepEqual(page.problems, []);
   });
 

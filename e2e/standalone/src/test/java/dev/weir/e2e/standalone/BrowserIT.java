@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
@@ -22,11 +23,21 @@ import org.junit.jupiter.api.io.TempDir;
     matches = "1",
     disabledReason = "Chromium is not installed")
 class BrowserIT {
+  /**
+   * One command runs all browser tests, in up to 15 minutes beside the pod tests. Each of them has
+   * its own timeouts; this one only ends a process that hangs.
+   */
+  private static final Duration TIMEOUT = Duration.ofMinutes(30);
+
+  /** The test summary shows only the start of a message, and the cause is at the output's end. */
+  private static final int TAIL_LENGTH = 400;
+
   @TestFactory
   List<DynamicTest> shouldPassInARealChromium(RunningWeir weir, @TempDir Path logs)
       throws IOException {
     RunningWeir.Outcome outcome =
-        weir.execute(List.of("env", "WEIR_TEST_LOGS=" + logs, "bash", "web/ui/e2e/run.sh"));
+        weir.execute(
+            List.of("env", "WEIR_TEST_LOGS=" + logs, "bash", "web/ui/e2e/run.sh"), TIMEOUT);
 
     List<DynamicTest> tests = new ArrayList<>();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(logs)) {
@@ -36,8 +47,12 @@ class BrowserIT {
     }
     String output = outcome.out() + outcome.err();
     assertThat(tests).as("%s", output).isNotEmpty();
+    String tail = output.substring(Math.max(0, output.length() - TAIL_LENGTH));
     tests.add(
-        dynamicTest("exit code", () -> assertThat(outcome.exitCode()).as("%s", output).isZero()));
+        dynamicTest(
+            "exit code",
+            () ->
+                assertThat(outcome.exitCode()).as("%s%nFull output:%n%s", tail, output).isZero()));
     return tests;
   }
 

@@ -10,19 +10,19 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs this checkout's launcher with its own data directory and port, as a user would. Closing it
  * stops any process that it started.
  */
 public final class RunningWeir implements AutoCloseable {
-  private static final int COMMAND_SECONDS_MAX = 900;
+  private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(15);
 
   /** The output and exit code of a command. */
   public record Outcome(int exitCode, String out, String err) {}
@@ -125,19 +125,29 @@ public final class RunningWeir implements AutoCloseable {
 
   /** Runs an arbitrary executable in the environment that points {@code ./weir} at this process. */
   Outcome execute(List<String> command) {
+    return execute(command, COMMAND_TIMEOUT);
+  }
+
+  /** After the timeout, kills the command with its descendants and returns the exit code -1. */
+  Outcome execute(List<String> command, Duration timeout) {
     try {
       Path out = Files.createTempFile("weir-out", ".txt");
       Path err = Files.createTempFile("weir-err", ".txt");
       Process process =
           prepare(command).redirectOutput(out.toFile()).redirectError(err.toFile()).start();
       process.getOutputStream().close();
-      boolean ended = process.waitFor(COMMAND_SECONDS_MAX, TimeUnit.SECONDS);
+      boolean ended = process.waitFor(timeout);
       if (!ended) {
+        List<ProcessHandle> descendants = process.descendants().toList();
         process.destroyForcibly();
+        descendants.forEach(ProcessHandle::destroyForcibly);
       }
       Outcome outcome =
           new Outcome(
-              ended ? process.exitValue() : -1, Files.readString(out), Files.readString(err));
+              ended ? process.exitValue() : -1,
+              Files.readString(out),
+              Files.readString(err)
+                  + (ended ? "" : "\nKilled after " + timeout.toSeconds() + " s."));
       Files.delete(out);
       Files.delete(err);
       return outcome;
