@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * only a possible mention.
  */
 public final class ModelMentions {
+  private static final List<String> QUERY_STARTS = List.of("SELECT", "FROM", "PIVOT", "UNPIVOT");
   private static final Set<String> SET_OPERATORS = Set.of("UNION", "EXCEPT", "INTERSECT");
   private static final Set<String> WRITES = Set.of("INSERT", "MERGE", "CREATE");
   private static final int DEPTH_MAX = 200;
@@ -75,7 +76,7 @@ public final class ModelMentions {
   /** Finds the SELECTs that have the model in their FROM clause. */
   private void visit(TokenSpan query, int depth) {
     for (TokenSpan select : query.split(i -> query.get(i).isWordIn(SET_OPERATORS))) {
-      int start = select.find(i -> select.is(i, "SELECT") || select.is(i, "FROM"));
+      int start = select.find(i -> select.get(i).isWordIn(QUERY_STARTS));
       TokenSpan body = select.from(start);
       listOwn(body)
           .filter(i -> SqlModels.nameAt(body, i).filter(model::equals).isPresent())
@@ -133,8 +134,9 @@ public final class ModelMentions {
       } else if (name.kind() == Kind.JOIN && alias != null && select.is(i + 1, ".")) {
         effect = alias > use ? Effect.NONE : Effect.POSSIBLE;
       } else if (name.kind() == Kind.COLUMN && alias != null && alias < i) {
-        // Only in ORDER BY does an alias take precedence over a field.
-        effect = i > order ? Effect.NONE : Effect.POSSIBLE;
+        // Only as a sort key does an alias take precedence over a field.
+        boolean sortKey = i > order && (select.is(i - 1, "BY") || select.is(i - 1, ","));
+        effect = sortKey ? Effect.NONE : Effect.POSSIBLE;
       }
       names.merge(name, effect, Effect::or);
     }
@@ -154,6 +156,9 @@ public final class ModelMentions {
 
   /** Recognizes an alias after AS, a parenthesis, or the name of a joined table. */
   private static boolean isAlias(TokenSpan tokens, int index) {
+    if (tokens.is(index - 1, ")") && endsDistinctOn(tokens, index - 1)) {
+      return false;
+    }
     int table = tokens.is(index - 2, ".") ? index - 3 : index - 1;
     return tokens.is(index - 1, "AS")
         || (tokens.is(index - 1, ")") && tokens.at(index + 1).isSymbolIn(","))
@@ -161,6 +166,10 @@ public final class ModelMentions {
         || (tokens.at(index - 1).isName()
             && (tokens.is(table - 1, "JOIN") || tokens.is(table - 1, "FROM"))
             && !tokens.at(index - 1).isWordIn(List.of("NOT", "CASE")));
+  }
+
+  private static boolean endsDistinctOn(TokenSpan tokens, int parenthesis) {
+    return tokens.is(0, "SELECT", "DISTINCT", "ON", "(") && tokens.closing(3) == parenthesis;
   }
 
   private static boolean isUse(TokenSpan tokens, int index) {

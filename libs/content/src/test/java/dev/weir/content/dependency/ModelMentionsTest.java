@@ -30,6 +30,9 @@ class ModelMentionsTest {
           CERTAIN  | SELECT "client.name" AS client FROM MODEL('m')
           CERTAIN  | WITH c AS (SELECT m.client.name FROM MODEL('m')) FROM c
           CERTAIN  | SELECT 1 UNION ALL SELECT (SELECT max(net) FROM MODEL('m'))
+          CERTAIN  | SELECT DISTINCT ON (id) net, id FROM MODEL('m')
+          CERTAIN  | PIVOT MODEL('m') ON net USING count(*)
+          POSSIBLE | SELECT avg(amount) AS net FROM MODEL('m') GROUP BY id ORDER BY sum(net)
           POSSIBLE | SELECT amount AS net FROM MODEL('m') WHERE net > 0
           POSSIBLE | SELECT id FROM MODEL('m') WHERE id IN (SELECT net FROM t)
           POSSIBLE | WITH c AS (FROM MODEL('m')) SELECT net FROM c
