@@ -86,7 +86,7 @@ function earlierDay(day: number, first: number, last: number, earlierFirst: numb
     : Math.min(lastOfMonth, month + (dayOfMonth(day) - 1) * DAY);
 }
 
-/** Returns a chart's notices, in which compared date ranges name only the days that were read. */
+/** Returns a chart's notices, in which a comparison of ranges names only the earlier days that were read. */
 export function rangeNotices(notices: string[], { rangeThrough }: ResultData): string[] {
   const narrowed = notices.map((notice) => {
     const days = COMPARED_RANGES.exec(notice)?.slice(1).map(toTime);

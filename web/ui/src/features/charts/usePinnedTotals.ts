@@ -2,6 +2,8 @@ import { type RefObject, useLayoutEffect } from 'react';
 
 /** The share of a pivot table's width that its pinned totals may cover. */
 const SHARE_MAX = 0.42;
+/** The horizontal padding of a cell in pivot.css. */
+const PADDING_PIXELS = 10;
 
 function pin(region: HTMLElement) {
   const cells = [...region.querySelectorAll<HTMLElement>('tbody tr:first-child [data-total]')];
@@ -23,7 +25,7 @@ function coverCutColumn(region: HTMLElement) {
   const end = row?.querySelector('[data-total]')?.getBoundingClientRect().left ?? 0;
   const cut = [...(row?.querySelectorAll('td:not([data-total])') ?? [])]
     .map((cell) => cell.getBoundingClientRect())
-    .find(({ left, right, width }) => left < end && right > end + 1 && width < end - start);
+    .find(({ left, right, width }) => left < end && right > end + PADDING_PIXELS && width < end - start);
   region.style.setProperty('--cut', `${cut ? end - cut.left : 0}px`);
 }
 

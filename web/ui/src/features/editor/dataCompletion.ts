@@ -26,7 +26,7 @@ const DEBOUNCE_MILLIS = 250;
 const SNIPPET_PREVIEW_MAX = 600;
 const WORD = /[\w\u00c0-\uffff]*/;
 const FAILURES = {
-  unavailable: 'Values are listed while the cluster is running. Run a query to resume it.',
+  unavailable: 'The cluster is suspended or cannot be reached. Running a query resumes a suspended cluster.',
   other: 'The values could not be read within the limits of completion.',
 };
 

@@ -204,7 +204,7 @@ class ConvertedChartsIT {
   }
 
   @Test
-  void shouldFilterSqlOnModelByCalculatedColumnOrSayThatItDoesNot() {
+  void shouldFilterSqlOnModelByCalculatedColumnOrReportItAsIgnored() {
     String query = "dimensions: [{field: toll}], measures: [{aggregate: Count}]";
     Map<String, FilterValue> toll = Map.of("toll", new FilterValue(null, 600, 600));
     List<ChartMark> mark =

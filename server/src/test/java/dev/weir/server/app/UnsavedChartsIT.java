@@ -139,6 +139,12 @@ class UnsavedChartsIT {
 
     assertThat(ok(post(admin, "data", "{`query`: " + query + "}")).at("/notices/0").asText())
         .contains("compared with an equal part");
+    String withoutPeriod =
+        "{`query`: {`table`: `#_sales`, `measures`: [{`aggregate`: `Count`, `calculation`: `Change`}]}}";
+    assertThat(ok(post(admin, "data", withoutPeriod)).path("notices"))
+        .singleElement()
+        .asString()
+        .contains("needs a date range");
     assertThat(ok(admin.post(chart + "data", weeks)).path("notices"))
         .extracting(JsonNode::asText)
         .containsExactly(changed);

@@ -53,7 +53,8 @@ final class ChartRunner {
     ChartRemarks remarks = ChartRemarks.of(chart, status);
     boolean unmarked =
         chart.structured() != null
-            && QueryCompiler.comparesPeriods(chart.structured().query())
+            && QueryCompiler.comparesEqualParts(
+                chart.structured().query(), chart.structured().compiled())
             && !status.columns().getLast().name().equals(CompiledQuery.INCOMPLETE);
     return unmarked ? remarks.withNotice(EQUAL_PARTS) : remarks;
   }

@@ -142,6 +142,20 @@ class CompiledPeriodsTest {
         .hasToString("[[60.0, 2026-11-06]]");
   }
 
+  @ParameterizedTest
+  @CsvSource({"2026-12-10, 2026-12-24, 100", "2026-12-16, 2026-12-18, 160"})
+  void shouldIgnoreOneFutureRowIfTheDataEndsBeforeToday(String end, String future, String earlier) {
+    today = LocalDate.of(2026, 12, 17);
+    createSeries("2026-10-01", end, "1 day", "true");
+    database.execute("CREATE OR REPLACE TABLE t AS SELECT t.* REPLACE (2 AS v) FROM t, range(5)");
+    database.execute("INSERT INTO t VALUES ('%s', 2)".formatted(future));
+    String december = ", 'filters': [{'field': 'd', 'operator': 'DateRange', 'min': '2026-12-01'}]";
+
+    List<List<Object>> result = run(by("Month"), calculated("PreviousPeriod"), december, TABLE);
+
+    assertThat(column(result, 1) + " " + column(result, 2)).isEqualTo(earlier + " " + end);
+  }
+
   @Test
   void shouldCompareABudgetInFullAndTheActualsBesideItInPart() {
     today = LocalDate.of(2026, 11, 6);

@@ -164,7 +164,8 @@ final class TrinoFilters {
       case FLOAT -> new BigDecimal(text).floatValue();
       case DOUBLE -> new BigDecimal(text).doubleValue();
       case UUID -> UUID.fromString(text);
-      case DATE -> LocalDate.parse(text);
+      // ISO 8601 requires a sign before a year of more than four digits.
+      case DATE -> LocalDate.parse(text.matches("\\d{5,}-.*") ? "+" + text : text);
       case TIME -> requireMicros(LocalTime.parse(text));
       case TIMESTAMP -> timestamp(text, ((Types.TimestampType) type).shouldAdjustToUTC());
       default -> throw new IllegalArgumentException("the type cannot be compared");

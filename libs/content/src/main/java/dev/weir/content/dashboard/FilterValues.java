@@ -167,8 +167,9 @@ public final class FilterValues {
     if (!(time instanceof LocalDate day)) {
       return Condition.of(Operator.LE, time.toString());
     }
+    // The last day of the calendar is the conventional way to specify no bound.
     return day.plusDays(1).getYear() > YEAR_MAX
-        ? Condition.of(Operator.LE, day + "T23:59:59.999999")
+        ? new Condition(Operator.IS_NOT_NULL, List.of())
         : Condition.of(Operator.LT, day.plusDays(1).toString());
   }
 

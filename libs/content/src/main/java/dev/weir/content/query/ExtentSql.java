@@ -109,7 +109,10 @@ final class ExtentSql {
     return tables;
   }
 
-  /** Writes a row for all data and, if it has future rows, one for the present, up to _until. */
+  /**
+   * Writes a row for all data and, if the data has future rows, a row for the present, which ends
+   * at {@code _until}.
+   */
   private String horizon() {
     String tomorrow = tomorrow();
     String today = TimeRange.sql(axis.calendar().today().atStartOfDay());
@@ -120,13 +123,13 @@ final class ExtentSql {
     return """
         SELECT true AS _all, %1$s AS _until
         UNION ALL SELECT false, CASE WHEN 2 * sum(_matches) FILTER (WHERE _last >= %1$s AND _last < %2$s)
-          >= coalesce(sum(_matches) FILTER (WHERE _last < %1$s AND _last >= %1$s - _days * INTERVAL '1 day'), 0)
-          AND max(_days) > 0 THEN %2$s ELSE %1$s END
+          >= coalesce(sum(_matches) FILTER (WHERE _last < %1$s AND CAST(_last AS DATE) > _past - (_future - _past) * INTERVAL '1 day'), 0)
+          AND max(_future) >= %1$s THEN %2$s ELSE %1$s END
         FROM _slots, (
-        SELECT date_diff('day', %3$s, CAST(max(_last) AS TIMESTAMP)) AS _days
+        SELECT CAST(max(_last) FILTER (WHERE _last < %1$s) AS DATE) AS _past, CAST(max(_last) AS DATE) AS _future
         FROM _slots WHERE _matches > 0 AND _last < %2$s)
         HAVING max(_last) >= %1$s"""
-        .formatted(tomorrow, end, today);
+        .formatted(tomorrow, end);
   }
 
   /**

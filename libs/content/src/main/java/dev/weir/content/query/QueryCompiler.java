@@ -59,6 +59,13 @@ public final class QueryCompiler {
     return !QueryRules.listComparedPeriods(query).isEmpty();
   }
 
+  /**
+   * Like {@link #comparesPeriods}, but false if the statement has no period or range to compare.
+   */
+  public static boolean comparesEqualParts(StructuredQuery query, CompiledQuery compiled) {
+    return comparesPeriods(query) && !compiled.notices().contains(QueryNotices.NEEDS_RANGE);
+  }
+
   /** Like {@link #compile}, but writes "Other" and "Total" into the cells of those rows. */
   public static CompiledQuery compileForFile(
       StructuredQuery query, QuerySource source, QueryCalendar calendar) {

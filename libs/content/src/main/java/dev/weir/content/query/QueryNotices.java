@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 
 /** Words the caveats of a query that is valid but may be misread. Pure functions. */
 final class QueryNotices {
+  static final String NEEDS_RANGE =
+      "The comparison needs a date range. Set a date filter with a first day that is not after its last day, or group by a period.";
+
   private QueryNotices() {}
 
   /** Lists the notices of a query whose statement has been written. */
@@ -34,8 +37,7 @@ final class QueryNotices {
         .forEach(field -> notices.add(addsJoined(field)));
     TimeAxis axis = terms.axis();
     if (axis == null && QueryRules.looksBack(query)) {
-      notices.add(
-          "The comparison needs a date range. Set a date filter with a first day that is not after its last day, or group by a period.");
+      notices.add(NEEDS_RANGE);
     } else if (axis != null && QueryRules.looksBack(query)) {
       addLookBack(notices, query, axis, fields);
     }
@@ -69,7 +71,7 @@ final class QueryNotices {
     }
   }
 
-  /** The web UI's {@code rangeNotices} narrows both ranges to the days that the data covers. */
+  /** The web UI's {@code rangeNotices} parses this sentence, so change both together. */
   private static String comparedRange(TimeRange range, int periods) {
     LocalDateTime start = range.start().minus(range.length() * periods, range.unit());
     LocalDateTime end = start.plus(range.length(), range.unit());

@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 public record ColumnRole(ModelRole own, List<ModelRole> others) {
   private static final int DEPTH_MAX = 20;
 
+  /** With more siblings, only aliases identify roles: each sibling's keys cost a scan of FROM. */
+  private static final int SIBLINGS_MAX = 20;
+
   /** Returns the reach of a filter that restricts only this role. */
   public FilterReach narrow(FilterReach reach) {
     return new FilterReach(reach.selection(), reach.roles(), reach.effect(), own, others);
@@ -30,11 +33,14 @@ public record ColumnRole(ModelRole own, List<ModelRole> others) {
             .filter(other -> !other.name().equalsIgnoreCase(relation.name()))
             .filter(other -> origin(other, 0).equalsIgnoreCase(origin))
             .toList();
-    if (siblings.isEmpty()) {
+    if (siblings.isEmpty() || comparesGroups(relation, siblings, select)) {
       return Optional.empty();
     }
     List<Relation> all = Stream.concat(Stream.of(relation), siblings.stream()).toList();
-    List<List<String>> keys = all.stream().map(each -> keys(each, select)).toList();
+    List<List<String>> keys =
+        all.stream()
+            .map(each -> siblings.size() > SIBLINGS_MAX ? List.<String>of() : keys(each, select))
+            .toList();
     List<ModelRole> roles = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
       List<String> own = keys.get(i);
@@ -42,6 +48,15 @@ public record ColumnRole(ModelRole own, List<ModelRole> others) {
       roles.add(new ModelRole(distinct ? "" : all.get(i).name(), own));
     }
     return Optional.of(new ColumnRole(roles.getFirst(), roles.subList(1, roles.size())));
+  }
+
+  /** Groups that are joined only with themselves, as with the previous month, have one role. */
+  private static boolean comparesGroups(Relation relation, List<Relation> siblings, Select select) {
+    return siblings.size() + 1 == Relation.list(select).size()
+        && Optional.ofNullable(relation.subquery())
+            .flatMap(Select.Subquery::parse)
+            .filter(inner -> !inner.clause("GROUP").isEmpty())
+            .isPresent();
   }
 
   /** Returns the name of the table whose rows an entry passes on, or else its query. */

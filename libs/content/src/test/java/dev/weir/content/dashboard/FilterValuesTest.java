@@ -66,6 +66,12 @@ class FilterValuesTest {
   }
 
   @Test
+  void shouldTreatTheLastDayOfTheCalendarAsNoBound() {
+    assertThat(restrict(FilterType.DATE_RANGE, null, "9999-12-31"))
+        .containsExactly(new TableFilter("t", "c", Operator.IS_NOT_NULL, List.of()));
+  }
+
+  @Test
   void shouldIncludeTheWholeLastDay() {
     assertThat(restrict(FilterType.DATE_RANGE, "2001-02-28", "2001-02-28"))
         .containsExactly(

@@ -21,12 +21,12 @@ class GrainSwitchTest {
     "52, WEEK, QUARTER, 4",
     "7, DAY, HOUR, 168",
     "14, DAY, WEEK, 2",
-    "3, MONTH, WEEK, 1",
-    "7, DAY, MONTH, 1",
-    "12, MONTH, HOUR, 1"
+    "3, MONTH, WEEK, 0",
+    "7, DAY, MONTH, 0",
+    "12, MONTH, HOUR, 0"
   })
   void shouldRetainTheDistanceOfAComparison(int periods, Grain from, Grain to, int expected) {
-    assertThat(GrainSwitch.lookBack(periods, from, to).orElse(1)).isEqualTo(expected);
+    assertThat(GrainSwitch.lookBack(periods, from, to).orElse(0)).isEqualTo(expected);
   }
 
   @Test

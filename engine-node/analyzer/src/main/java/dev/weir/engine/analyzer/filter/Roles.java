@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The roles in which a statement reads one table. Two references have different roles if their rows
- * meet in one SELECT. A reference in another branch of a UNION has the same role as the others. So
- * has one whose rows are aggregated first, as for a total, unless its CTE or view is joined twice,
- * or it is joined with other columns of an unrelated table.
+ * meet in one SELECT. A reference in another branch of a UNION has the same role as the others. An
+ * aggregated reference, as for a total, also has the same role, unless its CTE or view is joined
+ * twice, or it is joined with other columns of an unrelated table.
  */
 final class Roles {
   private final FromColumns columns;
