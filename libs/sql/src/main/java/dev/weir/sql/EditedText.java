@@ -29,9 +29,13 @@ public final class EditedText {
   private final String text;
   private final List<Edit> edits;
 
-  private EditedText(String text, List<Edit> edits) {
+  /** The text to which the edits apply, if that is itself edited. */
+  private final @Nullable EditedText base;
+
+  private EditedText(String text, List<Edit> edits, @Nullable EditedText base) {
     this.text = text;
     this.edits = edits;
+    this.base = base;
   }
 
   /**
@@ -39,7 +43,7 @@ public final class EditedText {
    */
   public static EditedText of(String original, List<Edit> edits) {
     if (edits.isEmpty()) {
-      return new EditedText(original, List.of());
+      return new EditedText(original, List.of(), null);
     }
     List<Edit> ordered = new ArrayList<>(edits);
     ordered.sort(Comparator.comparingInt(Edit::start).thenComparingInt(Edit::end));
@@ -50,7 +54,13 @@ public final class EditedText {
       copied = edit.end();
     }
     edited.append(original, copied, original.length());
-    return new EditedText(edited.toString(), List.copyOf(ordered));
+    return new EditedText(edited.toString(), List.copyOf(ordered), null);
+  }
+
+  /** Applies further edits to the edited text. Positions still map back to the first original. */
+  public EditedText then(List<Edit> further) {
+    EditedText next = of(text, further);
+    return new EditedText(next.text, next.edits, this);
   }
 
   /**
@@ -89,6 +99,10 @@ public final class EditedText {
 
   /** Maps an index in the edited text to its index in the original text. */
   public int toOriginal(int index) {
+    return base == null ? undoEdits(index) : base.toOriginal(undoEdits(index));
+  }
+
+  private int undoEdits(int index) {
     int shift = 0;
     for (Edit edit : edits) {
       int start = edit.start() + shift;

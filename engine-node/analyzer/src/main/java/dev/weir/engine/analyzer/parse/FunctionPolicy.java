@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.parse;
 
 import dev.weir.contracts.files.BundledResources;
+import dev.weir.engine.analyzer.function.FunctionLibrary;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,8 +12,8 @@ import java.util.Set;
 
 /**
  * The functions that a statement may call. It is an allow-list, so that upgrading DuckDB never
- * exposes a new function by accident; a test checks it against DuckDB's function catalog.
- * Immutable.
+ * exposes a new function by accident; a test checks it against DuckDB's function catalog. It
+ * includes the {@link FunctionLibrary}. Immutable.
  */
 public final class FunctionPolicy {
   private static final String RESOURCE = "functions.txt";
@@ -42,12 +43,14 @@ public final class FunctionPolicy {
 
   /** Returns whether a scalar, aggregate or window function or a macro is allowed. */
   public boolean allowsExpression(String name) {
-    return allows("expressions", name);
+    return allows("expressions", name) || FunctionLibrary.contains(name.toLowerCase(Locale.ROOT));
   }
 
   /** Returns whether a table function is allowed in FROM. */
   public boolean allowsTable(String name) {
-    return allows("tables", name);
+    String folded = name.toLowerCase(Locale.ROOT);
+    return allows("tables", name)
+        || (FunctionLibrary.contains(folded) && FunctionLibrary.returnsRows(folded));
   }
 
   /**
@@ -91,6 +94,9 @@ public final class FunctionPolicy {
           }
         }
       }
+    }
+    for (String name : FunctionLibrary.names()) {
+      sections.computeIfAbsent("expressions", _ -> new HashSet<>()).add(name);
     }
     return new FunctionPolicy(sections);
   }

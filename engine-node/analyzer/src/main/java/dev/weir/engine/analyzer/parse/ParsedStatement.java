@@ -41,6 +41,11 @@ public record ParsedStatement(
     return text.text().contains(PivotLists.UNKNOWN);
   }
 
+  /** Returns the text for DuckDB of a statement that was parsed as {@code "SELECT " + sql}. */
+  public String selectedSql() {
+    return text.text().substring("SELECT ".length());
+  }
+
   /** Returns the table references without their syntax tree nodes. */
   public List<TableReference> references() {
     return List.copyOf(tables.values());

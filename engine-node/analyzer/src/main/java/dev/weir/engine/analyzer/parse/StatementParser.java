@@ -28,7 +28,7 @@ public final class StatementParser {
   }
 
   /**
-   * Parses and checks a query.
+   * Parses and checks a query, and defines the library functions that it calls.
    *
    * @throws WeirException SYNTAX_ERROR, STATEMENT_NOT_SUPPORTED or FUNCTION_NOT_ALLOWED, each with
    *     its position
@@ -45,7 +45,11 @@ public final class StatementParser {
         throw syntaxError(sql, first.query(), failure);
       }
     }
-    EditedText edited = dialect.query();
+    return check(sql, dialect.mode(), dialect.query(), tree, true);
+  }
+
+  private ParsedStatement check(
+      String sql, Dialect.Mode mode, EditedText edited, SyntaxTree tree, boolean rewriteCalls) {
     SourceText source = new SourceText(edited.text());
     List<Query> statements = tree.statements();
     if (statements.size() != 1) {
@@ -59,9 +63,22 @@ public final class StatementParser {
     Query root = statements.getFirst();
     StatementScan scan = new StatementScan(sql, edited, source, policy);
     scan.scan(root);
+    if (rewriteCalls && !scan.callsToRewrite().isEmpty()) {
+      EditedText rewritten =
+          edited.then(LibraryCalls.rewrite(edited.text(), root, scan.callsToRewrite()));
+      SyntaxTree rewrittenTree = SyntaxTree.parse(converter, rewritten.text());
+      SyntaxTree.Failure failure = rewrittenTree.failure();
+      if (failure != null) {
+        throw syntaxError(sql, rewritten, failure);
+      }
+      return check(sql, mode, rewritten, rewrittenTree, false);
+    }
+    if (!scan.libraryFunctions().isEmpty()) {
+      converter.define(scan.libraryFunctions());
+    }
     return new ParsedStatement(
         sql,
-        dialect.mode(),
+        mode,
         edited,
         root,
         scan.tables(),

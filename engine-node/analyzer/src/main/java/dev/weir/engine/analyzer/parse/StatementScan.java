@@ -3,12 +3,14 @@ package dev.weir.engine.analyzer.parse;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.function.FunctionLibrary;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.UserFunctions;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -36,6 +38,8 @@ final class StatementScan {
   private final FunctionPolicy policy;
   private final Map<Node, TableReference> tables = new IdentityHashMap<>();
   private final Set<String> userNames = new HashSet<>();
+  private final Set<String> libraryFunctions = new HashSet<>();
+  private final List<Expr.Call> callsToRewrite = new ArrayList<>();
   private boolean repeatable = true;
   private boolean usesNumbers;
 
@@ -62,9 +66,21 @@ final class StatementScan {
     return Set.copyOf(userNames);
   }
 
+  Set<String> libraryFunctions() {
+    return libraryFunctions;
+  }
+
+  /** Returns the calls for {@link LibraryCalls#rewrite}. */
+  List<Expr.Call> callsToRewrite() {
+    return callsToRewrite;
+  }
+
   void scan(Query root) {
     for (Node node : root.findAll(Node.class)) {
       repeatable &= !node.isSampled();
+      if (node instanceof Expr.Call call) {
+        scanLibraryCall(call);
+      }
       switch (node) {
         case Query.Other _ ->
             throw unsupported(
@@ -80,6 +96,15 @@ final class StatementScan {
         case Query.Select _, Query.SetOperation _, Query.Recursive _ -> {}
         case Query.Cte _, Query.Modifier _, Expr _ -> {}
       }
+    }
+  }
+
+  private void scanLibraryCall(Expr.Call call) {
+    if (FunctionLibrary.contains(call.name())) {
+      libraryFunctions.add(call.name());
+    }
+    if (LibraryCalls.affects(call)) {
+      callsToRewrite.add(call);
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.weir.engine.analyzer.refresh;
 
+import dev.weir.engine.analyzer.function.FunctionLibrary;
+import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
@@ -48,11 +50,15 @@ final class RowExpressions {
         .findFirst();
   }
 
+  private static boolean isLibraryScalar(String name) {
+    return FunctionLibrary.isScalar(name) && !FunctionPolicy.standard().isVolatile(name);
+  }
+
   private static @Nullable String nameIfUnsupported(Expr expression) {
     return switch (expression) {
       case Expr.Call call when call.window() -> "a window expression";
       case Expr.Call call ->
-          FUNCTIONS.contains(call.name())
+          FUNCTIONS.contains(call.name()) || isLibraryScalar(call.name())
               ? null
               : "the function " + call.name() + " in this position";
       case Expr.Operation operation ->

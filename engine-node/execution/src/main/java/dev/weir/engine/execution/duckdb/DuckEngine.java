@@ -39,6 +39,7 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
   private final String url;
   private final DuckDBConnection root;
   private final ResourceBudget budget;
+  private final FunctionInstaller functions;
   private final Deque<DuckDBConnection> idle = new ArrayDeque<>();
   private final Set<DuckDBConnection> parked = new HashSet<>();
   private final DuckSyntax syntax = new DuckSyntax(this);
@@ -48,6 +49,7 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
   private DuckEngine(
       String url, Properties properties, DuckDBConnection root, EngineConfig.SqlEngine limits) {
     this.budget = new ResourceBudget(root, limits);
+    this.functions = new FunctionInstaller(root);
     this.url = url;
     this.properties = properties;
     this.root = root;
@@ -246,6 +248,15 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
   @Override
   public String convert(String query, String input) {
     return syntax.convert(query, input);
+  }
+
+  @Override
+  public void define(Set<String> names) {
+    try {
+      functions.install(names);
+    } catch (SQLException e) {
+      throw DuckErrors.plain(e);
+    }
   }
 
   @Override

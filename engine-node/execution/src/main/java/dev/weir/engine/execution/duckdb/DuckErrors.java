@@ -4,6 +4,7 @@ import dev.weir.contracts.config.ComputeVolume;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.function.FunctionException;
 import dev.weir.engine.analyzer.parse.DepthErrors;
 import java.sql.SQLException;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class DuckErrors {
   private static final Pattern FAILED_EXPORT_ALLOCATION =
       Pattern.compile("message=(Out of Memory Error: ArrowBuffer|std::bad_alloc)");
 
+  private static final String HIDDEN_VALUE = "a value cannot be converted or computed";
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]+)\"");
   private static final int SUGGESTED_LENGTH_MIN = 3;
 
@@ -72,11 +74,18 @@ public final class DuckErrors {
     if (DepthErrors.matches(raw)) {
       return DepthErrors.tooDeep();
     }
+    FunctionException raised =
+        type.equals("invalid input") ? FunctionException.parse(raw).orElse(null) : null;
+    if (raised != null) {
+      String message = hideValues ? HIDDEN_VALUE : String.valueOf(raised.getMessage());
+      return new WeirException(
+          raised.code(), raised.withSqlState(message), hideValues ? null : raised.hint(), e);
+    }
     ErrorCode code = code(type, error, raw);
     // The first line is the error. Later lines list candidates, which become the hint.
     String message = PATHS.matcher(raw.lines().findFirst().orElse(raw)).replaceAll("$1");
     if (hideValues && (code == ErrorCode.VALUE_ERROR || code == ErrorCode.TYPE_MISMATCH)) {
-      message = "a value cannot be converted or computed";
+      message = HIDDEN_VALUE;
     }
     return new WeirException(code, message, hint(code, raw), position(error, positions), e);
   }

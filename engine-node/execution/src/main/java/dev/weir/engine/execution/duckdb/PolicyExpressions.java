@@ -116,7 +116,7 @@ public final class PolicyExpressions {
     try {
       Expr lone = parsed(expression).root().loneExpression();
       if (lone != null && lone.findAll(Query.class).isEmpty()) {
-        return "(" + expression + "\n)";
+        return parsed(expression).selectedSql();
       }
     } catch (WeirException e) {
       throw accessDenied(relation, e);

@@ -3,6 +3,8 @@ package dev.weir.engine.write.file;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.execution.duckdb.EngineError;
+import dev.weir.engine.execution.duckdb.FunctionInstaller;
 import dev.weir.engine.execution.duckdb.ParameterBinding;
 import dev.weir.engine.execution.duckdb.StreamingState;
 import dev.weir.engine.session.QueryContext;
@@ -102,6 +104,25 @@ public final class CancellableSqlRunner {
    *     can be interrupted too
    */
   private <T> T run(
+      DuckDBConnection connection,
+      String sql,
+      StatementAction<PreparedStatement, T> bound,
+      StatementAction<Statement, T> plain)
+      throws SQLException, InterruptedException {
+    try {
+      return runOnce(connection, sql, bound, plain);
+    } catch (SQLException failure) {
+      // Defaults and the row filters of streamed rows do not pass this node's parser, which defines
+      // library functions. DuckDB reports a missing function before it reads or writes a row.
+      if (EngineError.of(failure).type().equals("catalog")
+          && new FunctionInstaller(connection).installFor(sql)) {
+        return runOnce(connection, sql, bound, plain);
+      }
+      throw failure;
+    }
+  }
+
+  private <T> T runOnce(
       DuckDBConnection connection,
       String sql,
       StatementAction<PreparedStatement, T> bound,

@@ -5,8 +5,10 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Query;
+import dev.weir.engine.execution.duckdb.FunctionInstaller;
 import dev.weir.sql.TokenSpan;
 import dev.weir.sql.UserFunctions;
 import dev.weir.types.SqlTypeNames;
@@ -14,6 +16,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Set;
 import org.apache.iceberg.types.Type;
+import org.duckdb.DuckDBConnection;
 
 /**
  * Validates the default expressions of columns. A default is user SQL that any Iceberg client can
@@ -35,8 +38,8 @@ public final class DefaultExpressions {
 
   private record Typed(String expression, String type) {}
 
-  /** The expressions that passed. Starting DuckDB costs more than a small write. */
-  private static final Cache<Typed, Boolean> VALID =
+  /** The SQL of the expressions that passed. Starting DuckDB costs more than a small write. */
+  private static final Cache<Typed, String> VALID =
       Caffeine.newBuilder().maximumSize(CACHED_MAX).build();
 
   private DefaultExpressions() {}
@@ -47,15 +50,8 @@ public final class DefaultExpressions {
    * @throws WeirException if the expression is not allowed, or its value does not fit the type
    */
   public static String sql(String column, Type type, String expression) {
-    require(column, type, expression);
-    return enclosed(expression);
-  }
-
-  /** Validates an expression like {@link #sql}. */
-  public static void require(String column, Type type, String expression) {
     try {
-      var unused =
-          VALID.get(new Typed(expression, SqlTypeNames.of(type)), DefaultExpressions::validate);
+      return VALID.get(new Typed(expression, SqlTypeNames.of(type)), DefaultExpressions::validate);
     } catch (WeirException invalid) {
       throw new WeirException(
           invalid.code(),
@@ -65,21 +61,29 @@ public final class DefaultExpressions {
     }
   }
 
+  /** Validates an expression like {@link #sql}. */
+  public static void require(String column, Type type, String expression) {
+    var unused = sql(column, type, expression);
+  }
+
   // The line break ends a trailing comment, which would otherwise include the parenthesis.
   private static String enclosed(String expression) {
     return "(" + expression + (expression.contains("--") ? "\n)" : ")");
   }
 
-  private static boolean validate(Typed typed) {
+  private static String validate(Typed typed) {
     requireSingleExpression(typed.expression());
     try (SandboxedDuckDb duck = SandboxedDuckDb.start();
         Statement statement = duck.connection().createStatement()) {
-      String sql = enclosed(typed.expression());
-      requireSelfContained(duck.parse("SELECT " + sql).root());
+      ParsedStatement parsed = duck.parse("SELECT " + enclosed(typed.expression()));
+      requireSelfContained(parsed.root());
+      String sql = parsed.selectedSql();
+      var unused =
+          new FunctionInstaller(duck.connection().unwrap(DuckDBConnection.class)).installFor(sql);
       // DuckDB's own DEFAULT clause rejects aggregates, window functions and UNNEST.
       statement.execute("CREATE TABLE probe (value " + typed.type() + " DEFAULT " + sql + ")");
       statement.execute("INSERT INTO probe DEFAULT VALUES");
-      return true;
+      return sql;
     } catch (SQLException failure) {
       throw rejected(failure);
     }

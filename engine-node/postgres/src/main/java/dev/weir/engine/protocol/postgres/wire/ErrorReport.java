@@ -2,6 +2,7 @@ package dev.weir.engine.protocol.postgres.wire;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.function.FunctionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,9 +28,7 @@ public record ErrorReport(
       case PgException known -> new ErrorReport(known.state(), message, null, known.hint(), 0);
       // A sink wraps its failure, so that it passes through the gateway.
       case WeirException wrapper when wrapper.getCause() instanceof PgException cause -> of(cause);
-      case WeirException known ->
-          new ErrorReport(
-              SqlState.of(known.code()), message, "Error code: " + known.code(), known.hint(), 0);
+      case WeirException known -> of(known, message);
       default -> {
         LOG.error("a PostgreSQL connection failed with an unexpected internal error", failure);
         yield of(
@@ -39,6 +38,16 @@ public record ErrorReport(
                 "See the gateway's log."));
       }
     };
+  }
+
+  private static ErrorReport of(WeirException failure, String message) {
+    String detail = "Error code: " + failure.code();
+    FunctionException raised =
+        FunctionException.parse(message).filter(each -> each.code() == failure.code()).orElse(null);
+    SqlState state = raised == null ? null : SqlState.find(raised.sqlState());
+    return raised == null || state == null
+        ? new ErrorReport(SqlState.of(failure.code()), message, detail, failure.hint(), 0)
+        : new ErrorReport(state, String.valueOf(raised.getMessage()), detail, failure.hint(), 0);
   }
 
   public ErrorReport withPosition(int index) {

@@ -1,6 +1,8 @@
 package dev.weir.engine.protocol.postgres.wire;
 
 import dev.weir.contracts.error.ErrorCode;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The SQLSTATE codes that Weir reports, as listed in appendix A of the PostgreSQL manual. */
 public enum SqlState {
@@ -9,9 +11,20 @@ public enum SqlState {
   FEATURE_NOT_SUPPORTED("0A000"),
   DATA_EXCEPTION("22000"),
   NUMERIC_VALUE_OUT_OF_RANGE("22003"),
+  NULL_VALUE_NOT_ALLOWED("22004"),
+  INVALID_DATETIME_FORMAT("22007"),
   DATETIME_FIELD_OVERFLOW("22008"),
+  INVALID_TIME_ZONE_DISPLACEMENT_VALUE("22009"),
+  SUBSTRING_ERROR("22011"),
+  DIVISION_BY_ZERO("22012"),
+  INVALID_REGULAR_EXPRESSION("2201B"),
+  INVALID_ARGUMENT_FOR_LOGARITHM("2201E"),
+  INVALID_ARGUMENT_FOR_POWER_FUNCTION("2201F"),
+  INVALID_ARGUMENT_FOR_WIDTH_BUCKET_FUNCTION("2201G"),
   CHARACTER_NOT_IN_REPERTOIRE("22021"),
   INVALID_PARAMETER_VALUE("22023"),
+  INVALID_ESCAPE_SEQUENCE("22025"),
+  ARRAY_SUBSCRIPT_ERROR("2202E"),
   INVALID_TEXT_REPRESENTATION("22P02"),
   INVALID_BINARY_REPRESENTATION("22P03"),
   BAD_COPY_FILE_FORMAT("22P04"),
@@ -67,6 +80,11 @@ public enum SqlState {
   /** Returns the five characters that clients receive. */
   public String code() {
     return code;
+  }
+
+  /** Returns the state with these five characters; null if Weir does not report it. */
+  static @Nullable SqlState find(String code) {
+    return Stream.of(values()).filter(state -> state.code.equals(code)).findFirst().orElse(null);
   }
 
   /** Returns the state that corresponds to one of Weir's error codes. */

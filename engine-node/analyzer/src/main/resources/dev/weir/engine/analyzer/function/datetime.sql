@@ -1,0 +1,50 @@
+-- Date and time functions.
+
+CREATE MACRO statement_timestamp() AS now();
+CREATE MACRO clock_timestamp() AS make_timestamptz(weir_clock(random()));
+
+CREATE MACRO weir_months(duration) AS datepart('year', duration) * 12 + datepart('month', duration);
+CREATE MACRO weir_micros(duration) AS
+  datepart('hour', duration) * 3600000000 + datepart('minute', duration) * 60000000 + datepart('microsecond', duration);
+CREATE MACRO weir_interval(months, days, micros) AS
+  to_months(months::INTEGER) + to_days(days::INTEGER) + to_microseconds(micros::BIGINT);
+
+CREATE MACRO make_interval(years := 0, months := 0, weeks := 0, days := 0, hours := 0, mins := 0, secs := 0) AS
+  weir_interval(years::BIGINT * 12 + months::BIGINT, weeks::BIGINT * 7 + days::BIGINT,
+    hours::BIGINT * 3600000000 + mins::BIGINT * 60000000 + (secs::DOUBLE * 1000000)::BIGINT);
+
+CREATE MACRO justify_hours(duration) AS
+  list_transform([duration::INTERVAL], lambda i: weir_interval(weir_months(i),
+    (datepart('day', i)::HUGEINT * 86400000000 + weir_micros(i)) // 86400000000,
+    (datepart('day', i)::HUGEINT * 86400000000 + weir_micros(i)) % 86400000000))[1];
+CREATE MACRO justify_days(duration) AS
+  list_transform([duration::INTERVAL], lambda i: weir_interval((weir_months(i) * 30 + datepart('day', i)) // 30,
+    (weir_months(i) * 30 + datepart('day', i)) % 30, weir_micros(i)))[1];
+CREATE MACRO justify_interval(duration) AS
+  list_transform(
+    list_transform([duration::INTERVAL], lambda i: (weir_months(i) * 30 + datepart('day', i))::HUGEINT * 86400000000 + weir_micros(i)),
+    lambda micros: weir_interval(micros // 2592000000000, micros % 2592000000000 // 86400000000, micros % 86400000000))[1];
+
+-- Converts x to the timestamp type that also holds the other value.
+CREATE MACRO weir_instant(x, other) AS CASE WHEN false THEN NULL::TIMESTAMP WHEN false THEN other ELSE x END;
+CREATE MACRO weir_stride(stride) AS
+  CASE WHEN weir_months(stride) <> 0
+      THEN weir_error('0A000', 'timestamps cannot be binned into intervals containing months or years')
+    WHEN epoch_us(stride) <= 0 THEN weir_error('22008', 'stride must be greater than zero') ELSE epoch_us(stride) END;
+CREATE MACRO weir_bin(micros, source, origin) AS
+  CASE WHEN isinf(source) THEN source
+    ELSE source - to_microseconds(((epoch_us(source) - epoch_us(origin)) % micros + micros) % micros) END;
+CREATE MACRO date_bin(stride, source, origin) AS
+  weir_bin(weir_stride(stride::INTERVAL), weir_instant(source, origin), weir_instant(origin, source));
+
+CREATE MACRO pg_date_trunc(field, source, zone) AS
+  CASE WHEN isinf(source::TIMESTAMPTZ) THEN source::TIMESTAMPTZ
+    ELSE make_timestamptz(weir_truncate(field, epoch_us(source::TIMESTAMPTZ), zone)) END;
+
+-- DuckDB has a year 0, and carries an excess of months or hours over in a TIMESTAMPTZ.
+CREATE MACRO pg_make_date(y, m, d) AS
+  make_date(CASE WHEN y::BIGINT = 0 THEN weir_error('22008', 'date field value out of range: there is no year 0')
+    WHEN y::BIGINT < 0 THEN y::BIGINT + 1 ELSE y::BIGINT END, m, d);
+CREATE MACRO pg_make_timestamp(y, m, d, h, mi, s) AS pg_make_date(y, m, d) + make_time(h, mi, s);
+CREATE MACRO pg_make_timestamptz(y, m, d, h, mi, s) AS pg_make_timestamp(y, m, d, h, mi, s)::TIMESTAMPTZ,
+  (y, m, d, h, mi, s, zone) AS make_timestamptz(weir_to_instant(epoch_us(pg_make_timestamp(y, m, d, h, mi, s)), zone));

@@ -1,0 +1,89 @@
+-- String, binary string and formatting functions.
+
+-- The text of a value as an argument of concat or format, where a boolean is t or f.
+CREATE MACRO weir_output(x) AS CASE WHEN typeof(x) = 'BOOLEAN' THEN left(x::VARCHAR, 1) ELSE weir_text(x) END;
+CREATE MACRO weir_text(x) AS x::VARCHAR;
+
+CREATE MACRO btrim(string) AS trim(string, ' '), (string, characters) AS trim(string, characters);
+CREATE MACRO pg_trim(string) AS trim(string, ' ');
+CREATE MACRO pg_ltrim(string) AS ltrim(string, ' ');
+CREATE MACRO pg_rtrim(string) AS rtrim(string, ' ');
+CREATE MACRO pg_lpad(string, length) AS lpad(string, length, ' ');
+CREATE MACRO pg_rpad(string, length) AS rpad(string, length, ' ');
+CREATE MACRO initcap(string) AS weir_initcap(string);
+CREATE MACRO pg_upper(string) AS replace(upper(string), 'ẞ', 'ß');
+CREATE MACRO normalize(string) AS nfc_normalize(string);
+
+CREATE MACRO pg_concat(...) AS concat(weir_output(...));
+CREATE MACRO pg_concat_ws(separator, ...) AS concat_ws(separator, weir_output(...));
+CREATE MACRO pg_format(template, ...) AS weir_format(template, to_json([weir_output(...)]::VARCHAR[]));
+
+CREATE MACRO quote_ident(string) AS weir_quote_ident(string);
+CREATE MACRO quote_literal(content) AS weir_quote_literal(weir_text(content));
+CREATE MACRO quote_nullable(content) AS coalesce(quote_literal(content), 'NULL');
+
+-- DuckDB counts a negative start from the end of the string.
+CREATE MACRO weir_start(first) AS CASE WHEN first::BIGINT < 1 THEN 1 ELSE first::BIGINT END;
+CREATE MACRO pg_substr(string, first) AS substring(string, weir_start(first)),
+  (string, first, length) AS substring(string, weir_start(first),
+    CASE WHEN length::BIGINT < 0 THEN weir_error('22011', 'negative substring length not allowed')
+      WHEN first::BIGINT < 1 AND length IS NOT NULL THEN greatest(first::BIGINT + length::BIGINT - 1, 0) ELSE length::BIGINT END);
+CREATE MACRO pg_substring(string, selector) AS
+  CASE WHEN typeof(selector) = 'VARCHAR' THEN weir_first_capture(string, selector::VARCHAR)
+    ELSE pg_substr(string, try_cast(selector AS BIGINT)) END,
+  (string, first, length) AS pg_substr(string, first, length);
+
+CREATE MACRO pg_split_part(string, delimiter, field) AS
+  CASE WHEN field = 0 THEN weir_error('22023', 'field position must not be zero')
+    WHEN delimiter = '' THEN CASE WHEN field IN (1, -1) THEN string ELSE left(string, 0 * field::BIGINT) END
+    ELSE split_part(string, delimiter, field) END;
+
+CREATE MACRO pg_to_hex(number) AS
+  lower(CASE WHEN typeof(number) IN ('TINYINT', 'SMALLINT', 'INTEGER') THEN right(to_hex(number::BIGINT), 8)
+    ELSE to_hex(number::BIGINT) END);
+
+CREATE MACRO weir_bytes(x) AS
+  CASE WHEN typeof(x) = 'BLOB' THEN x::BLOB
+    WHEN contains(x::VARCHAR, '\') THEN weir_error('0A000', 'a binary string with escapes needs a cast to bytea')
+    ELSE encode(x::VARCHAR) END;
+CREATE MACRO pg_octet_length(x) AS (CASE WHEN typeof(x) = 'BLOB' THEN octet_length(x::BLOB) ELSE strlen(x::VARCHAR) END)::INTEGER;
+CREATE MACRO get_byte(bytes, n) AS
+  CASE WHEN n < 0 OR n >= octet_length(weir_bytes(bytes)) THEN weir_error('2202E', 'the index of the byte is out of range')
+    ELSE ('0x' || substring(hex(weir_bytes(bytes)), 2 * n + 1, 2))::INTEGER END;
+CREATE MACRO sha224(bytes) AS unhex(weir_digest('SHA-224', hex(weir_bytes(bytes))));
+CREATE MACRO pg_sha256(bytes) AS unhex(sha256(weir_bytes(bytes)));
+CREATE MACRO sha384(bytes) AS unhex(weir_digest('SHA-384', hex(weir_bytes(bytes))));
+CREATE MACRO sha512(bytes) AS unhex(weir_digest('SHA-512', hex(weir_bytes(bytes))));
+CREATE MACRO pg_encode(bytes, encoding) AS
+  CASE WHEN lower(encoding) = 'hex' THEN lower(hex(weir_bytes(bytes))) ELSE weir_encode(hex(weir_bytes(bytes)), encoding) END;
+CREATE MACRO pg_decode(string, encoding) AS unhex(weir_decode(string, encoding));
+CREATE MACRO weir_is_utf8(encoding) AS
+  CASE WHEN upper(encoding) NOT IN ('UTF8', 'UTF-8') THEN weir_error('0A000', 'only the encoding UTF8 is supported')
+    ELSE encoding IS NOT NULL END;
+CREATE MACRO convert_to(string, encoding) AS CASE WHEN weir_is_utf8(encoding) THEN encode(string) END;
+CREATE MACRO convert_from(bytes, encoding) AS CASE WHEN weir_is_utf8(encoding) THEN decode(weir_bytes(bytes)) END;
+
+CREATE MACRO pg_pg_size_pretty(bytes) AS weir_size_pretty(bytes);
+CREATE MACRO pg_pg_typeof(x) AS weir_type_name(typeof(x));
+
+CREATE MACRO weir_format_instant(instant, template) AS
+  weir_format_timestamp(epoch_us(instant), template, current_setting('TimeZone'));
+CREATE MACRO weir_format_duration(duration, template) AS
+  weir_format_interval(weir_months(duration), datepart('day', duration), weir_micros(duration), template);
+CREATE MACRO to_char(x, template) AS
+  CASE WHEN typeof(x) IN ('DATE', 'TIMESTAMP WITH TIME ZONE') THEN weir_format_instant(x::TIMESTAMPTZ, template)
+    WHEN typeof(x) IN ('TIMESTAMP', 'TIMESTAMP_S', 'TIMESTAMP_MS', 'TIMESTAMP_NS')
+      THEN weir_format_timestamp(epoch_us(x::TIMESTAMP), template, '')
+    WHEN typeof(x) = 'TIME' THEN weir_format_interval(0, 0, epoch_us(x::TIME), template)
+    WHEN typeof(x) = 'INTERVAL' THEN weir_format_duration(x::INTERVAL, template)
+    ELSE weir_format_number(x::VARCHAR, typeof(x), template) END;
+CREATE MACRO to_date(string, template) AS DATE '1970-01-01' + weir_parse_date(string, template)::INTEGER;
+CREATE MACRO pg_to_timestamp(string, template) AS
+  make_timestamptz(weir_parse_timestamp(string, template, current_setting('TimeZone')));
+-- The result has the scale of the template, which must therefore be a constant. DuckDB stops checking a definition
+-- at len, which it cannot resolve without a type, and so does not require that of the parameter.
+CREATE MACRO weir_number_scale(template) AS
+  0 * len(template) + len(regexp_replace(regexp_extract(regexp_replace(template, '"[^"]*"', '', 'g'), '(?is)[D.V].*'), '[^09]', '', 'g'));
+CREATE MACRO to_number(string, template) AS
+  cast_to_type(weir_parse_number(string, template),
+    coalesce(from_json('null', '"DECIMAL(38,' || weir_number_scale(template) || ')"'), NULL::DECIMAL(1, 0)));

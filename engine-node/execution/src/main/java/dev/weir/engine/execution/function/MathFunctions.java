@@ -1,0 +1,97 @@
+package dev.weir.engine.execution.function;
+
+import static dev.weir.engine.analyzer.function.FunctionException.DIVISION_BY_ZERO;
+import static dev.weir.engine.analyzer.function.FunctionException.INVALID_BUCKET_ARGUMENT;
+import static dev.weir.engine.analyzer.function.FunctionException.INVALID_POWER_ARGUMENT;
+import static dev.weir.engine.analyzer.function.FunctionException.INVALID_TEXT;
+import static dev.weir.engine.analyzer.function.FunctionException.OUT_OF_RANGE;
+import static dev.weir.engine.analyzer.function.FunctionException.quote;
+
+import dev.weir.engine.analyzer.function.FunctionException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.regex.Pattern;
+
+/** Mathematical functions that are exact for decimals, or that check their domain. Stateless. */
+final class MathFunctions {
+  private static final Pattern DECIMAL =
+      Pattern.compile("[+-]?(\\d{1,40}(\\.\\d{0,40})?|\\.\\d{1,40})([eE][+-]?\\d{1,3})?");
+
+  private MathFunctions() {}
+
+  static BigDecimal decimal(String text) {
+    if (!DECIMAL.matcher(text.strip()).matches()) {
+      throw new FunctionException(
+          INVALID_TEXT, "invalid input syntax for type numeric: " + quote(text));
+    }
+    return new BigDecimal(text.strip());
+  }
+
+  /** Returns the quotient, truncated towards zero. */
+  static String divide(String dividend, String divisor) {
+    if (decimal(divisor).signum() == 0) {
+      throw new FunctionException(DIVISION_BY_ZERO, "division by zero");
+    }
+    return decimal(dividend).divide(decimal(divisor), 0, RoundingMode.DOWN).toPlainString();
+  }
+
+  static double power(double base, double exponent) {
+    if (base == 0 && exponent < 0) {
+      throw new FunctionException(
+          INVALID_POWER_ARGUMENT, "zero raised to a negative power is undefined");
+    }
+    if (base < 0 && Math.floor(exponent) < exponent) {
+      throw new FunctionException(
+          INVALID_POWER_ARGUMENT,
+          "a negative number raised to a non-integer power yields a complex result");
+    }
+    double result = base == 1 ? 1 : Math.pow(base, exponent);
+    if (Double.isInfinite(result) && Double.isFinite(base) && Double.isFinite(exponent)) {
+      throw new FunctionException(OUT_OF_RANGE, "value out of range: overflow");
+    }
+    return result;
+  }
+
+  /** Returns a logarithm, which is exact for a whole power of the base. */
+  static double log(double base, double x) {
+    double result = Math.log(x) / Math.log(base);
+    return Math.pow(base, Math.rint(result)) == x ? Math.rint(result) : result;
+  }
+
+  static long bucket(double operand, double low, double high, long count) {
+    if (Double.isNaN(operand) || !Double.isFinite(low) || !Double.isFinite(high)) {
+      throw new FunctionException(
+          INVALID_BUCKET_ARGUMENT, "the operand cannot be NaN, and the bounds must be finite");
+    }
+    requireBuckets(count, low == high);
+    if (low < high ? operand < low : operand > low) {
+      return 0;
+    }
+    if (low < high ? operand >= high : operand <= high) {
+      return count + 1;
+    }
+    return (long) (count * (operand - low) / (high - low) + 1);
+  }
+
+  static long bucket(String operand, String low, String high, long count) {
+    BigDecimal width = decimal(high).subtract(decimal(low));
+    requireBuckets(count, width.signum() == 0);
+    BigDecimal buckets = BigDecimal.valueOf(count);
+    BigDecimal before =
+        decimal(operand)
+            .subtract(decimal(low))
+            .multiply(buckets)
+            .divide(width, 0, RoundingMode.FLOOR);
+    return before.signum() < 0 ? 0 : before.min(buckets).longValue() + 1;
+  }
+
+  private static void requireBuckets(long count, boolean equalBounds) {
+    if (count <= 0 || count >= Integer.MAX_VALUE) {
+      throw new FunctionException(
+          INVALID_BUCKET_ARGUMENT, "count must be a positive 32-bit integer");
+    }
+    if (equalBounds) {
+      throw new FunctionException(INVALID_BUCKET_ARGUMENT, "lower bound cannot equal upper bound");
+    }
+  }
+}
