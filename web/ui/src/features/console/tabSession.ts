@@ -73,7 +73,7 @@ export async function trackStatement(tab: string, statement: string, status: Que
     const { rows } = await loadRows(status.id, 0, 1);
     change(tab, { transaction: String(rows[0]?.[0]), expired: false });
   } else if (kind === 'DISCARD TEMP') change(tab, { temporaryTables: false });
-  else if (kind.startsWith('CREATE') && /\bTEMP(ORARY)?\s+TABLE\b/i.test(statement))
+  else if (kind.startsWith('CREATE') && /\bTEMP(ORARY)?\s+(TABLE|VIEW)\b/i.test(statement))
     change(tab, { temporaryTables: true });
 }
 

@@ -112,7 +112,7 @@ final class EngineComponents implements AutoCloseable {
             ? FileCacheWithFallback.open(store, config, peers, new FileCacheMetrics(metrics))
             : null;
     DataFileLocator locator = files == null ? DataFileLocator.inPlace(store) : files;
-    StatementParser parser = new StatementParser(duck, FunctionPolicy.standard());
+    StatementParser parser = new StatementParser(duck, FunctionPolicy.standard()).withMacros();
     EngineConfig.Caches caches = config.caches();
     FilePlanner planner = new FilePlanner(io, caches.manifestFilesMax());
     ParquetScans scans =
@@ -135,7 +135,7 @@ final class EngineComponents implements AutoCloseable {
             parser::parse,
             new RelationResolver(relations, metadata, parser, config.statement()),
             planner,
-            new PolicyExpressions(parser),
+            new PolicyExpressions(parser.withoutMacros()),
             locator,
             scans,
             hot,

@@ -113,7 +113,9 @@ public final class EngineNode implements AutoCloseable {
             components.newRunner(),
             components::cacheUsage,
             TrinoRunner.attached(
-                () -> TrinoAccess.ofProcess(components.parser(), components.metadata()),
+                () ->
+                    TrinoAccess.ofProcess(
+                        components.parser().withoutMacros(), components.metadata()),
                 components.allocator())));
   }
 

@@ -56,7 +56,9 @@ public final class GatewayNode implements AutoCloseable {
             components.sessions(),
             components.newRunner(),
             TrinoRunner.managed(
-                () -> TrinoAccess.of(access.token(), components.parser(), components.metadata()),
+                () ->
+                    TrinoAccess.of(
+                        access.token(), components.parser().withoutMacros(), components.metadata()),
                 access.tls(),
                 components.allocator()),
             components.allocator());

@@ -34,6 +34,13 @@ public final class SqlTypeNames {
     return format(type, unknown -> unknown.toString().toUpperCase(Locale.ROOT));
   }
 
+  /** Returns whether {@link #of} accepts the type. */
+  public static boolean isReadable(Type type) {
+    return type.isNestedType()
+        ? type.asNestedType().fields().stream().allMatch(field -> isReadable(field.type()))
+        : SqlType.of(type) != SqlType.UNKNOWN;
+  }
+
   private static String format(Type type, Function<Type, String> unknown) {
     return switch (type) {
       case Types.DecimalType decimal ->

@@ -1,5 +1,6 @@
 package dev.weir.meta.rest;
 
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.meta.catalog.CatalogListing.Page;
 import dev.weir.meta.catalog.TableLocations;
@@ -43,7 +44,11 @@ final class TableRoutes {
       Page<TableIdentifier> page =
           call.listing()
               .relations(
-                  call.namespace(), views, call.authorizer()::isVisible, token, paging.size());
+                  call.namespace(),
+                  views,
+                  name -> !MacroNames.isStored(name.name()) && call.authorizer().isVisible(name),
+                  token,
+                  paging.size());
       names.addAll(page.names());
       token = page.nextToken();
     } while (paging.unpaged() && token != null);

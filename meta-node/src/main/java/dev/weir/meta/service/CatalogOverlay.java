@@ -222,12 +222,6 @@ final class CatalogOverlay {
   }
 
   void create(List<String> name, RelationRecord record) {
-    if (record.getView() && ScopedNames.isTemporary(name)) {
-      throw new WeirException(
-          ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "temporary views are not supported",
-          "Use CREATE TEMP TABLE … AS, or a WITH clause.");
-    }
     requireUnused(name);
     pin(Relation.newBuilder().addAllName(name).setStaged(record).build());
   }

@@ -211,6 +211,9 @@ class McpIT {
     JsonNode found = succeed(admin, "search", "{`text`: `#`, `limit`: 1}");
     assertThat(found.path("hits")).hasSize(1);
     assertThat(found.path("truncated").asBoolean()).isTrue();
+    assertThat(succeed(admin, "search", "{`text`: `# by zzqx`}").path("hits")).isNotEmpty();
+    assertThat(succeed(admin, "describe_table", "{`table`: `weir.default.#`}"))
+        .isEqualTo(succeed(admin, "describe_table", "{`table`: `#`}"));
 
     String values =
         "SELECT 9007199254740993, 0.10::DECIMAL(30, 2), 0.1::DOUBLE, NULL, {'a': NULL::INT}, 'Zürich 🚲'";

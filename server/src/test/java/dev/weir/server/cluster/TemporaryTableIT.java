@@ -132,8 +132,6 @@ class TemporaryTableIT {
     for (String refused :
         List.of(
             "CREATE VIEW v AS FROM brief",
-            "CREATE TEMP VIEW v AS SELECT 1",
-            "CREATE VIEW pg_temp.v AS SELECT 1",
             "CREATE TEMP TABLE default.t (a INT)",
             "ALTER TABLE brief RENAME TO default.brief",
             "ALTER TABLE lasting RENAME TO pg_temp.lasting",

@@ -1,5 +1,6 @@
 package dev.weir.web.catalog;
 
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
@@ -26,7 +27,7 @@ record VisibleCatalog(
 
   static VisibleCatalog of(ListRelationsResponse response) {
     Map<String, VisibleRelation> relations = new TreeMap<>();
-    for (Relation relation : response.getRelationsList()) {
+    for (Relation relation : MacroNames.omit(response).getRelationsList()) {
       if (relation.getKind() != RelationKind.RELATION_KIND_UNSPECIFIED) {
         VisibleRelation visible = VisibleRelation.of(relation);
         relations.put(visible.qualifiedName(), visible);

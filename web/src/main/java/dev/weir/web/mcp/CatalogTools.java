@@ -3,6 +3,8 @@ package dev.weir.web.mcp;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.content.query.TableName;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.web.api.catalog.RelationType;
 import dev.weir.web.api.catalog.TableColumn;
 import dev.weir.web.api.catalog.TableResponse;
@@ -18,7 +20,10 @@ import dev.weir.web.catalog.TableService;
 import dev.weir.web.lineage.LineageService;
 import dev.weir.web.model.ModelService;
 import dev.weir.web.search.SearchService;
+import dev.weir.web.search.SearchWords;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * empty fields of the REST API, which would only fill an assistant's context. Thread-safe.
  */
 final class CatalogTools {
+  /** Shorter words, such as "by", are part of too many names. */
+  private static final int WORD_LENGTH_MIN = 3;
+
   private final SearchService search;
   private final TableService tables;
   private final ModelService models;
@@ -84,8 +92,36 @@ final class CatalogTools {
   ToolResult search(ToolCall call) {
     int limit = call.integer("limit");
     List<SearchHit> hits = search.search(call.caller(), call.text("text"), limit + 1);
+    if (hits.isEmpty()) {
+      hits = searchEachWord(call, limit + 1);
+    }
     return ToolResult.of(
         new Hits(hits.stream().limit(limit).map(Hit::of).toList(), hits.size() > limit));
+  }
+
+  /** Assistants send phrases such as "orders by customer", which no single object matches. */
+  private List<SearchHit> searchEachWord(ToolCall call, int limit) {
+    String text = call.text("text").strip();
+    List<String> words = SearchWords.of(text);
+    if (words.size() < 2 || text.startsWith("@")) {
+      return List.of();
+    }
+    List<List<SearchHit>> byWord =
+        words.stream()
+            .filter(word -> word.length() >= WORD_LENGTH_MIN)
+            .distinct()
+            .map(word -> search.search(call.caller(), word, limit))
+            .toList();
+    Map<List<Object>, SearchHit> merged = new LinkedHashMap<>();
+    for (int rank = 0; rank < limit; rank++) {
+      for (List<SearchHit> hits : byWord) {
+        if (rank < hits.size()) {
+          SearchHit hit = hits.get(rank);
+          merged.putIfAbsent(List.of(hit.kind(), hit.slug(), hit.part(), hit.title()), hit);
+        }
+      }
+    }
+    return List.copyOf(merged.values());
   }
 
   ToolResult describeTable(ToolCall call) {
@@ -128,7 +164,24 @@ final class CatalogTools {
         lineage.read(call.caller(), name.namespace(), name.name(), call.integer("depth")));
   }
 
-  private static TableName tableName(ToolCall call) {
-    return TableName.of(call.text("table"), "default");
+  /** Accepts the catalog's name as in SQL, unless a namespace starts with it. */
+  private TableName tableName(ToolCall call) {
+    TableName written = TableName.of(call.text("table"), "default");
+    String namespace = written.namespace().replaceFirst("(?i)^weir\\.", "");
+    return namespace.equals(written.namespace()) || exists(call, written)
+        ? written
+        : new TableName(namespace, written.name());
+  }
+
+  private boolean exists(ToolCall call, TableName name) {
+    try {
+      var unused = tables.read(call.caller(), name.namespace(), name.name());
+      return true;
+    } catch (WeirException e) {
+      if (e.code() != ErrorCode.TABLE_NOT_FOUND && e.code() != ErrorCode.NAMESPACE_NOT_FOUND) {
+        throw e;
+      }
+      return false;
+    }
   }
 }

@@ -2,6 +2,7 @@ package dev.weir.web.owner;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.DroppedTable;
 import dev.weir.contracts.meta.v1.ListClosedTablesRequest;
@@ -204,7 +205,7 @@ public final class OwnershipService {
             .setTenant(caller.tenant())
             .setPrincipal(caller.principal())
             .build();
-    return meta.call(stub -> stub.listRelations(request)).getRelationsList();
+    return MacroNames.omit(meta.call(stub -> stub.listRelations(request))).getRelationsList();
   }
 
   private List<DroppedTable> listDropped(Caller caller) {

@@ -10,7 +10,7 @@
     type: object
     additionalProperties: false
     properties:
-      text: { type: string, maxLength: 200, default: "", description: A few keywords. }
+      text: { type: string, maxLength: 200, default: "", description: "A few keywords. If no object matches all of them, the hits of each are returned." }
       limit: { type: integer, minimum: 1, maximum: 50, default: 20, description: Maximum number of hits. }
 
 - name: describe_table
@@ -58,7 +58,7 @@
 - name: run_sql
   title: Run a query
   description: >-
-    Runs one read-only SQL statement in DuckDB's dialect: SELECT, EXPLAIN, DESCRIBE or SHOW, such as SHOW TABLES.
+    Runs one read-only SQL statement in DuckDB's dialect: SELECT, EXPLAIN, DESCRIBE or SHOW, such as SHOW ALL TABLES.
     Returns the columns, and the rows as arrays. Decimals and integers beyond 2^53 are strings. If "truncated" is true,
     rows are missing: aggregate or filter in SQL instead of computing an answer from the rows.
   annotations: *readOnly

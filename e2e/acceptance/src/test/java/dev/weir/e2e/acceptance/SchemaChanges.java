@@ -14,6 +14,9 @@ final class SchemaChanges {
     admin.sql("INSERT INTO depot.stock (item) VALUES (1), (1), (2)");
     admin.sql("ALTER TABLE depot.stock ADD COLUMN state VARCHAR NOT NULL DEFAULT 'new'");
     admin.sql("ALTER TABLE depot.stock ALTER COLUMN item TYPE BIGINT");
+    admin.sql("CREATE MACRO depot.scaled(n) AS TABLE SELECT n + 0 * count(*) FROM depot.stock");
+    assertThat(admin.sql("FROM depot.scaled(7)")).hasToString("[[7]]");
+    admin.sql("DROP MACRO depot.scaled");
     admin.sql("ALTER TABLE depot.stock ALTER COLUMN amount SET NOT NULL");
     admin.sql("COMMENT ON TABLE depot.stock IS 'Items in the depot'");
     admin.sql("INSERT INTO depot.stock (item) VALUES (5000000000)");

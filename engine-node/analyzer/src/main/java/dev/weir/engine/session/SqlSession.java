@@ -50,7 +50,7 @@ public interface SqlSession extends AutoCloseable {
   /** Returns whether the result columns depend on the data, as in a PIVOT without a value list. */
   boolean hasDataDependentColumns();
 
-  /** Warnings about values of external tables that were rounded or converted when fetched. */
+  /** Warnings about views in a foreign dialect, and about converted values of external tables. */
   List<String> warnings();
 
   /** Translates a DuckDB error to an error with a code and a position in the caller's text. */

@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.ChangeRoleRequest;
@@ -178,7 +179,7 @@ final class AccessStatements {
         (change.grant() ? "granted " : "revoked ")
             + list(change.privileges())
             + " on "
-            + object
+            + MacroNames.shown(object)
             + (change.grant() ? " to " : " from ")
             + (change.roles().size() == 1 ? "role " : "roles ")
             + String.join(", ", change.roles()));

@@ -106,7 +106,7 @@ record BrokenContentWarnings(
     Schema schema =
         relation.getKind() == RelationKind.VIEW
             ? IcebergCatalogCalls.call(
-                "load the view " + name, () -> catalogs.views(caller).loadView(name).schema())
+                "load the view " + name, () -> catalogs.views(caller, name).loadView(name).schema())
             : catalogs.loadTable(name, caller).schema();
     return new Definition(
         name,

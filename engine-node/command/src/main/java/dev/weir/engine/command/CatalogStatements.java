@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
@@ -10,6 +11,7 @@ import dev.weir.contracts.task.Retries;
 import dev.weir.engine.analyzer.command.ColumnCommand;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.command.MacroCommand;
 import dev.weir.engine.analyzer.command.MaintenanceCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.session.QueryContext;
@@ -88,13 +90,16 @@ final class CatalogStatements {
       }
       case TableCommand.AlterIfExists alter -> alterIfExists(alter, context, progress);
       case TableCommand.CreateView create -> {
-        TemporaryNames.requirePermanent(TableAccess.qualified(create.name(), context).namespace());
+        TemporaryNames.requireSession(create.name(), context);
         yield views.create(create, context, progress);
       }
       case TableCommand.CommentRelation comment -> comments.relation(comment, context);
       case TableCommand.CommentNamespace comment -> comments.namespace(comment, context);
       case TableCommand.SetOptions set -> setOptions(set, context);
       case TableCommand.RenameRelation rename -> rename(rename, context, progress);
+      case MacroCommand macro ->
+          new MacroStatements(catalogs, access, queries.sessions(), drops)
+              .run(macro, context, progress);
       case ColumnCommand change -> columns.run(change, context, progress);
       case MaintenanceCommand operation -> maintenance.run(operation, context, progress);
     };
@@ -238,10 +243,11 @@ final class CatalogStatements {
 
   private CommandOutput rename(
       TableCommand.RenameRelation rename, QueryContext context, Progress progress) {
-    if (rename.view()) {
+    Relation relation = access.relation(rename.name(), context);
+    if (relation.getKind() == RelationKind.VIEW
+        && !Scopes.isTemporary(relation.getName().getNamespaceList())) {
       TemporaryNames.requirePermanent(TableAccess.qualified(rename.newName(), context).namespace());
     }
-    Relation relation = access.relation(rename.name(), context);
     TableIdentifier newName = newName(rename, TableAccess.identifier(relation), context);
     access.requireRename(relation, newName, context);
     // As in PostgreSQL, ALTER TABLE … RENAME TO also renames a view.

@@ -134,7 +134,7 @@ final class CommentStatements {
   private View view(TableIdentifier name, QueryContext context) {
     View view =
         IcebergCatalogCalls.call(
-            "load the view " + name, () -> catalogs.views(context.caller()).loadView(name));
+            "load the view " + name, () -> catalogs.views(context.caller(), name).loadView(name));
     if (view.properties().containsKey(ResolvedExternalTable.CONNECTION)) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,

@@ -57,7 +57,7 @@ final class CopiedDefinition {
       Schema schema =
           IcebergCatalogCalls.call(
               "load the view " + name,
-              () -> catalogs.views(context.caller()).loadView(name).schema());
+              () -> catalogs.views(context.caller(), name).loadView(name).schema());
       columns.addAll(like.position(), columns(schema, ColumnDefaults.NONE));
     } else {
       Table table = catalogs.loadTable(name, context.caller());

@@ -18,10 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
-import org.apache.iceberg.catalog.ViewCatalog;
 import org.apache.iceberg.exceptions.NoSuchViewException;
 import org.apache.iceberg.view.SQLViewRepresentation;
 import org.apache.iceberg.view.View;
@@ -32,15 +32,16 @@ import org.jspecify.annotations.Nullable;
  * visible to the caller are found. Single-use.
  */
 final class DependentViews {
-  private final ViewCatalog catalog;
+  private final Function<TableIdentifier, View> loader;
   private final List<Relation> visible;
   private final Progress progress;
 
   /**
    * @param visible all relations that are visible to the caller
    */
-  DependentViews(ViewCatalog catalog, List<Relation> visible, Progress progress) {
-    this.catalog = catalog;
+  DependentViews(
+      Function<TableIdentifier, View> loader, List<Relation> visible, Progress progress) {
+    this.loader = loader;
     this.visible = visible;
     this.progress = progress;
   }
@@ -105,7 +106,7 @@ final class DependentViews {
     Namespace namespace = view.currentVersion().defaultNamespace();
     String defaultNamespace = (namespace.isEmpty() ? name.namespace() : namespace).toString();
     try {
-      return duck.parse(query.sql()).references().stream()
+      return duck.parseWithMacros(query.sql()).references().stream()
           .map(reference -> RelationName.of(reference.path(), defaultNamespace))
           .toList();
     } catch (WeirException unreadable) {
@@ -119,7 +120,7 @@ final class DependentViews {
 
   private @Nullable View find(TableIdentifier name) {
     try {
-      return catalog.loadView(name);
+      return loader.apply(name);
     } catch (NoSuchViewException droppedConcurrently) {
       return null;
     }

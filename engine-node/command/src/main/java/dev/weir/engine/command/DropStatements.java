@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.DropRelationsRequest;
@@ -51,13 +52,15 @@ final class DropStatements {
   }
 
   CommandOutput relation(TableCommand.DropRelation drop, QueryContext context, Progress progress) {
-    String noun = drop.view() ? "view " : "table ";
+    String noun = drop.view() ? "view" : "table";
     RelationKind kind = drop.view() ? RelationKind.VIEW : RelationKind.TABLE;
     Map<TableName, Relation> found = new LinkedHashMap<>();
     List<String> outcomes = new ArrayList<>();
     for (TableIdentifier name : drop.names()) {
       if (drop.ifExists() && access.find(name, context).isEmpty()) {
-        outcomes.add(noun + TableAccess.qualified(name, context) + " does not exist");
+        outcomes.add(
+            MacroNames.describe(noun, TableAccess.qualified(name, context).toString())
+                + " does not exist");
       } else {
         Relation relation = access.require(name, kind, Privilege.DROP, context);
         found.put(relation.getName(), relation);
@@ -70,7 +73,8 @@ final class DropStatements {
     List<Relation> views =
         drop.dependents() == Dependents.IGNORE
             ? List.of()
-            : dependents(relations, access.list(context.caller(), null), context, progress);
+            : dependents(
+                relations, access.listWithMacros(context.caller(), null), context, progress);
     if (drop.dependents() == Dependents.RESTRICT && !views.isEmpty()) {
       String subject = relations.size() == 1 ? ": it is" : ": at least one of them is";
       throw new WeirException(
@@ -129,7 +133,7 @@ final class DropStatements {
   private record Contents(List<Relation> relations, List<Namespace> namespaces) {}
 
   private Contents contents(Namespace namespace, QueryContext context, Progress progress) {
-    ListRelationsResponse all = access.list(context.caller(), null);
+    ListRelationsResponse all = access.listWithMacros(context.caller(), null);
     List<Relation> relations =
         all.getRelationsList().stream()
             .filter(each -> contains(namespace, TableAccess.identifier(each).namespace()))
@@ -180,7 +184,7 @@ final class DropStatements {
     TableIdentifier name = TableAccess.identifier(relation);
     String connection =
         IcebergCatalogCalls.call(
-                "load the view " + name, () -> catalogs.views(caller).loadView(name))
+                "load the view " + name, () -> catalogs.views(caller, name).loadView(name))
             .properties()
             .get(ResolvedExternalTable.CONNECTION);
     if (connection != null) {
@@ -202,7 +206,10 @@ final class DropStatements {
       ListRelationsResponse all,
       QueryContext context,
       Progress progress) {
-    return new DependentViews(catalogs.views(context.caller()), all.getRelationsList(), progress)
+    return new DependentViews(
+            name -> catalogs.views(context.caller(), name).loadView(name),
+            all.getRelationsList(),
+            progress)
         .of(relations);
   }
 
@@ -230,8 +237,9 @@ final class DropStatements {
             .limit(NAMED_MAX)
             .map(
                 each ->
-                    (each.getKind() == RelationKind.VIEW ? "view " : "table ")
-                        + TableAccess.identifier(each))
+                    MacroNames.describe(
+                        each.getKind() == RelationKind.VIEW ? "view" : "table",
+                        TableAccess.identifier(each).toString()))
             .collect(Collectors.joining(", "))
         + (relations.size() > NAMED_MAX ? " and " + (relations.size() - NAMED_MAX) + " more" : "");
   }

@@ -2,11 +2,13 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.Sources;
 import dev.weir.engine.analyzer.command.Target;
+import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.dml.ComposedSql;
@@ -39,12 +41,16 @@ record StatementTables(TableAccess access, SessionOpener sessions) {
       return Set.of();
     }
     return sessions.parse(query).tables().values().stream()
-        .map(
-            reference ->
-                reference.path().stream().map(SqlText::name).collect(Collectors.joining(".")))
+        .map(StatementTables::fromItem)
         .distinct()
         .flatMap(name -> expand(name, outside(context)))
         .collect(Collectors.toSet());
+  }
+
+  /** Returns a FROM item that resolves like the reference. It is never bound. */
+  private static String fromItem(TableReference reference) {
+    String name = reference.path().stream().map(SqlText::name).collect(Collectors.joining("."));
+    return reference.isMacro() ? MacroNames.shown(name) + "()" : name;
   }
 
   /** Returns the UUIDs of the tables that a command names outside its queries. */

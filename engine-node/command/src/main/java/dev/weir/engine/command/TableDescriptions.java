@@ -43,7 +43,7 @@ record TableDescriptions(
     for (Types.NestedField field : schema.columns()) {
       result.add(
           field.name(),
-          SqlTypeNames.of(field.type()),
+          SqlTypeNames.forDisplay(field.type()),
           field.isOptional(),
           schema.identifierFieldIds().contains(field.fieldId()),
           field.doc(),
@@ -136,6 +136,6 @@ record TableDescriptions(
   private View view(Relation relation, QueryContext context) {
     TableIdentifier name = TableAccess.identifier(relation);
     return IcebergCatalogCalls.call(
-        "load the view " + name, () -> catalogs.views(context.caller()).loadView(name));
+        "load the view " + name, () -> catalogs.views(context.caller(), name).loadView(name));
   }
 }

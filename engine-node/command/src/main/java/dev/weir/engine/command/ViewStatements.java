@@ -54,6 +54,7 @@ final class ViewStatements {
       throws InterruptedException {
     TableIdentifier name = TableAccess.qualified(create.name(), context);
     access.requireCreate(name.namespace(), context);
+    boolean temporary = Scopes.isTemporary(List.of(name.namespace().levels()));
     Optional<Relation> existing = access.find(name, context);
     if (existing.isPresent() && create.ifNotExists()) {
       return CommandOutput.status("view " + name + " already exists");
@@ -76,13 +77,13 @@ final class ViewStatements {
               requireNoCycle(session, name);
               requireStaticColumns(session);
               ordered.putAll(session.orderedColumns());
-              sources.add(requirePermanent(session.sources()));
+              sources.add(temporary ? session.sources() : requirePermanent(session.sources()));
             });
     TableDefinition.requireCount(columns.size());
     TableDefinition.requireDistinct(columns.stream().map(Map.Entry::getKey).toList());
     ViewBuilder builder =
         catalogs
-            .views(context.caller())
+            .views(context.caller(), name)
             .buildView(name)
             .withSchema(schema(columns))
             .withProperties(ViewAuthors.definedBy(context.caller()))
@@ -111,7 +112,7 @@ final class ViewStatements {
     }
   }
 
-  private static QuerySources requirePermanent(QuerySources sources) {
+  static QuerySources requirePermanent(QuerySources sources) {
     for (String relation : sources.relations()) {
       if (relation.startsWith(Scopes.TEMPORARY + ".")) {
         throw new WeirException(
@@ -147,7 +148,7 @@ final class ViewStatements {
 
   /** Runs before a rename, so that the view never has its new name without this author. */
   private void addAuthor(TableIdentifier name, Caller caller) {
-    View view = catalogs.views(caller).loadView(name);
+    View view = catalogs.views(caller, name).loadView(name);
     ViewAuthors.alteredBy(caller, view.properties())
         .forEach((key, value) -> view.updateProperties().set(key, value).commit());
   }
@@ -163,7 +164,7 @@ final class ViewStatements {
     IcebergCatalogCalls.run("rename the view " + name, () -> addAuthor(name, context.caller()));
     IcebergCatalogCalls.run(
         "rename the view " + name,
-        () -> catalogs.views(context.caller()).renameView(name, newName));
+        () -> catalogs.views(context.caller(), name).renameView(name, newName));
     progress.reportLineage(Derivation.renamed(name.toString(), newName.toString()), List.of());
     return CommandOutput.status("view " + name + " renamed to " + newName);
   }

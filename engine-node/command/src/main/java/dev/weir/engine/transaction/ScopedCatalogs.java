@@ -1,10 +1,13 @@
 package dev.weir.engine.transaction;
 
 import dev.weir.contracts.meta.MetaServiceCalls;
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.write.table.CatalogProvider;
+import java.util.List;
 import org.apache.iceberg.catalog.Catalog;
 import org.apache.iceberg.catalog.SupportsNamespaces;
+import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.catalog.ViewCatalog;
 import org.apache.iceberg.io.FileIO;
 
@@ -49,6 +52,13 @@ public final class ScopedCatalogs implements CatalogProvider {
   @Override
   public ViewCatalog views(Caller caller) {
     return caller.inTransaction() ? scoped(caller) : committed.views(caller);
+  }
+
+  @Override
+  public ViewCatalog views(Caller caller, TableIdentifier view) {
+    return Scopes.has(caller) && Scopes.isTemporary(List.of(view.namespace().levels()))
+        ? scoped(caller)
+        : views(caller);
   }
 
   private ScopedCatalog scoped(Caller caller) {

@@ -87,6 +87,26 @@ public final class StatementColumns {
     for (ResolvedView view : resolution.views()) {
       read(view.definition().statement(), table -> resolution.key(table, view));
     }
+    if (!resolution.macros().isEmpty()) {
+      readArguments(statement);
+    }
+  }
+
+  /** DuckDB binds an argument inside the macro, where its names can mean the macro's columns. */
+  private void readArguments(ParsedStatement statement) {
+    List<NeededColumns> queries =
+        Stream.concat(
+                Stream.of(statement),
+                resolution.views().stream().map(view -> view.definition().statement()))
+            .map(NeededColumns::of)
+            .toList();
+    for (ResolvedView macro : resolution.macros()) {
+      for (TableReference table : macro.definition().statement().references()) {
+        add(
+            resolution.key(table, macro),
+            column -> queries.stream().anyMatch(query -> query.isNamed(column)));
+      }
+    }
   }
 
   private void read(ParsedStatement statement, Function<TableReference, RelationKey> keys) {

@@ -1,6 +1,7 @@
 package dev.weir.engine.planner;
 
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.engine.analyzer.parse.MacroSignature;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.RelationKey;
@@ -36,6 +37,9 @@ public final class TablePredicates {
   private final Function<String, @Nullable ParsedStatement> policyParser;
   private final Map<RelationKey, Expression> predicates = new HashMap<>();
 
+  /** The parameters of the macro that is being read, which hide columns of the same name. */
+  private List<String> macroParameters = List.of();
+
   private TablePredicates(
       Resolution resolution,
       List<@Nullable Object> parameters,
@@ -64,6 +68,8 @@ public final class TablePredicates {
     reader.read(
         statement, table -> resolution.key(table, defaultNamespace, resolution.defaultPin()));
     for (ResolvedView view : resolution.views()) {
+      MacroSignature macro = view.definition().macro();
+      reader.macroParameters = macro == null ? List.of() : macro.names();
       reader.read(view.definition().statement(), table -> resolution.key(table, view));
     }
     reader.restrict(filters);
@@ -133,7 +139,9 @@ public final class TablePredicates {
                       .allMatch(
                           other ->
                               (other == item) == other.label().equalsIgnoreCase(names.getFirst()));
-      return matches ? visible(table, column) : null;
+      return matches && macroParameters.stream().noneMatch(names.getFirst()::equalsIgnoreCase)
+          ? visible(table, column)
+          : null;
     };
   }
 

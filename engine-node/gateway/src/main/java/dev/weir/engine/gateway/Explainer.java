@@ -5,6 +5,7 @@ import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.StatementEffect;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.parse.Dialect;
+import dev.weir.engine.analyzer.parse.ExplainPrefix;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.execution.duckdb.ArrowExecution;
 import dev.weir.engine.execution.duckdb.DuckSession;
@@ -13,6 +14,7 @@ import dev.weir.engine.execution.duckdb.RunProfile;
 import dev.weir.engine.execution.duckdb.SessionDescription;
 import dev.weir.engine.execution.explain.BytesReadEstimator;
 import dev.weir.engine.execution.explain.ExplainOutput;
+import dev.weir.engine.execution.explain.JsonPlan;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.task.RunTotals;
 import dev.weir.engine.task.StatementTask;
@@ -94,6 +96,9 @@ final class Explainer {
         };
     if (session.plan().resolution().hasRowFilter()) {
       lines = ExplainOutput.withoutPlan(session.plan());
+    }
+    if (ExplainPrefix.of(statement.sql()).json()) {
+      lines = List.of(JsonPlan.of(lines));
     }
     List<List<@Nullable Object>> rows = new ArrayList<>();
     lines.forEach(line -> rows.add(List.of(line)));

@@ -104,7 +104,7 @@ final class NormalForm {
    * from the aliases to normalize.
    */
   private boolean collectNames(Node node) {
-    if (statement.tables().containsKey(node)) {
+    if (node instanceof FromItem.Table && statement.tables().containsKey(node)) {
       return false;
     }
     if (node instanceof Query.Select select && !inColumnNames.contains(select)) {

@@ -221,6 +221,7 @@ final class TrackedQuery implements QueryHandle {
    */
   void resolved(Resolution resolution) {
     access = resolution.access(context.caller());
+    resolution.warnings().forEach(this::warn);
     reads(resolution);
   }
 

@@ -16,7 +16,14 @@ public final class TableFolder {
    */
   public static boolean contains(String folder, String file) {
     String inside = folder.endsWith("/") ? folder : folder + "/";
-    return file.startsWith(inside) && isNormalized(file);
+    return canonical(file).startsWith(canonical(inside)) && isNormalized(file);
+  }
+
+  /** Hadoop writes {@code file:///x} as {@code file:/x}. In {@code file://x}, x is a host. */
+  private static String canonical(String location) {
+    return location.startsWith("file:/") && !location.startsWith("file://")
+        ? "file://" + location.substring("file:".length())
+        : location;
   }
 
   /** Returns whether the location has no {@code .} or {@code ..} segments. */

@@ -66,6 +66,9 @@ final class AccessParser {
     List<String> object = List.of();
     if (namespace) {
       object = List.of(NameParser.namespace(reader).levels());
+    } else if (MacroParser.isGrantObject(reader)) {
+      reader.next();
+      object = MacroParser.storedLevels(reader);
     } else if (!everything) {
       reader.accept("TABLE");
       object = reader.levels("a table, NAMESPACE name, or *");
@@ -96,7 +99,10 @@ final class AccessParser {
     do {
       Token token = reader.next();
       ALL.stream()
-          .filter(privilege -> token.isWord(privilege.name()))
+          .filter(
+              privilege ->
+                  token.isWord(privilege.name())
+                      || (privilege == Privilege.SELECT && token.isWord("EXECUTE")))
           .findFirst()
           .ifPresentOrElse(
               privileges::add,

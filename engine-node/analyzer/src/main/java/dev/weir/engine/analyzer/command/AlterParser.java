@@ -29,6 +29,13 @@ final class AlterParser {
       return new TableCommand.DropNamespace(
           namespace, ifExists, dependents(reader) == Dependents.CASCADE);
     }
+    if (MacroParser.acceptKeyword(reader)) {
+      boolean unused = reader.peek(1).isName() && reader.accept("TABLE");
+      boolean ifExists = reader.accept("IF", "EXISTS");
+      return new MacroCommand.DropMacro(
+          new TableCommand.DropRelation(
+              List.of(MacroParser.storedName(reader)), true, ifExists, dependents(reader), false));
+    }
     if (reader.accept("TABLE") || reader.accept("VIEW")) {
       boolean ifExists = reader.accept("IF", "EXISTS");
       List<TableIdentifier> names = droppedNames(reader);
@@ -42,7 +49,7 @@ final class AlterParser {
         reader,
         keyword,
         "DROP " + keyword.upper() + " is not supported",
-        "DROP supports NAMESPACE, TABLE, VIEW, ROLE and USER.");
+        "DROP supports NAMESPACE, TABLE, VIEW, MACRO, ROLE and USER.");
   }
 
   private static List<TableIdentifier> droppedNames(TokenCursor reader) {

@@ -29,7 +29,9 @@ final class CreateParser {
     reader.expect("CREATE");
     boolean orReplace = reader.accept("OR", "REPLACE");
     if (SessionParser.acceptTemporaryTable(reader)) {
-      return table(reader, orReplace, true);
+      return reader.previous().isWord("VIEW")
+          ? view(reader, orReplace, true)
+          : table(reader, orReplace, true);
     }
     Token keyword = reader.peek();
     if (reader.accept("SCHEMA") || reader.accept("NAMESPACE") || reader.accept("DATABASE")) {
@@ -41,13 +43,16 @@ final class CreateParser {
       return table(reader, orReplace, false);
     }
     if (reader.accept("VIEW")) {
-      return view(reader, orReplace);
+      return view(reader, orReplace, false);
+    }
+    if (MacroParser.acceptKeyword(reader)) {
+      return MacroParser.create(reader, orReplace);
     }
     throw CommandParser.notSupported(
         reader,
         keyword,
         "CREATE " + keyword.upper() + " is not supported",
-        "CREATE supports NAMESPACE, TABLE, VIEW, ROLE, USER, STREAM and CONNECTION.");
+        "CREATE supports NAMESPACE, TABLE, VIEW, MACRO, ROLE, USER, STREAM and CONNECTION.");
   }
 
   private static Command table(TokenCursor reader, boolean orReplace, boolean temporary) {
@@ -70,7 +75,7 @@ final class CreateParser {
         } else {
           columns.add(column(reader, clauses));
         }
-      } while (reader.accept(','));
+      } while (reader.accept(',') && !reader.peek().isSymbol(')'));
       reader.expect(')');
     } else if (reader.peek().isWord("LIKE")) {
       like = like(reader);
@@ -220,9 +225,12 @@ final class CreateParser {
         || option.isWord("GENERATED");
   }
 
-  private static Command view(TokenCursor reader, boolean orReplace) {
+  private static Command view(TokenCursor reader, boolean orReplace, boolean temporary) {
     boolean ifNotExists = reader.accept("IF", "NOT", "EXISTS");
-    TableIdentifier name = NameParser.table(reader, "the name of the view");
+    TableIdentifier name =
+        temporary
+            ? SessionParser.temporaryName(reader)
+            : NameParser.table(reader, "the name of the view");
     List<String> columns =
         reader.peek().isSymbol('(') ? reader.nameList("the name of a column") : List.of();
     String comment = comment(reader);

@@ -1,6 +1,8 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.sql.StatementPart;
+import dev.weir.sql.Token;
 import dev.weir.sql.TokenCursor;
 import java.util.List;
 import org.apache.iceberg.catalog.Namespace;
@@ -12,7 +14,13 @@ final class NameParser {
 
   /** Parses {@code namespace.name} at any depth. An unqualified name has an empty namespace. */
   static TableIdentifier table(TokenCursor reader, String description) {
-    return TableIdentifier.of(reader.levels(description).toArray(String[]::new));
+    Token first = reader.peek();
+    TableIdentifier name = TableIdentifier.of(reader.levels(description).toArray(String[]::new));
+    if (MacroNames.isStored(name.name())) {
+      throw reader.error(
+          first, "the name " + name.name() + " is reserved for macros", "Choose another name.");
+    }
+    return name;
   }
 
   static Namespace namespace(TokenCursor reader) {

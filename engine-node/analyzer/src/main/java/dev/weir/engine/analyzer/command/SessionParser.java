@@ -55,17 +55,17 @@ final class SessionParser {
     return SessionCommand.DISCARD_TEMP;
   }
 
-  /** Consumes {@code [LOCAL] TEMP[ORARY] TABLE} if it is next. */
+  /** Consumes {@code [LOCAL] TEMP[ORARY] TABLE} or {@code VIEW} if it is next. */
   static boolean acceptTemporaryTable(TokenCursor reader) {
     Token first = reader.peek();
     if (!acceptTemporary(reader)) {
       return false;
     }
-    if (!reader.accept("TABLE")) {
+    if (!reader.accept("TABLE") && !reader.accept("VIEW")) {
       throw CommandParser.notSupported(
           reader,
           first,
-          "only tables can be temporary",
+          "only tables and views can be temporary",
           "Use CREATE TEMP TABLE … AS, or a WITH clause.");
     }
     return true;

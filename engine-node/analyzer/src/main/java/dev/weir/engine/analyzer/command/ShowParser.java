@@ -23,7 +23,11 @@ final class ShowParser {
     if (reader.accept("CREATE", "NAMESPACE") || reader.accept("CREATE", "SCHEMA")) {
       return new ShowCommand.ShowCreateNamespace(NameParser.namespace(reader));
     }
+    if (reader.accept("CREATE", "MACRO") || reader.accept("CREATE", "FUNCTION")) {
+      return new MacroCommand.ShowCreateMacro(MacroParser.storedName(reader));
+    }
     return switch (reader.next().upper()) {
+      case "MACROS" -> new MacroCommand.ShowMacros(namespace(reader), like(reader));
       case "TABLES" -> new ShowCommand.ShowTables(namespace(reader), false, like(reader));
       case "SCHEMAS", "NAMESPACES", "DATABASES" -> new ShowCommand.ShowList(Subject.NAMESPACES);
       case "USERS" -> new ShowCommand.ShowList(Subject.USERS);
@@ -65,7 +69,7 @@ final class ShowParser {
               reader,
               keyword,
               "SHOW " + keyword.upper() + " is not supported",
-              "SHOW supports TABLES, DROPPED TABLES, NAMESPACES, COLUMNS FROM, CREATE TABLE, SNAPSHOTS "
+              "SHOW supports TABLES, DROPPED TABLES, MACROS, NAMESPACES, COLUMNS FROM, CREATE TABLE, SNAPSHOTS "
                   + "FROM, TAGS FROM, BRANCHES FROM, FILES FROM, PARTITIONS FROM, BACKLOG FROM, CHANNELS FROM, REJECTED ROWS FROM, USERS, ROLES, GRANTS, USAGE, CLUSTERS"
                   + ", STREAMS and CONNECTIONS.");
     };

@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.command;
 
 import dev.weir.contracts.script.StatementSource;
+import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.StatementPart;
 import dev.weir.sql.Token;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -27,6 +29,32 @@ public record SqlSlice(
     StatementSource statement, int offset, String text, List<Parameter> parameters) {
   /** The keywords that combine two queries. */
   public static final List<String> SET_OPERATORS = List.of("UNION", "EXCEPT", "INTERSECT");
+
+  /** Keywords that a parenthesis can follow in an expression or a VALUES list. */
+  private static final List<String> BEFORE_PARENTHESIS =
+      List.of(
+          "ALL",
+          "AND",
+          "ANY",
+          "ARRAY",
+          "BETWEEN",
+          "CASE",
+          "CAST",
+          "COALESCE",
+          "ELSE",
+          "EXTRACT",
+          "IFNULL",
+          "ILIKE",
+          "IN",
+          "INTERVAL",
+          "LIKE",
+          "NOT",
+          "OR",
+          "THEN",
+          "TRY",
+          "TRY_CAST",
+          "VALUES",
+          "WHEN");
 
   /** Consumes the rest of the statement. */
   static SqlSlice readToEnd(TokenCursor reader, String description) {
@@ -115,14 +143,26 @@ public record SqlSlice(
   }
 
   /**
-   * Returns false only if the text certainly has no query other than VALUES. It uses no syntax
-   * tree, because every small INSERT is tested, and parsing costs far more than tokenizing.
+   * Returns false only if the text certainly has no macro and no query other than VALUES. It uses
+   * no syntax tree, because every small INSERT is tested, and parsing costs far more than
+   * tokenizing.
    */
   public boolean mayReadTables() {
     TokenSpan tokens = tokens();
     return tokens.containsWord(SET_OPERATORS)
         || IntStream.range(0, tokens.size())
-            .anyMatch(i -> tokens.startsQuery(i) && !tokens.is(i, "VALUES"));
+            .anyMatch(
+                i -> (tokens.startsQuery(i) && !tokens.is(i, "VALUES")) || mayCallMacro(tokens, i));
+  }
+
+  private static boolean mayCallMacro(TokenSpan tokens, int index) {
+    Token name = tokens.get(index);
+    return tokens.is(index + 1, "(")
+        && name.isName()
+        && !name.isWordIn(BEFORE_PARENTHESIS)
+        && !tokens.is(index - 1, ":")
+        && !tokens.is(index - 1, "AS")
+        && FunctionPolicy.standard().isFreeForMacro(name.value().toLowerCase(Locale.ROOT));
   }
 
   /** Returns whether the text is the keyword DEFAULT, possibly in parentheses. */

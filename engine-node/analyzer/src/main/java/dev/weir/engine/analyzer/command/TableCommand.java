@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface TableCommand extends WarehouseCommand {
   /** The statements that are declared in files of their own. */
-  sealed interface Family extends TableCommand permits ColumnCommand, MaintenanceCommand {}
+  sealed interface Family extends TableCommand
+      permits ColumnCommand, MacroCommand, MaintenanceCommand {}
 
   /** A parsed {@code CREATE NAMESPACE} statement. */
   record CreateNamespace(Namespace namespace, boolean ifNotExists, @Nullable String comment)

@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.filter;
 
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.query.FilterFinding;
 import dev.weir.contracts.query.FilterFinding.Topic;
 import dev.weir.contracts.query.FilterReach;
@@ -66,6 +67,11 @@ public final class FilterPlan {
       Map<RelationKey, List<TableFilter>> filters) {
     FilterPlan plan = new FilterPlan(filters);
     List<Selection> selections = selections(filters);
+    if (readsThroughMacro(resolution)) {
+      // The filters remain shared, because a macro has no variants.
+      selections.forEach(selection -> plan.report(selection, Topic.UNSUPPORTED, List.of()));
+      return plan;
+    }
     if (!selections.isEmpty()) {
       Optional<Expansion.Tree> tree = Expansion.of(statement, namespace, resolution);
       for (Selection selection : selections) {
@@ -77,13 +83,23 @@ public final class FilterPlan {
     return plan;
   }
 
+  private static boolean readsThroughMacro(Resolution resolution) {
+    return resolution.macros().stream()
+        .flatMap(macro -> macro.definition().statement().references().stream())
+        .anyMatch(reference -> !reference.isMacro());
+  }
+
   /** Describes how a filter would apply to each table and view that a statement reads. */
   public static List<TableRoles> describe(
       ParsedStatement statement, String namespace, Resolution resolution) {
     Optional<Expansion.Tree> tree = Expansion.of(statement, namespace, resolution);
     List<TableRoles> described = new ArrayList<>();
     for (RelationName table :
-        resolution.relations().keySet().stream().map(RelationKey::name).distinct().toList()) {
+        resolution.relations().keySet().stream()
+            .map(RelationKey::name)
+            .filter(name -> !MacroNames.isStored(name.name()))
+            .distinct()
+            .toList()) {
       FilterPlan plan = none();
       Selection probe = new Selection(table, FilterReach.of(""), List.of());
       tree.ifPresent(found -> plan.place(found, probe));

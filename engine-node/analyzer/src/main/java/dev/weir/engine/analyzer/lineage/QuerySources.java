@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.lineage;
 
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.SourceColumn;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -9,6 +10,9 @@ import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +40,10 @@ public record QuerySources(
         statement,
         resolution,
         table -> resolution.key(table, defaultNamespace, resolution.defaultPin()),
-        resolution.views().stream().map(view -> ofView(view, resolution)).toList());
+        resolution.views().stream()
+            .filter(view -> view.definition().macro() == null)
+            .map(view -> ofView(view, resolution))
+            .toList());
   }
 
   /** Returns the tables and views that a statement reads, directly or through views. */
@@ -47,6 +54,7 @@ public record QuerySources(
   private static List<String> names(Stream<? extends @Nullable ResolvedRelation> relations) {
     return relations
         .filter(relation -> relation != null && !(relation instanceof ResolvedSchemaView))
+        .filter(relation -> !MacroNames.isStored(relation.name().name()))
         .map(relation -> relation.name().toString())
         .distinct()
         .sorted()
@@ -73,10 +81,29 @@ public record QuerySources(
     }
     Function<TableReference, @Nullable ResolvedRelation> relations =
         table -> resolution.relations().get(keys.apply(table));
+    List<ResolvedRelation> direct = statement.references().stream().map(relations).toList();
+    List<ResolvedRelation> inMacros = listReadByMacros(direct, resolution);
     return new QuerySources(
-        names(statement.tables().values().stream().map(relations)),
-        ColumnSources.of(statement, relations),
+        names(Stream.concat(direct.stream(), inMacros.stream())),
+        names(inMacros.stream()).isEmpty() ? ColumnSources.of(statement, relations) : null,
         views);
+  }
+
+  /** A macro is not a node of the lineage, so its caller reads the macro's relations. */
+  private static List<ResolvedRelation> listReadByMacros(
+      List<ResolvedRelation> direct, Resolution resolution) {
+    List<ResolvedRelation> all = new ArrayList<>(direct);
+    Set<ResolvedRelation> expanded = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (int i = 0; i < all.size(); i++) {
+      if (all.get(i) instanceof ResolvedView view
+          && view.definition().macro() != null
+          && expanded.add(view)) {
+        for (TableReference table : view.definition().statement().references()) {
+          all.add(resolution.relations().get(resolution.key(table, view)));
+        }
+      }
+    }
+    return all.subList(direct.size(), all.size());
   }
 
   /**

@@ -106,6 +106,7 @@ public final class TableUsageBuffer {
    */
   private List<Derivation> newViews(Resolution read) {
     return read.views().stream()
+        .filter(view -> view.definition().macro() == null)
         .filter(
             view ->
                 knownViews.asMap().putIfAbsent(view.definition().metadataLocation(), true) == null)

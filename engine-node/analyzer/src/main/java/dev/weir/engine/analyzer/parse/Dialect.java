@@ -70,21 +70,9 @@ public record Dialect(Mode mode, EditedText query) {
    *     may be a column name.
    */
   static Dialect read(String sql, boolean rejected) {
-    TokenSpan head = TokenSpan.of(sql, 0, 2);
-    Mode mode = Mode.RUN;
-    int queryStart = 0;
-    if (head.is(0, "EXPLAIN")) {
-      Token last = head.getFirst();
-      mode = Mode.EXPLAIN;
-      if (head.is(1, "ANALYZE")) {
-        last = head.get(1);
-        mode = Mode.EXPLAIN_ANALYZE;
-      } else if (head.is(1, "PIPELINE")) {
-        last = head.get(1);
-        mode = Mode.EXPLAIN_PIPELINE;
-      }
-      queryStart = last.end();
-    }
+    ExplainPrefix explain = ExplainPrefix.of(sql);
+    Mode mode = explain.mode();
+    int queryStart = explain.end();
     List<EditedText.Edit> edits = new ArrayList<>();
     if (queryStart > 0) {
       edits.add(new EditedText.Edit(0, queryStart, " ".repeat(queryStart)));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The functions that a statement may call. It is an allow-list, so that upgrading DuckDB never
@@ -17,6 +18,8 @@ import java.util.Set;
  */
 public final class FunctionPolicy {
   private static final String RESOURCE = "functions.txt";
+  private static final Pattern MACRO_NAME =
+      Pattern.compile("(?!weir_|pg_|model$|measure$)[a-z][a-z0-9_]{0,199}");
   private static final FunctionPolicy DEFAULT = load();
 
   private final Map<String, Set<String>> sections;
@@ -64,6 +67,18 @@ public final class FunctionPolicy {
   /** Returns whether a function is known and deliberately denied. */
   public boolean denies(String name) {
     return allows("refused", name);
+  }
+
+  /**
+   * Returns whether a user's macro can have a lowercase name. It must not replace a function that
+   * DuckDB's or Weir's own macros call, because row filters and masks use those too.
+   */
+  public boolean isFreeForMacro(String name) {
+    return !allowsExpression(name)
+        && !allowsTable(name)
+        && !isVolatile(name)
+        && !denies(name)
+        && MACRO_NAME.matcher(name).matches();
   }
 
   /** Returns the allowed expression functions, for "did you mean" hints. */

@@ -16,7 +16,7 @@ import java.util.Set;
  * @param text the text for DuckDB, before table names are rewritten
  * @param root the query's syntax tree
  * @param tables every table reference by its syntax tree node, unordered and excluding common table
- *     expressions
+ *     expressions; also every call of a macro
  * @param repeatable whether the same data always yields the same result
  * @param usesNumbers whether the query calls {@code numbers} or {@code numbers_mt}
  * @param userNames the expressions that may return the caller's name: a call such as {@code

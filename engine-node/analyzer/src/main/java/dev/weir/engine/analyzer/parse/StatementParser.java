@@ -16,15 +16,31 @@ import java.util.List;
 public final class StatementParser {
   private final SyntaxConverter converter;
   private final FunctionPolicy policy;
+  private final boolean macros;
 
   public StatementParser(SyntaxConverter converter, FunctionPolicy policy) {
+    this(converter, policy, false);
+  }
+
+  private StatementParser(SyntaxConverter converter, FunctionPolicy policy, boolean macros) {
+    this.macros = macros;
     this.converter = converter;
     this.policy = policy;
   }
 
   /** Returns a parser that also accepts these functions. */
   public StatementParser allowing(List<String> functions) {
-    return new StatementParser(converter, policy.allowing(functions));
+    return new StatementParser(converter, policy.allowing(functions), macros);
+  }
+
+  /** Returns a parser that rejects unknown functions, for SQL whose names are not resolved. */
+  public StatementParser withoutMacros() {
+    return new StatementParser(converter, policy, false);
+  }
+
+  /** Returns a parser that lists the calls of unknown functions as references to macros. */
+  public StatementParser withMacros() {
+    return new StatementParser(converter, policy, true);
   }
 
   /**
@@ -61,7 +77,7 @@ public final class StatementParser {
           "Send one statement at a time.");
     }
     Query root = statements.getFirst();
-    StatementScan scan = new StatementScan(sql, edited, source, policy);
+    StatementScan scan = new StatementScan(sql, edited, source, policy, macros);
     scan.scan(root);
     if (rewriteCalls && !scan.callsToRewrite().isEmpty()) {
       EditedText rewritten =

@@ -3,6 +3,7 @@ package dev.weir.engine.analyzer.parse;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.engine.analyzer.function.FunctionLibrary;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.FromItem;
@@ -36,6 +37,7 @@ final class StatementScan {
   private final EditedText edited;
   private final String sql;
   private final FunctionPolicy policy;
+  private final boolean macros;
   private final Map<Node, TableReference> tables = new IdentityHashMap<>();
   private final Set<String> userNames = new HashSet<>();
   private final Set<String> libraryFunctions = new HashSet<>();
@@ -43,7 +45,9 @@ final class StatementScan {
   private boolean repeatable = true;
   private boolean usesNumbers;
 
-  StatementScan(String sql, EditedText edited, SourceText source, FunctionPolicy policy) {
+  StatementScan(
+      String sql, EditedText edited, SourceText source, FunctionPolicy policy, boolean macros) {
+    this.macros = macros;
     this.sql = sql;
     this.edited = edited;
     this.source = source;
@@ -117,7 +121,7 @@ final class StatementScan {
       case FromItem.Table table when table.findCte() == null -> tables.put(table, reference(table));
       case FromItem.TableFunction function -> {
         String name = function.call().name();
-        if (!policy.allowsTable(name)) {
+        if (!policy.allowsTable(name) && !addMacro(function.call(), item)) {
           throw unknownFunction(name, item, policy.tables());
         }
         usesNumbers |= name.equals("numbers") || name.equals("numbers_mt");
@@ -130,7 +134,27 @@ final class StatementScan {
     }
   }
 
+  /**
+   * Returns whether a call can be that of a macro, and lists it if so.
+   *
+   * @param located the node that has the call's position
+   */
+  private boolean addMacro(Expr.Call call, Node located) {
+    if (!macros || !policy.isFreeForMacro(call.name())) {
+      return false;
+    }
+    List<String> path = new ArrayList<>(call.path());
+    path.set(path.size() - 1, MacroNames.stored(call.name()));
+    int start = located.origin().start() < 0 ? -1 : source.charAt(located.origin().start());
+    int length = start < 0 ? 0 : source.charAt(located.origin().end()) - start;
+    tables.put(call, new TableReference(List.copyOf(path), "", null, null, start, length));
+    return true;
+  }
+
   private TableReference reference(FromItem.Table table) {
+    if (MacroNames.isStored(table.path().getLast())) {
+      throw unsupported("the stored name of a macro", table, "Call the macro by its own name.");
+    }
     int start = table.origin().start() < 0 ? -1 : source.charAt(table.origin().start());
     int length = start < 0 ? 0 : source.charAt(table.origin().end()) - start;
     Expr at = table.at() instanceof Expr.Cast cast ? cast.operand() : table.at();
@@ -154,7 +178,7 @@ final class StatementScan {
     }
     if (policy.isVolatile(name)) {
       repeatable = false;
-    } else if (!policy.allowsExpression(name)) {
+    } else if (!policy.allowsExpression(name) && !addMacro(node, node)) {
       throw unknownFunction(name, node, policy.expressions());
     }
   }

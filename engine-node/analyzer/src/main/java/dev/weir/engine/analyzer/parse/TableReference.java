@@ -1,10 +1,11 @@
 package dev.weir.engine.analyzer.parse;
 
+import dev.weir.contracts.meta.MacroNames;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reference to a table in a query.
+ * One reference to a table in a query, or to the view that stores a macro which the query calls.
  *
  * @param path the name's parts, outermost first: {@code [table]}, {@code [namespace, table]} or
  *     {@code [weir, namespace, table]}
@@ -21,4 +22,9 @@ public record TableReference(
     @Nullable String atUnit,
     @Nullable String atLiteral,
     int start,
-    int length) {}
+    int length) {
+  /** Returns whether the reference is a call of a macro. */
+  public boolean isMacro() {
+    return MacroNames.isStored(path.getLast());
+  }
+}

@@ -135,7 +135,9 @@ public record RefreshQuery(
           List.of(
               view.definition().statement().sql(),
               view.definition().defaultNamespace(),
-              view.columns(),
+              view.definition().macro() == null
+                  ? view.columns()
+                  : view.definition().macro().parameters(),
               new TreeMap<>(view.definition().ordered()));
       // These are volatile, so they are read again by every refresh.
       default -> List.of();

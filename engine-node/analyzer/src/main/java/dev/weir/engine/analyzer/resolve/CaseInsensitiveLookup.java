@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.resolve;
 
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
@@ -109,7 +110,9 @@ final class CaseInsensitiveLookup {
       if (name.name().equalsIgnoreCase(written.name())) {
         return "Did you mean " + name + "?";
       }
-      names.add(name.toString());
+      if (!MacroNames.isStored(name.name())) {
+        names.add(name.toString());
+      }
     }
     String similar = Similarity.nearest(written.toString(), names);
     return similar != null
@@ -126,7 +129,9 @@ final class CaseInsensitiveLookup {
   ResolvedSchemaView schema(IcebergMetadataCache metadata) {
     if (schema == null) {
       String known = meta.schemaRows();
-      schema = ResolvedSchemaView.of(known == null ? SchemaRows.of(listed(), metadata) : known);
+      schema =
+          ResolvedSchemaView.of(
+              known == null ? SchemaRows.of(MacroNames.omit(listed()), metadata) : known);
     }
     return schema;
   }
@@ -139,7 +144,7 @@ final class CaseInsensitiveLookup {
 
   private ListRelationsResponse listed() {
     if (listed == null) {
-      listed = meta.listRelations(caller);
+      listed = meta.listWithMacros(caller);
     }
     return listed;
   }

@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.meta.NameFilter;
 import dev.weir.contracts.meta.Scopes;
@@ -38,12 +39,17 @@ public final class MetaClient implements RelationSource {
 
   @Override
   public ListRelationsResponse listRelations(Caller caller) {
+    return MacroNames.omit(listWithMacros(caller));
+  }
+
+  @Override
+  public ListRelationsResponse listWithMacros(Caller caller) {
     return list(caller, Scopes.list(caller).build());
   }
 
   /** Lists all visible namespaces, and at least the visible relations that a filter selects. */
   public ListRelationsResponse listRelations(Caller caller, NameFilter filter) {
-    return list(caller, filter.addTo(Scopes.list(caller)).build());
+    return MacroNames.omit(list(caller, filter.addTo(Scopes.list(caller)).build()));
   }
 
   private ListRelationsResponse list(Caller caller, ListRelationsRequest request) {

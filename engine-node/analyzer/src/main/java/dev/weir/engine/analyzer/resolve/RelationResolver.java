@@ -18,6 +18,7 @@ import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
@@ -193,9 +194,12 @@ public final class RelationResolver {
       pending.add(new Scope(statement, defaultNamespace, defaultPin, null));
       while (!pending.isEmpty()) {
         Scope scope = pending.poll();
-        for (TableReference reference : scope.statement().tables().values()) {
-          resolve(reference, scope, pending);
-        }
+        // An unknown function is reported before an unknown table.
+        Collection<TableReference> all = scope.statement().tables().values();
+        all.stream().filter(TableReference::isMacro).forEach(call -> resolve(call, scope, pending));
+        all.stream()
+            .filter(each -> !each.isMacro())
+            .forEach(table -> resolve(table, scope, pending));
       }
     }
 
@@ -279,16 +283,26 @@ public final class RelationResolver {
           : external(key.name(), relation, reference, key.pin());
     }
 
-    /** Returns the name that a reference means. A view never reads a temporary table. */
+    /**
+     * Returns the name that a reference means. A permanent view never reads a temporary table, and
+     * a temporary view does not shadow a name in its own query.
+     */
     private RelationName nameOf(TableReference reference, Scope scope) {
-      RelationName candidate =
-          scope.topLevel() ? TemporaryNames.candidate(reference, caller) : null;
+      boolean inSession = scope.topLevel() || scope.view().name().isTemporary();
+      RelationName candidate = inSession ? TemporaryNames.candidate(reference, caller) : null;
+      if (candidate != null && !scope.topLevel()) {
+        if (candidate.folded().equals(scope.view().name().folded())) {
+          candidate = null;
+        } else if (!fetched.containsKey(candidate)) {
+          return candidate;
+        }
+      }
       if (candidate != null && TemporaryNames.exists(fetched.get(candidate))) {
         temporary.add(reference);
         return candidate;
       }
       RelationName written = RelationName.of(reference.path(), scope.namespace());
-      if (written.isTemporary() && !scope.topLevel() && Scopes.has(caller)) {
+      if (written.isTemporary() && !inSession && Scopes.has(caller)) {
         throw new WeirException(
             ErrorCode.TABLE_NOT_FOUND,
             "a view reads " + written + ", but views cannot read temporary tables",
@@ -299,6 +313,15 @@ public final class RelationResolver {
 
     private void authorize(
         Relation relation, RelationName written, TableReference reference, Scope scope) {
+      if (reference.isMacro()) {
+        MacroAccess.require(
+            relation,
+            written,
+            scope.topLevel() && reference.start() >= 0
+                ? scope.statement().position(reference.start(), reference.length())
+                : null);
+        return;
+      }
       boolean unknown =
           relation.getKind() == RelationKind.RELATION_KIND_UNSPECIFIED
               || relation.getKind() == RelationKind.UNRECOGNIZED

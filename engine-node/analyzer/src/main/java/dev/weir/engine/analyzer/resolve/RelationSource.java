@@ -18,6 +18,11 @@ public interface RelationSource {
   /** Lists all namespaces and relations visible to {@code caller}. */
   ListRelationsResponse listRelations(Caller caller);
 
+  /** Like {@link #listRelations}, but includes the views that store macros. */
+  default ListRelationsResponse listWithMacros(Caller caller) {
+    return listRelations(caller);
+  }
+
   /** Returns precomputed contents of {@code information_schema}, or null if there are none. */
   default @Nullable String schemaRows() {
     return null;

@@ -126,6 +126,29 @@ public record Resolution(
         .toList();
   }
 
+  /** Returns a warning for each view that DuckDB runs although it is in another dialect. */
+  public List<String> warnings() {
+    return views().stream()
+        .filter(view -> view.definition().foreignDialect() != null)
+        .map(
+            view ->
+                ("The view %s is written in the dialect %s, but was run as DuckDB's SQL, so its values may differ."
+                        + " Check its query, and recreate it with CREATE OR REPLACE VIEW.")
+                    .formatted(view.name(), view.definition().foreignDialect()))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the views that store macros. */
+  public List<ResolvedView> macros() {
+    return views().stream().filter(view -> view.definition().macro() != null).toList();
+  }
+
+  /** Returns a copy with other versions of the same relations. */
+  public Resolution withRelations(Map<RelationKey, ResolvedRelation> replaced) {
+    return new Resolution(replaced, defaultPin, spellings, sources, temporary, scoped);
+  }
+
   /**
    * Returns the contents of {@code information_schema} for the statement, or null if the statement
    * does not read it.

@@ -15,7 +15,7 @@ public final class TemporaryNames {
 
   /** Returns the temporary table that a reference would mean if it existed; null if none could. */
   static @Nullable RelationName candidate(TableReference reference, Caller caller) {
-    return reference.path().size() == 1 && Scopes.has(caller)
+    return reference.path().size() == 1 && !reference.isMacro() && Scopes.has(caller)
         ? new RelationName(Scopes.TEMPORARY, reference.path().getFirst())
         : null;
   }
@@ -35,6 +35,6 @@ public final class TemporaryNames {
               + " was dropped after the session's idle timeout",
           "Create it again, or run DISCARD TEMP to release its name.");
     }
-    return temporary.getScoped() && temporary.getKind() == RelationKind.TABLE;
+    return temporary.getScoped() && temporary.getKind() != RelationKind.RELATION_KIND_UNSPECIFIED;
   }
 }

@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import java.util.ArrayList;
@@ -40,11 +41,15 @@ final class ViewCycles {
     if (start >= 0) {
       String cycle =
           path.subList(start, path.size()).stream()
-              .map(step -> step.name().toString())
+              .map(step -> MacroNames.shown(step.name().toString()))
               .collect(Collectors.joining(" → "));
       throw new WeirException(
           ErrorCode.CYCLIC_VIEW,
-          "view " + view.name() + " refers to itself: " + cycle + " → " + key.name(),
+          MacroNames.describe("view", view.name().toString())
+              + " refers to itself: "
+              + cycle
+              + " → "
+              + MacroNames.shown(key.name().toString()),
           "Break the cycle by changing one of the views with CREATE OR REPLACE VIEW.");
     }
     if (path.size() >= depthMax) {

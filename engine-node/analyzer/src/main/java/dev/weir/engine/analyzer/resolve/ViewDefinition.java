@@ -7,6 +7,8 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.meta.MacroNames;
+import dev.weir.engine.analyzer.parse.MacroSignature;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.parse.TableReference;
@@ -33,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  *     the qualified name of their table or view (lowercase, unless two names differ only in case)
  * @param loneStar the source relation if the query is a plain {@code SELECT *} from one relation,
  *     in which case the view also shows columns added later; otherwise null
+ * @param foreignDialect the query's dialect if another engine wrote it; otherwise null
+ * @param macro null unless the view stores a macro
  */
 public record ViewDefinition(
     String metadataLocation,
@@ -40,7 +44,9 @@ public record ViewDefinition(
     String defaultNamespace,
     List<String> columns,
     Map<String, List<String>> ordered,
-    @Nullable TableReference loneStar) {
+    @Nullable TableReference loneStar,
+    @Nullable String foreignDialect,
+    @Nullable MacroSignature macro) {
   /** The view property that stores {@link #ordered} as JSON. */
   public static final String ORDERED = "weir.ordered-columns";
 
@@ -61,6 +67,8 @@ public record ViewDefinition(
     String namespace = String.join(".", version.defaultNamespace().levels());
     List<String> columns = metadata.schema().columns().stream().map(NestedField::name).toList();
     String defaultNamespace = namespace.isEmpty() ? name.namespace() : namespace;
+    String foreign =
+        DIALECTS.stream().anyMatch(sql.dialect()::equalsIgnoreCase) ? null : sql.dialect();
     try {
       ParsedStatement statement = parser.parse(sql.sql());
       if (statement.hasUnknownPivots()) {
@@ -68,6 +76,11 @@ public record ViewDefinition(
             ErrorCode.STATEMENT_NOT_SUPPORTED,
             "PIVOT has no list of values, so the view's columns would depend on the data",
             "Recreate the view with the PIVOT values listed: ON column IN (…).");
+      }
+      if (MacroNames.isStored(name.name())) {
+        MacroSignature macro = MacroSignature.load(metadata.properties(), statement);
+        return new ViewDefinition(
+            location, statement, defaultNamespace, List.of(), Map.of(), null, foreign, macro);
       }
       TableReference loneStar = DIALECTS.contains(sql.dialect()) ? loneStar(statement) : null;
       String recorded = metadata.properties().get(ORDERED);
@@ -80,7 +93,8 @@ public record ViewDefinition(
         RelationName read = RelationName.of(loneStar.path(), defaultNamespace);
         ordered = Map.of(keyOf(read), columns);
       }
-      return new ViewDefinition(location, statement, defaultNamespace, columns, ordered, loneStar);
+      return new ViewDefinition(
+          location, statement, defaultNamespace, columns, ordered, loneStar, foreign, null);
     } catch (JsonProcessingException e) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
@@ -92,7 +106,12 @@ public record ViewDefinition(
           "Recreate the view with CREATE OR REPLACE VIEW.",
           e);
     } catch (WeirException e) {
-      throw new WeirException(e.code(), "in view " + name + ": " + e.getMessage(), e.hint(), e);
+      String dialect = foreign == null ? "" : ", which is written in the dialect " + foreign;
+      throw new WeirException(
+          e.code(),
+          "in " + MacroNames.describe("view", name.toString()) + dialect + ": " + e.getMessage(),
+          e.hint(),
+          e);
     }
   }
 

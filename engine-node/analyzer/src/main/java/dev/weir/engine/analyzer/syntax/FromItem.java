@@ -21,19 +21,24 @@ public sealed interface FromItem extends Node {
       implements FromItem {
     /**
      * Returns the CTE that the name refers to, or null if DuckDB looks it up in the catalog. A CTE
-     * is visible to later CTEs, to the query body and, if it is recursive, to its own step.
+     * is visible to later CTEs, to the query body and, if it is recursive, to its own step, also as
+     * {@code recurring.name}.
      */
     public Query.@Nullable Cte findCte() {
-      for (Node inner = this; inner != null && path.size() == 1; inner = inner.parent()) {
+      boolean recurring = path.size() == 2 && isSame(path.getFirst(), "recurring");
+      for (Node inner = this;
+          inner != null && (path.size() == 1 || recurring);
+          inner = inner.parent()) {
         if (inner.parent() instanceof Query.Recursive body
             && inner == body.step()
             && body.parent() instanceof Query.Cte cte
-            && hasName(cte.name())) {
+            && isSame(path.getLast(), cte.name())) {
           return cte;
         }
-        List<Query.Cte> ctes = inner.parent() instanceof Query query ? query.ctes() : List.of();
+        List<Query.Cte> ctes =
+            !recurring && inner.parent() instanceof Query query ? query.ctes() : List.of();
         for (int i = 0; i < ctes.size() && ctes.get(i) != inner; i++) {
-          if (hasName(ctes.get(i).name())) {
+          if (isSame(path.getLast(), ctes.get(i).name())) {
             return ctes.get(i);
           }
         }
@@ -42,8 +47,7 @@ public sealed interface FromItem extends Node {
     }
 
     /** DuckDB ignores only the case of ASCII letters. A wider match would hide a table. */
-    private boolean hasName(String name) {
-      String own = path.getFirst();
+    private static boolean isSame(String own, String name) {
       return own.equalsIgnoreCase(name)
           && IntStream.range(0, own.length())
               .allMatch(

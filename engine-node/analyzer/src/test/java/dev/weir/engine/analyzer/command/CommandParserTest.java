@@ -216,7 +216,7 @@ class CommandParserTest {
         "ROLLBACK TO SAVEPOINT a",
         "COPY t TO 'x.csv'",
         "COPY (SELECT 1) TO 'x.csv'",
-        "CREATE MACRO f(a) AS a",
+        "CREATE MACRO lower(a) AS a",
         "CREATE INDEX i ON t (a)",
         "CREATE TABLE t (a INT, UNIQUE (a))",
         "ALTER TABLE t DROP COLUMN a CASCADE",

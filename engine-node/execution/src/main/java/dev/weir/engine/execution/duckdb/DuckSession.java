@@ -107,7 +107,10 @@ public final class DuckSession implements SqlSession {
 
   @Override
   public List<String> warnings() {
-    return plan.hot().values().stream().flatMap(scan -> scan.warnings().stream()).toList();
+    return Stream.concat(
+            plan.resolution().warnings().stream(),
+            plan.hot().values().stream().flatMap(scan -> scan.warnings().stream()))
+        .toList();
   }
 
   @Override

@@ -178,11 +178,9 @@ public final class DuckSessions implements SessionOpener {
 
   @Override
   public Resolution resolve(QueryContext context, ParsedStatement statement) {
-    Pin pin = Pin.at(context.request().asOf());
-    Resolution resolution =
-        resolver.resolve(context.caller(), statement, context.defaultNamespace(), pin);
+    Resolution resolution = resolve(resolver.source(), context, statement);
     return resolution.readsExternal() && refresher.test(resolution, context)
-        ? resolver.resolve(context.caller(), statement, context.defaultNamespace(), pin)
+        ? resolve(resolver.source(), context, statement)
         : resolution;
   }
 
@@ -200,12 +198,13 @@ public final class DuckSessions implements SessionOpener {
   /** Resolves the statement's table and view names against {@code source}. */
   public Resolution resolve(
       RelationSource source, QueryContext context, ParsedStatement statement) {
-    return resolver.resolve(
-        source,
-        context.caller(),
-        statement,
-        context.defaultNamespace(),
-        Pin.at(context.request().asOf()));
+    String namespace = context.defaultNamespace();
+    Resolution resolution =
+        resolver.resolve(
+            source, context.caller(), statement, namespace, Pin.at(context.request().asOf()));
+    return UnreadableColumns.remove(
+        resolution,
+        () -> StatementColumns.of(statement, namespace, resolution, Map.of(), policies::find));
   }
 
   /** Opens a session for a resolved statement. */

@@ -130,7 +130,7 @@ final class FilterEdits {
       edits.addAll(define(in, cte, scope.variants().get(cte)));
     }
     boolean filtered = !edits.isEmpty() || !variants.isEmpty();
-    for (FromItem.Table table : root.findAll(FromItem.Table.class)) {
+    for (Node table : root.findAll(Node.class)) {
       TableReference reference = in.statement().tables().get(table);
       if (reference != null) {
         edits.addAll(views.read(in.statement(), in.view(), reference, variants.get(table)));

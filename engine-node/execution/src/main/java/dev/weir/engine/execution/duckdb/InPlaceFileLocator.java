@@ -47,8 +47,7 @@ final class InPlaceFileLocator implements DataFileLocator {
 
   @Override
   public boolean startsWithFile(String paths, String location) {
-    int scheme = location.indexOf("://");
-    return paths.startsWith(scheme < 0 ? location : location.substring(scheme + 3));
+    return paths.startsWith(location.replaceFirst("^file:(//)?", ""));
   }
 
   private static WeirException corrupt(String message, @Nullable Throwable cause) {

@@ -2,7 +2,10 @@ package dev.weir.engine.execution.duckdb;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MacroNames;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.sql.EditedText.Edit;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.TokenSpan;
@@ -41,6 +44,14 @@ final class ReferenceEdits {
     if (tokens.size() <= last) {
       throw new IllegalStateException("no table name at offset " + reference.start());
     }
+    if (reference.isMacro()
+        && !(tokens.at(last).isNamed(MacroNames.shown(reference.path().getLast()))
+            && tokens.is(last + 1, "("))) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "a macro cannot be called as a method here",
+          "Write name(arguments).");
+    }
     List<Edit> edits = new ArrayList<>();
     boolean pinned = reference.atUnit() != null;
     String alias =
@@ -60,6 +71,30 @@ final class ReferenceEdits {
               .orElseThrow(ReferenceEdits::tooLong);
       edits.add(new Edit(tokens.get(at).start(), tokens.get(tokens.closing(at + 1)).end(), alias));
     }
+    return edits;
+  }
+
+  /**
+   * Returns the edits that give an alias to each column that is a call of a macro. DuckDB would
+   * name it after the qualified call, which includes an internal database.
+   */
+  static List<Edit> ofMacroColumns(ParsedStatement statement) {
+    List<Edit> edits = new ArrayList<>();
+    statement
+        .tables()
+        .forEach(
+            (node, call) -> {
+              if (call.isMacro()
+                  && call.start() >= 0
+                  && node.alias().isEmpty()
+                  && node.parent() instanceof Query.Select select
+                  && select.loneExpression() == null
+                  && select.items().stream().anyMatch(item -> item == node)) {
+                int end = call.start() + call.length();
+                String written = statement.text().text().substring(call.start(), end);
+                edits.add(new Edit(end, end, " AS " + SqlText.name(written)));
+              }
+            });
     return edits;
   }
 

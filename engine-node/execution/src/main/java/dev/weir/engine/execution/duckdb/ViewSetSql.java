@@ -2,6 +2,7 @@ package dev.weir.engine.execution.duckdb;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -126,6 +127,10 @@ final class ViewSetSql implements FilterEdits.Views {
       return;
     }
     policies.requireNoUser(relation);
+    if (relation instanceof ResolvedView view && view.definition().macro() != null) {
+      writeMacro(key, view);
+      return;
+    }
     String body =
         switch (relation) {
           case ResolvedTable table -> tableBody(key, table);
@@ -145,6 +150,13 @@ final class ViewSetSql implements FilterEdits.Views {
         };
     sql.append("CREATE VIEW ").append(DATABASE).append('.').append(nameOf(key, relation.name()));
     sql.append(" AS ").append(filtered(key, body)).append(";\n");
+  }
+
+  private void writeMacro(RelationKey key, ResolvedView macro) {
+    ViewDefinition definition = macro.definition();
+    definition.statement().references().forEach(each -> writeView(resolution.key(each, macro)));
+    sql.append("CREATE MACRO ").append(DATABASE).append('.').append(nameOf(key, macro.name()));
+    sql.append(definition.macro().definition(textOf(macro))).append(";\n");
   }
 
   @Override
@@ -284,6 +296,9 @@ final class ViewSetSql implements FilterEdits.Views {
     for (TableReference reference : statement.tables().values()) {
       edits.addAll(read(statement, view, reference, null));
     }
+    if (view.definition().macro() != null) {
+      edits.addAll(ReferenceEdits.ofMacroColumns(statement));
+    }
     return EditedText.of(statement.text().text(), edits).text();
   }
 
@@ -321,7 +336,8 @@ final class ViewSetSql implements FilterEdits.Views {
         variant == null
             ? DATABASE + "." + nameOf(key, resolution.relations().get(key).name())
             : variant;
-    String columns = owner == null ? null : viewColumns.selectList(owner, reference);
+    String columns =
+        owner == null || reference.isMacro() ? null : viewColumns.selectList(owner, reference);
     if (columns != null) {
       name = "(SELECT " + columns + " FROM " + name + ")";
       if (reference.alias().isEmpty()) {
@@ -349,9 +365,9 @@ final class ViewSetSql implements FilterEdits.Views {
       return SchemaViewSql.nameOf(name);
     }
     boolean general = key.pin().equals(resolution.defaultPin());
-    return SqlText.name(schemaOf(key))
-        + "."
-        + SqlText.name(general ? name.name() : name.name() + "@" + key.pin());
+    // DuckDB names a column after the call, so a macro has the name that users write.
+    String own = MacroNames.isStored(name.name()) ? MacroNames.shown(name.name()) : name.name();
+    return SqlText.name(schemaOf(key)) + "." + SqlText.name(general ? own : own + "@" + key.pin());
   }
 
   /**

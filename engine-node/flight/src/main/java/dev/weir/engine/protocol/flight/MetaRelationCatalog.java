@@ -62,6 +62,7 @@ public final class MetaRelationCatalog implements RelationCatalog {
 
   private static List<ResultColumn> columns(Schema schema) {
     return schema.columns().stream()
+        .filter(c -> SqlTypeNames.isReadable(c.type()))
         .map(c -> new ResultColumn(c.name(), SqlTypeNames.of(c.type()), c.isOptional()))
         .toList();
   }

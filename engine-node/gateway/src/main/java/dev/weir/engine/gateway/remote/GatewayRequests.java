@@ -85,7 +85,8 @@ final class GatewayRequests {
           response.setRelations(
               sessions
                   .relations()
-                  .listRelations(caller.withLimits(request.getListRelations().getLimitedByList())));
+                  .listWithMacros(
+                      caller.withLimits(request.getListRelations().getLimitedByList())));
       case REFRESH_COLUMNS -> request.getRefreshColumns().getNamesList().forEach(this::refresh);
       case LOAD_TABLE ->
           response.setTable(tables.load(WriteMessages.identifier(request.getLoadTable())));

@@ -20,6 +20,10 @@ public final class QueryColumns {
     this.sessions = sessions;
   }
 
+  public SessionOpener sessions() {
+    return sessions;
+  }
+
   /**
    * Returns the names and types of the query's columns in order, as reported by DuckDB's DESCRIBE.
    *

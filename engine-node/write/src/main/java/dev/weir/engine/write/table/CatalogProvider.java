@@ -41,4 +41,9 @@ public interface CatalogProvider {
     throw new WeirException(
         ErrorCode.STATEMENT_NOT_SUPPORTED, "the catalog does not support views");
   }
+
+  /** Returns the catalog of one view, which may be temporary. */
+  default ViewCatalog views(Caller caller, TableIdentifier view) {
+    return views(caller);
+  }
 }

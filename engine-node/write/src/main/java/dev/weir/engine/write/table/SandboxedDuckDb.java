@@ -54,6 +54,13 @@ public final class SandboxedDuckDb implements AutoCloseable {
     return new StatementParser(this::convertSyntax, FunctionPolicy.standard()).parse(query);
   }
 
+  /** Like {@link #parse}, but accepts calls of macros. */
+  public ParsedStatement parseWithMacros(String query) {
+    return new StatementParser(this::convertSyntax, FunctionPolicy.standard())
+        .withMacros()
+        .parse(query);
+  }
+
   private String convertSyntax(String query, String input) {
     try {
       return SyntaxConverter.run(connection, query, input);

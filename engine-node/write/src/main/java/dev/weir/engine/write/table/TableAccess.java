@@ -2,6 +2,7 @@ package dev.weir.engine.write.table;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.Scopes;
@@ -75,7 +76,7 @@ public final class TableAccess {
       return Optional.empty();
     }
     String folded = full.toString().toLowerCase(Locale.ROOT);
-    return list(context.caller(), null).getRelationsList().stream()
+    return listWithMacros(context.caller(), null).getRelationsList().stream()
         .filter(each -> identifier(each).toString().toLowerCase(Locale.ROOT).equals(folded))
         .findFirst();
   }
@@ -96,6 +97,11 @@ public final class TableAccess {
    * null.
    */
   public ListRelationsResponse list(Caller caller, @Nullable Namespace namespace) {
+    return MacroNames.omit(listWithMacros(caller, namespace));
+  }
+
+  /** Like {@link #list}, but includes the views that store macros. */
+  public ListRelationsResponse listWithMacros(Caller caller, @Nullable Namespace namespace) {
     ListRelationsRequest.Builder request = Scopes.list(caller);
     if (namespace != null) {
       request.addAllNamespace(Arrays.asList(namespace.levels()));
@@ -137,14 +143,12 @@ public final class TableAccess {
   /** Throws PERMISSION_DENIED unless the caller has the privilege on the relation. */
   public static void requirePrivilege(Relation relation, Privilege privilege, Caller caller) {
     if (!caller.admin() && !relation.getPolicy().getPrivilegesList().contains(privilege)) {
+      String kind = MacroNames.isStored(relation.getName().getName()) ? "MACRO " : "";
+      String object = kind + MacroNames.shown(identifier(relation).toString());
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          caller.principal() + " may not " + privilege + " " + identifier(relation),
-          "Ask an administrator: GRANT "
-              + privilege
-              + " ON "
-              + identifier(relation)
-              + " TO ROLE ….");
+          caller.principal() + " may not " + privilege + " " + object,
+          "Ask an administrator: GRANT " + privilege + " ON " + object + " TO ROLE ….");
     }
   }
 
@@ -232,6 +236,14 @@ public final class TableAccess {
 
   private WeirException notFound(TableIdentifier name, QueryContext context) {
     TableIdentifier full = qualified(name, context);
+    if (MacroNames.isStored(name.name())) {
+      return new WeirException(
+          ErrorCode.FUNCTION_NOT_ALLOWED,
+          "the macro "
+              + MacroNames.shown(full.toString())
+              + " does not exist or is not visible to you",
+          "Run SHOW MACROS to list the available macros.");
+    }
     List<String> names =
         list(context.caller(), null).getRelationsList().stream()
             .map(relation -> identifier(relation).toString())

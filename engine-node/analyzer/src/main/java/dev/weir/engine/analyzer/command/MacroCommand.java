@@ -1,0 +1,69 @@
+package dev.weir.engine.analyzer.command;
+
+import dev.weir.contracts.meta.MacroNames;
+import dev.weir.engine.analyzer.command.Descriptor.Retry;
+import dev.weir.engine.analyzer.parse.MacroSignature;
+import org.apache.iceberg.catalog.Namespace;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/** The statements about macros. Their names are {@linkplain MacroNames#stored stored names}. */
+public sealed interface MacroCommand extends TableCommand.Family {
+  /** A parsed {@code CREATE MACRO} or {@code CREATE FUNCTION} statement. */
+  record CreateMacro(
+      TableIdentifier name,
+      boolean ifNotExists,
+      boolean orReplace,
+      MacroSignature signature,
+      SqlSlice body)
+      implements MacroCommand {
+    @Override
+    public Descriptor descriptor() {
+      return Descriptor.ddl(
+          "CREATE MACRO",
+          Descriptor.InTransaction.ALLOWED,
+          audit(name, ""),
+          Target.NONE,
+          Retry.ofCreate(ifNotExists || orReplace));
+    }
+  }
+
+  /** A parsed {@code DROP MACRO} or {@code DROP FUNCTION} statement. */
+  record DropMacro(DropRelation drop) implements MacroCommand {
+    @Override
+    public Descriptor descriptor() {
+      return Descriptor.ddl(
+          "DROP MACRO",
+          Descriptor.InTransaction.ALLOWED,
+          audit(drop.names().getFirst(), drop.dependents() == Dependents.CASCADE ? " CASCADE" : ""),
+          Target.NONE,
+          drop.descriptor().retry());
+    }
+  }
+
+  /**
+   * A parsed {@code SHOW MACROS} statement.
+   *
+   * @param namespace null for all namespaces
+   * @param like LIKE pattern for the names; null for all macros
+   */
+  record ShowMacros(@Nullable Namespace namespace, @Nullable String like) implements MacroCommand {
+    @Override
+    public Descriptor descriptor() {
+      return Descriptor.listing("SHOW MACROS", Target.NONE, "namespace, name");
+    }
+  }
+
+  /** A parsed {@code SHOW CREATE MACRO} statement. */
+  record ShowCreateMacro(TableIdentifier name) implements MacroCommand {
+    @Override
+    public Descriptor descriptor() {
+      return Descriptor.listing("SHOW CREATE MACRO", Target.NONE, "name, statement");
+    }
+  }
+
+  private static Audit audit(TableIdentifier name, String options) {
+    return context ->
+        MacroNames.shown(new Audit.OfRelation("Macro", name, options).object(context));
+  }
+}

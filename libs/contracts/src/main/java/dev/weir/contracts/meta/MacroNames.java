@@ -1,0 +1,42 @@
+package dev.weir.contracts.meta;
+
+import dev.weir.contracts.meta.v1.ListRelationsResponse;
+import java.util.Locale;
+
+/** The names of the catalog views that store SQL macros. Listings omit these views. Stateless. */
+public final class MacroNames {
+  private static final String PREFIX = "__weir_macro__";
+
+  private MacroNames() {}
+
+  /** Returns the name of the view that stores a macro. */
+  public static String stored(String macro) {
+    return PREFIX + macro.toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns whether an unqualified name is reserved for a view that stores a macro. */
+  public static boolean isStored(String name) {
+    return name.regionMatches(true, 0, PREFIX, 0, PREFIX.length());
+  }
+
+  /** Returns a stored name, which may be qualified, as users write it. */
+  public static String shown(String name) {
+    return name.replace(PREFIX, "");
+  }
+
+  /** Returns a relation's kind and name for a message, such as {@code macro sales.net}. */
+  public static String describe(String kind, String name) {
+    return name.contains(PREFIX) ? "macro " + shown(name) : kind + " " + name;
+  }
+
+  /** Returns a listing without macros. */
+  public static ListRelationsResponse omit(ListRelationsResponse all) {
+    return all.toBuilder()
+        .clearRelations()
+        .addAllRelations(
+            all.getRelationsList().stream()
+                .filter(relation -> !isStored(relation.getName().getName()))
+                .toList())
+        .build();
+  }
+}

@@ -1,0 +1,194 @@
+package dev.weir.server.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.meta.v1.Grant;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.storage.iceberg.TableFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DataFiles;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.catalog.Namespace;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.catalog.ViewCatalog;
+import org.apache.iceberg.types.Types;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests macros, temporary views, changes of columns, and the objects of other engines. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(120)
+class EverydayStatementsIT {
+  private TestingWarehouse warehouse;
+  private TestingSqlSession admin;
+
+  @BeforeAll
+  void start(@TempDir Path root) throws IOException {
+    warehouse = new TestingWarehouse(root);
+    admin = warehouse.admin();
+    admin.run(
+        "CREATE TABLE items (id INT, price INT, owner VARCHAR,)",
+        "INSERT INTO items VALUES (1, 10, 'ada'), (2, 20, 'bob')");
+  }
+
+  @AfterAll
+  void stop() throws Exception {
+    warehouse.close();
+  }
+
+  @Test
+  void shouldFollowAReplacedMacroInQueriesViewsAndWrites() {
+    admin.run(
+        "CREATE MACRO plus(x, y INT := 1) AS x + y",
+        "CREATE FUNCTION above(low) AS TABLE SELECT price, plus(price) FROM items WHERE price > low",
+        "CREATE VIEW raised AS SELECT Plus(price) AS n FROM items");
+    String query = "SELECT plus(id), default.plus(id, y := 5) FROM items WHERE id = 1";
+    assertThat(admin.rows(query)).isEqualTo("[[2,6]]");
+    assertThat(admin.submit(query).status().columns().getFirst().name()).isEqualTo("plus(id)");
+    assertThat(admin.rows("FROM above(7) ORDER BY 1")).isEqualTo("[[10,11],[20,21]]");
+    assertThat(admin.rows("DESCRIBE FROM above(7)")).contains("[plus(price),");
+
+    admin.run("CREATE OR REPLACE MACRO plus(x, y := 2) AS x + y");
+    assertThat(admin.rows(query)).isEqualTo("[[3,6]]");
+    admin.run(
+        "CREATE TABLE copied AS FROM raised",
+        "INSERT INTO copied VALUES (plus(0))",
+        "UPDATE copied SET n = plus(n) WHERE n < plus(1)");
+    assertThat(admin.rows("FROM copied ORDER BY n")).isEqualTo("[[4],[12],[22]]");
+    assertThat(admin.rows("SHOW CREATE MACRO plus")).contains(":= 2) AS x + y");
+    assertThat(admin.rows("SHOW MACROS LIKE 'ab%'")).isEqualTo("[[default,above]]");
+    assertThat(admin.rows("SHOW TABLES") + admin.rows("FROM information_schema.tables"))
+        .doesNotContain("macro");
+
+    admin.fails("DROP MACRO plus RESTRICT", ErrorCode.IN_USE);
+    assertThat(admin.rows("DROP MACRO plus CASCADE")).contains("macro default.above", "raised");
+    assertThat(admin.fails(query, ErrorCode.FUNCTION_NOT_ALLOWED)).contains("plus does not exist");
+  }
+
+  @Test
+  void shouldRefuseInvalidMacros() {
+    admin.run("CREATE MACRO f0(x) AS x", "CREATE MACRO f1(x) AS f0(x)");
+    admin.fails("CREATE OR REPLACE MACRO f0(x) AS f1(x)", ErrorCode.CYCLIC_VIEW);
+    admin.fails("CREATE MACRO f2(x) AS f2(x)", ErrorCode.CYCLIC_VIEW);
+    admin.fails("CREATE MACRO f0(x) AS 1", ErrorCode.ALREADY_EXISTS);
+    admin.fails("CREATE MACRO f2(x) AS x + y", ErrorCode.COLUMN_NOT_FOUND);
+    admin.fails("CREATE MACRO f2(x) AS x FROM items", ErrorCode.STATEMENT_NOT_SUPPORTED);
+    admin.fails("CREATE MACRO md5(x) AS x", ErrorCode.STATEMENT_NOT_SUPPORTED);
+    admin.fails("CREATE MACRO f2() AS TABLE FROM glob('*')", ErrorCode.FUNCTION_NOT_ALLOWED);
+    admin.fails("CREATE TABLE defaulted (n INT DEFAULT f0(1))", ErrorCode.FUNCTION_NOT_ALLOWED);
+    warehouse.admin().run("BEGIN", "CREATE MACRO f2() AS 1", "SELECT f2()", "ROLLBACK");
+    admin.fails("SELECT f2()", ErrorCode.FUNCTION_NOT_ALLOWED);
+  }
+
+  @Test
+  void shouldApplyPoliciesAndRecordLineageInsideMacros() {
+    admin.run(
+        "CREATE NAMESPACE lib",
+        "CREATE MACRO lib.total() AS (SELECT sum(price)::INT FROM items)",
+        "CREATE MACRO lib.owners() AS TABLE SELECT owner, LIB.total() AS total FROM items",
+        "CREATE TABLE derived AS FROM lib.owners()");
+    var clerk = warehouse.createUser("clerk");
+    TestingSqlSession session = warehouse.open(clerk);
+    Grant.Builder items =
+        TestingWarehouse.select("items").setRowFilter("id = 1").putColumnMasks("owner", "'x'");
+    warehouse.putRole("clerks", clerk, items);
+    session.fails("SELECT lib.total()", ErrorCode.FUNCTION_NOT_ALLOWED);
+    admin.run("GRANT EXECUTE ON MACRO lib.total TO clerks");
+    assertThat(session.rows("SELECT lib.total()")).isEqualTo("[[10]]");
+    assertThat(admin.rows("SELECT lib.total()")).isEqualTo("[[30]]");
+    session.fails("DROP MACRO lib.total", ErrorCode.PERMISSION_DENIED);
+    admin.run("GRANT SELECT ON NAMESPACE lib TO clerks");
+    assertThat(session.rows("FROM lib.owners()")).isEqualTo("[[x,10]]");
+    warehouse.putRole(
+        "clerks", clerk, Grant.newBuilder().setObject("lib").addPrivileges(Privilege.SELECT));
+    session.fails("SELECT lib.total()", ErrorCode.TABLE_NOT_FOUND);
+
+    assertThat(warehouse.uses().stream().flatMap(use -> use.made().stream()).map(String::valueOf))
+        .anyMatch(made -> made.contains("default.derived") && made.contains("default.items"))
+        .noneMatch(made -> made.contains("macro"));
+    admin.run("DROP NAMESPACE lib CASCADE");
+  }
+
+  @Test
+  void shouldKeepATemporaryViewInItsSession() {
+    TestingSqlSession session = warehouse.admin();
+    session.run(
+        "CREATE TEMP TABLE chosen AS SELECT 2 AS id",
+        "CREATE TEMP VIEW items AS SELECT price FROM items JOIN chosen USING (id)",
+        "CREATE TEMP VIEW doubled AS SELECT 1",
+        "CREATE OR REPLACE TEMP VIEW doubled AS SELECT 2 * price AS n FROM items");
+    assertThat(session.rows("FROM doubled")).isEqualTo("[[40]]");
+    assertThat(session.rows("DESCRIBE doubled")).startsWith("[[n,");
+    admin.fails("FROM doubled", ErrorCode.TABLE_NOT_FOUND);
+    session.fails("CREATE VIEW lasting AS FROM doubled", ErrorCode.STATEMENT_NOT_SUPPORTED);
+    session.run("BEGIN", "CREATE TEMP VIEW staged AS FROM doubled", "COMMIT");
+    session.run("ALTER VIEW staged RENAME TO kept");
+    assertThat(session.rows("FROM kept")).isEqualTo("[[40]]");
+    session.run("DROP VIEW doubled CASCADE").fails("FROM kept", ErrorCode.TABLE_NOT_FOUND);
+    assertThat(session.run("DISCARD TEMP").rows("SELECT count(*) FROM items")).isEqualTo("[[2]]");
+  }
+
+  @Test
+  void shouldWarnOfAViewInAForeignDialect() {
+    admin.run("CREATE TABLE logs AS SELECT 1.0::DOUBLE AS l");
+    ((ViewCatalog) warehouse.rest().catalog())
+        .buildView(TableIdentifier.of("default", "sparkling"))
+        .withSchema(warehouse.rest().table("logs").schema())
+        .withDefaultNamespace(Namespace.of("default"))
+        .withQuery("spark", "SELECT log(100) AS l")
+        .create();
+
+    String query = "FROM sparkling";
+    for (String sql : new String[] {query, query, query, "INSERT INTO logs " + query}) {
+      assertThat(admin.submit(sql).status().warnings()).anyMatch(text -> text.contains("spark,"));
+    }
+  }
+
+  @Test
+  void shouldReadATableWithHadoopFileUrisAndAVariantColumn() {
+    admin.run("CREATE TABLE events WITH (format_version = 3) AS SELECT 1 AS id, 'a' AS tag");
+    Table table = warehouse.rest().table("events");
+    DataFile own = table.currentSnapshot().addedDataFiles(table.io()).iterator().next();
+    String folder = table.location().replace("file:///", "file:/");
+    DataFile respelled =
+        DataFiles.builder(table.spec())
+            .copy(own)
+            .withPath(own.location().replace("file:///", "file:/"))
+            .build();
+    table.updateProperties().set("write.metadata.path", folder + "/metadata").commit();
+    table.newOverwrite().deleteFile(own).addFile(respelled).commit();
+    admin.run("INSERT INTO events VALUES (2, 'b')", "UPDATE events SET id = 3 WHERE tag = 'a'");
+    table.refresh();
+    table.updateSchema().addColumn("body", Types.VariantType.get()).commit();
+
+    assertThat(admin.rows("SELECT id FROM events ORDER BY id")).isEqualTo("[[2],[3]]");
+    assertThat(admin.rows("DESCRIBE events")).contains("VARIANT");
+    assertThat(admin.fails("FROM events", ErrorCode.STATEMENT_NOT_SUPPORTED)).contains("body");
+    for (String outside : new String[] {"file://a/t/f", "file:/a/t/../f", "file:/a/t2/f"}) {
+      assertThat(TableFolder.contains("file:///a/t", outside)).as(outside).isFalse();
+    }
+  }
+
+  @Test
+  void shouldReadRecurringAndExplainAsJson() {
+    assertThat(
+            admin.rows(
+                "WITH RECURSIVE walk(n) AS (SELECT 1 UNION SELECT n + 1 FROM recurring.walk WHERE n < 3)"
+                    + " SELECT max(n) FROM walk"))
+        .isEqualTo("[[3]]");
+    assertThat(
+            admin
+                .rows("EXPLAIN (ANALYZE, FORMAT JSON) SELECT sum(id) FROM items")
+                .replace("\\", ""))
+        .contains("[{Plan:{Node Type:", "Plans:[", "Tables:[default.items: ", "Notes:[Run: ");
+    assertThat(admin.rows("EXPLAIN (SELECT 1)")).doesNotContain("Node Type");
+    admin.fails("EXPLAIN (FORMAT XML) SELECT 1", ErrorCode.STATEMENT_NOT_SUPPORTED);
+  }
+}
