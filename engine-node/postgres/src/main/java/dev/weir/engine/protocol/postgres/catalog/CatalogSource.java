@@ -1,5 +1,8 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import org.jspecify.annotations.Nullable;
+import dev.weir.engine.analyzer.resolve.RelationShape;
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.NameFilter;
 import dev.weir.contracts.meta.v1.Grant;
@@ -40,28 +43,38 @@ final class CatalogSource {
   }
 
   /** Loads the contents as the caller's session and transaction see them. */
-  CatalogContents load(Caller caller) {
+  CatalogContents load(Caller caller, SqlDialect dialect) {
     ListRelationsResponse listed = meta.listRelations(caller);
     CatalogContents contents =
-        CatalogContents.of(listed, SchemaRows.shapes(listed, metadata), null);
+        contentsOf(listed, dialect, null);
     boolean unused = oids.record(contents);
     return contents;
   }
 
-  /** Like {@link #load(Caller)}, but may omit the relations that are not selected. */
-  CatalogContents load(Caller caller, RelationSelection selection) {
+  /** Like {@link #load(Caller, SqlDialect)}, but may omit the relations that are not selected. */
+  CatalogContents load(Caller caller, SqlDialect dialect, RelationSelection selection) {
     Set<String> names = new HashSet<>(selection.names());
     selection.oids().forEach(oid -> oids.findTableName(oid).ifPresent(names::add));
     if (names.size() + selection.patterns().size() > NameFilter.SIZE_MAX) {
-      return load(caller);
+      return load(caller, dialect);
     }
     NameFilter filter = new NameFilter(names, selection.patterns());
     ListRelationsResponse listed = retain(meta.listRelations(caller, filter), filter);
     CatalogContents contents =
-        CatalogContents.of(listed, SchemaRows.shapes(listed, metadata), filter);
+        contentsOf(listed, dialect, filter);
     return oids.record(contents) && selection.oids().stream().allMatch(contents::covers)
         ? contents
-        : load(caller);
+        : load(caller, dialect);
+  }
+
+  private CatalogContents contentsOf(
+      ListRelationsResponse listed, SqlDialect dialect, @Nullable NameFilter filter) {
+    DialectListing listing = new DialectListing(dialect);
+    ListRelationsResponse shown = listing.rename(listed);
+    Map<RelationName, RelationShape> shapes = new HashMap<>();
+    SchemaRows.shapes(shown, metadata)
+        .forEach((name, shape) -> shapes.put(name, listing.asWritten(shape)));
+    return CatalogContents.of(shown, shapes, filter);
   }
 
   /** Removes the relations that a filter does not select, but not their namespaces. */
@@ -96,10 +109,11 @@ final class CatalogSource {
    * Lists the committed grants that name a listed relation itself. As in SHOW GRANTS, an
    * administrator sees those of all roles, and any other caller those of their own roles.
    */
-  List<TableGrant> listGrants(Caller caller, CatalogContents contents) {
+  List<TableGrant> listGrants(Caller caller, SqlDialect dialect, CatalogContents contents) {
     Map<String, Long> objects = new HashMap<>();
     for (CatalogContents.Entry entry : contents.entries()) {
-      List<String> levels = new ArrayList<>(entry.name().toProto().getNamespaceList());
+      String namespace = dialect.namespaceOf(entry.name().namespace());
+      List<String> levels = new ArrayList<>(List.of(namespace.split("\\.", -1)));
       levels.add(entry.name().name());
       objects.putIfAbsent(SqlText.grantObject(levels), entry.oid());
     }

@@ -51,7 +51,8 @@ final class JavaFunctions {
       case "version" -> "PostgreSQL " + PgSession.SERVER_VERSION + " (Weir)";
       case "user" -> view.user();
       case "is_admin" -> session.caller().admin();
-      case "namespace" -> session.namespace();
+      case "database" -> session.database();
+      case "namespace" -> view.namespace();
       case "process" -> session.processId();
       case "settings" -> session.settings();
       case "grants" -> view.grants();

@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import java.util.ArrayList;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.protocol.postgres.catalog.CatalogContents.Entry;
 import dev.weir.engine.protocol.postgres.session.PgSession;
@@ -65,23 +66,28 @@ final class SessionView {
     return session.caller().principal();
   }
 
+  /** Returns the namespace of unqualified names, as the session's dialect names it. */
+  String namespace() {
+    return session.dialect().shownName(session.namespace());
+  }
+
   CatalogContents contents() {
     if (contents == null) {
       Caller caller = session.caller();
-      contents = selection == null ? source.load(caller) : source.load(caller, selection);
+      contents = selection == null ? source.load(caller, session.dialect()) : source.load(caller, session.dialect(), selection);
     }
     return contents;
   }
 
   private CatalogContents contentsThat(Predicate<CatalogContents> suffice) {
     if (!suffice.test(contents())) {
-      contents = source.load(session.caller());
+      contents = source.load(session.caller(), session.dialect());
     }
     return contents();
   }
 
   List<CatalogSource.TableGrant> grants() {
-    return source.listGrants(session.caller(), contents());
+    return source.listGrants(session.caller(), session.dialect(), contents());
   }
 
   String quote(String identifier) {
@@ -94,16 +100,23 @@ final class SessionView {
       long oid = Long.parseLong(reference);
       return contentsThat(loaded -> loaded.covers(oid)).find(oid);
     }
-    List<String> path = PostgresText.parseIdentifiers(reference);
-    return contentsThat(loaded -> loaded.covers(path.getLast())).find(path, session.namespace());
+    List<String> path = new ArrayList<>(PostgresText.parseIdentifiers(reference));
+    if (path.size() > 2 && path.getFirst().equals(session.database())) {
+      path.removeFirst();
+    }
+    if (path.size() == 2) {
+      path.set(0, session.dialect().shownName(path.getFirst()));
+    }
+    return contentsThat(loaded -> loaded.covers(path.getLast())).find(path, namespace());
   }
 
   /** Finds a namespace by its OID or by its exact name. */
   Optional<CatalogContents.Schema> findSchema(String reference) {
+    String name = session.dialect().shownName(reference);
     return contents()
         .findSchema(
             schema ->
-                schema.name().equals(reference) || String.valueOf(schema.oid()).equals(reference));
+                schema.name().equals(name) || String.valueOf(schema.oid()).equals(reference));
   }
 
   Optional<String> findRoleName(String oid) {
@@ -121,7 +134,7 @@ final class SessionView {
   /** Returns whether a relation's unqualified name refers to it. */
   boolean isVisible(Entry relation) {
     return contents()
-        .find(List.of(relation.name().name()), session.namespace())
+        .find(List.of(relation.name().name()), namespace())
         .filter(found -> found.name().equals(relation.name()))
         .isPresent();
   }
@@ -165,7 +178,7 @@ final class SessionView {
                 name.equals("SELECT")
                     || (name.equals("CREATE")
                         && !SystemRelations.isSystemSchema(schema.name())
-                        && source.mayCreateIn(session.caller(), schema.name())));
+                        && source.mayCreateIn(session.caller(), session.dialect().namespaceOf(schema.name()))));
   }
 
   /** Returns whether the caller has one of the privileges on the database. */

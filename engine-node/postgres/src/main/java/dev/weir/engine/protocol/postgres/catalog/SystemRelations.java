@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.files.BundledResources;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.RelationShape;
@@ -23,6 +24,8 @@ final class SystemRelations {
 
   /** Stands for {@code information_schema} in DuckDB, which reserves that name. */
   static final String ENGINE_INFORMATION_SCHEMA = "pg_information_schema";
+
+  private static final Set<String> DATABASES = Set.of(PgSession.DATABASE, SqlDialect.POSTGRES_DATABASE);
 
   /** Holds a {@code regproc}. It differs from {@code oid}, so that a result can print the name. */
   private static final String FUNCTION_TYPE = "UBIGINT";
@@ -108,7 +111,7 @@ final class SystemRelations {
 
   /** Removes a leading system schema, and the database before it. */
   static List<String> withoutSchema(List<String> path) {
-    int schema = path.size() > 2 && path.getFirst().equals(PgSession.DATABASE) ? 1 : 0;
+    int schema = path.size() > 2 && DATABASES.contains(path.getFirst()) ? 1 : 0;
     return path.size() > schema + 1 && isSystemSchema(path.get(schema))
         ? path.subList(schema + 1, path.size())
         : path;

@@ -11,8 +11,8 @@ CREATE MACRO effect(f, a, b) AS weir_effect(getvariable('connection'), f, a::VAR
 
 -- The session
 CREATE MACRO pg$version() AS java('version');
-CREATE MACRO pg$current_database() AS 'weir';
-CREATE MACRO pg$current_catalog() AS 'weir';
+CREATE MACRO pg$current_database() AS java('database');
+CREATE MACRO pg$current_catalog() AS java('database');
 CREATE MACRO pg$current_schema() AS java('namespace');
 CREATE MACRO pg$current_schemas(implicit) AS
   CASE WHEN implicit::BOOLEAN THEN ['pg_catalog', java('namespace')] ELSE [java('namespace')] END;

@@ -4,7 +4,7 @@ CREATE SCHEMA catalog_rows;
 
 -- pg_catalog
 CREATE VIEW catalog_rows.pg_database AS
-  SELECT 5 AS oid, 'weir' AS datname, 10 AS datdba, 6 AS encoding, 'c' AS datlocprovider, true AS datallowconn,
+  SELECT 5 AS oid, java('database') AS datname, 10 AS datdba, 6 AS encoding, 'c' AS datlocprovider, true AS datallowconn,
     -1 AS datconnlimit, 1663 AS dattablespace, 'C' AS datcollate, 'C' AS datctype;
 
 CREATE VIEW catalog_rows.pg_tablespace AS SELECT 1663 AS oid, 'pg_default' AS spcname, 10 AS spcowner;
@@ -122,11 +122,12 @@ CREATE VIEW catalog_rows.pg_views AS
 
 -- information_schema
 CREATE VIEW weir_tables AS
-  SELECT *, 'weir' AS table_catalog, schema_name AS table_schema, name AS table_name,
+  SELECT *, java('database') AS table_catalog, schema_name AS table_schema, name AS table_name,
     CASE WHEN kind = 'r' AND oid >= 16384 THEN 'YES' ELSE 'NO' END AS writable
   FROM weir_relations WHERE kind <> 'i';
 
-CREATE VIEW catalog_rows.schemata AS SELECT 'weir' AS catalog_name, name AS schema_name, 'weir' AS schema_owner FROM weir_schemas;
+CREATE VIEW catalog_rows.schemata AS
+  SELECT java('database') AS catalog_name, name AS schema_name, 'weir' AS schema_owner FROM weir_schemas;
 
 CREATE VIEW catalog_rows.character_sets AS
   SELECT 'UTF8' AS character_set_name, 'UCS' AS character_repertoire, 'UTF8' AS form_of_use;
@@ -152,14 +153,14 @@ CREATE VIEW catalog_rows.columns AS
       AS numeric_precision_radix,
     CASE WHEN t.name = 'numeric' THEN (modifier - 4) & 65535 WHEN t.name IN ('int2', 'int4', 'int8') THEN 0 END AS numeric_scale,
     CASE WHEN t.name = 'date' THEN 0 WHEN t.name LIKE 'time%' THEN 6 END AS datetime_precision,
-    'weir' AS udt_catalog, 'pg_catalog' AS udt_schema, t.name AS udt_name, number AS dtd_identifier, 'NO' AS is_self_referencing,
-    'NO' AS is_identity, 'NO' AS identity_cycle, 'NEVER' AS is_generated, writable AS is_updatable
+    java('database') AS udt_catalog, 'pg_catalog' AS udt_schema, t.name AS udt_name, number AS dtd_identifier,
+    'NO' AS is_self_referencing, 'NO' AS is_identity, 'NO' AS identity_cycle, 'NEVER' AS is_generated, writable AS is_updatable
   FROM weir_columns c JOIN weir_tables r ON r.oid = relation_oid JOIN weir_types t ON t.oid = type_oid;
 
 CREATE VIEW catalog_rows.table_constraints AS
-  SELECT oid, 'weir' AS constraint_catalog, schema_name AS constraint_schema, name AS constraint_name, 'weir' AS table_catalog,
-    schema_name AS table_schema, table_name, 'PRIMARY KEY' AS constraint_type, 'NO' AS is_deferrable, 'NO' AS initially_deferred,
-    'YES' AS enforced
+  SELECT oid, java('database') AS constraint_catalog, schema_name AS constraint_schema, name AS constraint_name,
+    java('database') AS table_catalog, schema_name AS table_schema, table_name, 'PRIMARY KEY' AS constraint_type,
+    'NO' AS is_deferrable, 'NO' AS initially_deferred, 'YES' AS enforced
   FROM weir_keys;
 
 CREATE VIEW catalog_rows.key_column_usage AS
