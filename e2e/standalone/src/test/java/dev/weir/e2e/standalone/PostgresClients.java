@@ -68,9 +68,14 @@ final class PostgresClients {
 
   /** Runs commands in {@code psql} with a token, and stops at the first error. */
   RunningWeir.Outcome psql(String token, String... commands) {
-    List<String> command = new ArrayList<>(List.of("env", "PGPASSWORD=" + token, "psql", "-X"));
+    return psqlAt("postgresql://token@127.0.0.1:" + weir.postgresPort() + "/weir", token, commands);
+  }
+
+  /** Like {@link #psql}, on any server. */
+  RunningWeir.Outcome psqlAt(String url, String password, String... commands) {
+    List<String> command = new ArrayList<>(List.of("env", "PGPASSWORD=" + password, "psql", "-X"));
     command.addAll(List.of("-v", "ON_ERROR_STOP=1", "-P", "format=unaligned", "-d"));
-    command.add("postgresql://token@127.0.0.1:" + weir.postgresPort() + "/weir");
+    command.add(url);
     for (String each : commands) {
       command.addAll(List.of("-c", each));
     }

@@ -1,5 +1,6 @@
 package dev.weir.e2e.standalone;
 
+import dev.weir.contracts.testing.TestingPostgresDatabase;
 import static dev.weir.e2e.standalone.PostgresClients.requirePsql;
 import static dev.weir.e2e.standalone.PostgresClients.resource;
 import static dev.weir.e2e.standalone.PostgresClients.succeed;
@@ -162,6 +163,27 @@ class PostgresClientsIT {
   }
 
   @Test
+  @Tag("long") // starts PostgreSQL
+  void shouldDumpTablesThatPostgresRestores() throws Exception {
+    requirePsql();
+    assertThat(clients.bash(clients.recipe("pg_dump"))).contains("CREATE TABLE \"default\".flights");
+    try (TestingPostgresDatabase target = TestingPostgresDatabase.create()) {
+      String dump = "PGPASSWORD=$WEIR_TOKEN pg_dump -O -x -n shop -h 127.0.0.1 -U token weir -p ";
+      Path file = folder.resolve("shop.sql");
+      clients.bash(dump + weir.postgresPort() + " -f " + file);
+
+      assertThat(
+              inPostgres(
+                  target,
+                  "\\i " + file,
+                  "SELECT * FROM shop.totals ORDER BY 1",
+                  "SELECT sizes, obj_description('shop.orders'::regclass) FROM shop.orders",
+                  "SELECT pg_get_indexdef('shop.orders_pkey'::regclass)"))
+          .contains("Ada|12.50\nGrace|99.00", "{38,40}|Order lines", "(id, line)");
+    }
+  }
+
+  @Test
   @Tag("long") // installs and starts Superset
   void shouldDrawAChartInSuperset() throws Exception {
     Optional<String> chromium =
@@ -175,6 +197,11 @@ class PostgresClientsIT {
             chromium.orElseThrow(),
             clients.recipe("Apache Superset").strip().replace("TOKEN", weir.token()));
     assertThat(output).endsWith(PASSED);
+  }
+
+  private static String inPostgres(TestingPostgresDatabase database, String... commands) {
+    String url = "postgresql://postgres@127.0.0.1:" + database.port() + "/" + database.name();
+    return succeed(clients.psqlAt(url, "postgres", commands));
   }
 
   private static String psql(String... commands) {

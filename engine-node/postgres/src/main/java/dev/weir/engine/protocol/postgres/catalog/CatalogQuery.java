@@ -1,5 +1,9 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.sql.SqlText;
+import dev.weir.sql.EditedText;
+import java.util.ArrayList;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -92,7 +96,7 @@ record CatalogQuery(String sql, boolean readsRelations, @Nullable List<RelationK
             && !parsed.hasUnknownPivots()
         ? Optional.of(
             new CatalogQuery(
-                translated,
+                withTableOids(parsed),
                 !tables.isEmpty(),
                 RelationPruning.findKeys(parsed, provided).orElse(null)))
         : Optional.empty();
@@ -101,6 +105,28 @@ record CatalogQuery(String sql, boolean readsRelations, @Nullable List<RelationK
   /** Returns the relations that matter with these parameters; empty if any may matter. */
   Optional<RelationSelection> select(List<@Nullable Object> parameters) {
     return keys == null ? Optional.empty() : RelationSelection.of(keys, parameters);
+  }
+
+  /** Adds the hidden column {@code tableoid} to the system tables of a query that mentions it. */
+  private static String withTableOids(ParsedStatement parsed) {
+    String sql = parsed.text().text();
+    if (parsed.root().findAll(Expr.Column.class).stream()
+        .noneMatch(column -> column.path().getLast().equals("tableoid"))) {
+      return sql;
+    }
+    List<EditedText.Edit> edits = new ArrayList<>();
+    for (TableReference table : parsed.references()) {
+      long oid = SystemRelations.ofEngineName(table.path()).oid();
+      if (oid != 0 && table.start() >= 0) {
+        int end = table.start() + table.length();
+        String label = table.alias().isEmpty() ? table.path().getLast() : table.alias();
+        String extended =
+            "(SELECT *, %s::UINTEGER AS tableoid FROM %s) AS %s"
+                .formatted(oid, sql.substring(table.start(), end), SqlText.name(label));
+        edits.add(new EditedText.Edit(table.start(), end, extended));
+      }
+    }
+    return EditedText.of(sql, edits).text();
   }
 
   private static ParsedStatement translate(String sql, StatementParser parser) {

@@ -66,7 +66,8 @@ public final class SystemCatalog implements AutoCloseable {
   }
 
   /** Returns an executor that answers catalog queries and passes other statements on. */
-  public StatementExecutor before(StatementExecutor next) {
+  public StatementExecutor before(StatementExecutor others) {
+    StatementExecutor next = new TableLocks(others);
     return new StatementExecutor() {
       @Override
       public Descriptor descriptor(PgRequest request) {

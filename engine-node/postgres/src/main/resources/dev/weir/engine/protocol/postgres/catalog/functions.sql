@@ -61,7 +61,8 @@ CREATE MACRO pg$pg_function_is_visible(id) AS id IS NOT NULL OR NULL;
 
 -- Definitions and comments
 CREATE MACRO pg$pg_get_expr(tree, id) AS tree::VARCHAR, (tree, id, pretty) AS tree::VARCHAR;
-CREATE MACRO pg$pg_get_viewdef(reference) AS java('query', reference), (reference, pretty) AS java('query', reference);
+CREATE MACRO pg$pg_get_viewdef(reference) AS java('query', reference) || ';',
+  (reference, pretty) AS java('query', reference) || ';';
 CREATE MACRO pg$pg_get_constraintdef(id) AS java('key', id::UINTEGER), (id, pretty) AS java('key', id::UINTEGER);
 CREATE MACRO pg$pg_get_indexdef(id) AS java('index', id::UINTEGER, 0, false),
   (id, number, pretty) AS java('index', id::UINTEGER, number::INTEGER, pretty::BOOLEAN);
@@ -106,6 +107,11 @@ CREATE MACRO pg$has_schema_privilege(reference, wanted) AS has_privilege('regnam
   (role, reference, wanted) AS has_privilege('regnamespace', role, reference, wanted);
 CREATE MACRO pg$has_database_privilege(reference, wanted) AS has_privilege('database', java('user'), reference, wanted),
   (role, reference, wanted) AS has_privilege('database', role, reference, wanted);
+CREATE MACRO pg$acldefault(kind, owner) AS list_transform(
+  string_split(CASE kind WHEN 'r' THEN '@=arwdDxt' WHEN 's' THEN '@=rwU' WHEN 'n' THEN '@=UC' WHEN 'd' THEN '=Tc @=CTc'
+    WHEN 'f' THEN '=X @=X' WHEN 'l' THEN '=U @=U' WHEN 'T' THEN '=U @=U' WHEN 'F' THEN '@=U' WHEN 'S' THEN '@=U'
+    WHEN 'L' THEN '@=rw' WHEN 't' THEN '@=C' END, ' '),
+  lambda item: replace(item || '/@', '@', pg$pg_get_userbyid(owner)));
 CREATE MACRO pg$pg_has_role(role, wanted) AS java('is_admin')::BOOLEAN OR role::VARCHAR IN ('16383', java('user'));
 
 -- Strings and arrays

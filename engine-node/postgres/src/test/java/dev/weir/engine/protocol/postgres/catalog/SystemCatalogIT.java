@@ -251,6 +251,7 @@ class SystemCatalogIT {
           SELECT missing FROM pg_class                               | 42703 | missing
           SELECT current_setting('memory_limit')                     | 42704 | unrecognized
           SELECT has_table_privilege('bob', 'orders', 'select')      | 0A000 | another role
+          LOCK TABLE orders IN ACCESS SHARE MODE                     | 0A000 | REPEATABLE READ
           SELECT (1 FROM pg_class                                    | 42601 | expected ')'
           SELECT * FROM pg_class, read_text('secret')                | 42883 | not allowed
           SELECT * FROM pg_class, duckdb_tables()                    | 42883 | not allowed

@@ -209,3 +209,9 @@ JOIN pg_proc p ON p.oid IN (typinput, typoutput, typreceive, typsend) JOIN pg_la
 SELECT 'now'::regproc, 0::regproc AS nothing, typinput = 'record_in'::regproc AS is_record, typmodin,
   '{int4,text}'::regtype[] AS types, oid = ANY ('{int4,text}'::regtype[]) AS listed, unnest('{orders}'::regclass[])
 FROM pg_type WHERE oid = 23
+
+-- pg_dump: tables
+SELECT c.tableoid, c.relname, n.tableoid AS schemas, tc.tableoid AS toast, right(pg_get_viewdef(c.oid), 1),
+  replace(array_to_string(acldefault('T', c.relowner), ','), pg_get_userbyid(c.relowner), 'owner')
+FROM pg_class c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace LEFT JOIN pg_class tc ON tc.oid = c.reltoastrelid
+WHERE c.relname = 'totals'
