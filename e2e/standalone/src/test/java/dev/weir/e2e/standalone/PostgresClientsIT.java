@@ -1,6 +1,5 @@
 package dev.weir.e2e.standalone;
 
-import dev.weir.contracts.testing.TestingPostgresDatabase;
 import static dev.weir.e2e.standalone.PostgresClients.requirePsql;
 import static dev.weir.e2e.standalone.PostgresClients.resource;
 import static dev.weir.e2e.standalone.PostgresClients.succeed;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.weir.build.HostCommand;
+import dev.weir.contracts.testing.TestingPostgresDatabase;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -166,7 +166,8 @@ class PostgresClientsIT {
   @Tag("long") // starts PostgreSQL
   void shouldDumpTablesThatPostgresRestores() throws Exception {
     requirePsql();
-    assertThat(clients.bash(clients.recipe("pg_dump"))).contains("CREATE TABLE \"default\".flights");
+    assertThat(clients.bash(clients.recipe("pg_dump")))
+        .contains("CREATE TABLE \"default\".flights");
     try (TestingPostgresDatabase target = TestingPostgresDatabase.create()) {
       String dump = "PGPASSWORD=$WEIR_TOKEN pg_dump -O -x -n shop -h 127.0.0.1 -U token weir -p ";
       Path file = folder.resolve("shop.sql");

@@ -2,6 +2,7 @@ package dev.weir.engine.protocol.postgres.catalog;
 
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.syntax.SyntaxConverter;
+import dev.weir.engine.execution.duckdb.FunctionInstaller;
 import dev.weir.engine.execution.memory.MemoryGuard;
 import dev.weir.engine.execution.memory.MemoryWatch;
 import dev.weir.sql.SqlText;
@@ -58,6 +59,7 @@ final class CatalogDatabase implements AutoCloseable {
       SET lock_configuration = true""";
 
   private final DuckDBConnection root;
+  private final FunctionInstaller library;
   private final Set<String> keywords;
   private final Map<String, Set<String>> provided = new HashMap<>();
   private final AtomicLong nextId = new AtomicLong();
@@ -119,6 +121,7 @@ final class CatalogDatabase implements AutoCloseable {
     properties.setProperty("autoload_known_extensions", "false");
     properties.setProperty("disable_database_invalidation", "true");
     root = DriverManager.getConnection("jdbc:duckdb:", properties).unwrap(DuckDBConnection.class);
+    library = new FunctionInstaller(root);
     try {
       keywords =
           Set.copyOf(
@@ -164,6 +167,11 @@ final class CatalogDatabase implements AutoCloseable {
    */
   Map<String, Set<String>> providedColumns() {
     return Collections.unmodifiableMap(provided);
+  }
+
+  /** Defines the library functions that a query calls, such as {@code to_char}. */
+  void installFunctions(String sql) throws SQLException {
+    boolean unused = library.installFor(sql);
   }
 
   /** Implements {@link SyntaxConverter}. */

@@ -1,18 +1,18 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
-import dev.weir.engine.analyzer.syntax.Expr;
-import dev.weir.sql.SqlText;
-import dev.weir.sql.EditedText;
-import java.util.ArrayList;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.sql.EditedText;
 import dev.weir.sql.MainKeyword;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlSyntaxException;
+import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

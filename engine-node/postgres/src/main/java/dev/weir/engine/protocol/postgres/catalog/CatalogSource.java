@@ -1,8 +1,5 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
-import org.jspecify.annotations.Nullable;
-import dev.weir.engine.analyzer.resolve.RelationShape;
-import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.NameFilter;
 import dev.weir.contracts.meta.v1.Grant;
@@ -13,9 +10,11 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.analyzer.resolve.RelationName;
+import dev.weir.engine.analyzer.resolve.RelationShape;
 import dev.weir.engine.analyzer.resolve.SchemaRows;
 import dev.weir.sql.SqlText;
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the objects and privileges that a caller may see from the meta service. Thread-safe. */
 final class CatalogSource {
@@ -45,8 +45,7 @@ final class CatalogSource {
   /** Loads the contents as the caller's session and transaction see them. */
   CatalogContents load(Caller caller, SqlDialect dialect) {
     ListRelationsResponse listed = meta.listRelations(caller);
-    CatalogContents contents =
-        contentsOf(listed, dialect, null);
+    CatalogContents contents = contentsOf(listed, dialect, null);
     boolean unused = oids.record(contents);
     return contents;
   }
@@ -60,8 +59,7 @@ final class CatalogSource {
     }
     NameFilter filter = new NameFilter(names, selection.patterns());
     ListRelationsResponse listed = retain(meta.listRelations(caller, filter), filter);
-    CatalogContents contents =
-        contentsOf(listed, dialect, filter);
+    CatalogContents contents = contentsOf(listed, dialect, filter);
     return oids.record(contents) && selection.oids().stream().allMatch(contents::covers)
         ? contents
         : load(caller, dialect);

@@ -21,7 +21,8 @@ record DialectListing(SqlDialect dialect) {
     for (Namespace namespace : listed.getNamespacesList()) {
       findShown(namespace.getLevelsList())
           .ifPresent(
-              levels -> shown.addNamespaces(namespace.toBuilder().clearLevels().addAllLevels(levels)));
+              levels ->
+                  shown.addNamespaces(namespace.toBuilder().clearLevels().addAllLevels(levels)));
     }
     for (Relation relation : listed.getRelationsList()) {
       findShown(relation.getName().getNamespaceList())

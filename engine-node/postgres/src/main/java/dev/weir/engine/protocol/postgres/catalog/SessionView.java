@@ -1,9 +1,9 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
-import java.util.ArrayList;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.protocol.postgres.catalog.CatalogContents.Entry;
 import dev.weir.engine.protocol.postgres.session.PgSession;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -74,7 +74,10 @@ final class SessionView {
   CatalogContents contents() {
     if (contents == null) {
       Caller caller = session.caller();
-      contents = selection == null ? source.load(caller, session.dialect()) : source.load(caller, session.dialect(), selection);
+      contents =
+          selection == null
+              ? source.load(caller, session.dialect())
+              : source.load(caller, session.dialect(), selection);
     }
     return contents;
   }
@@ -115,8 +118,7 @@ final class SessionView {
     String name = session.dialect().shownName(reference);
     return contents()
         .findSchema(
-            schema ->
-                schema.name().equals(name) || String.valueOf(schema.oid()).equals(reference));
+            schema -> schema.name().equals(name) || String.valueOf(schema.oid()).equals(reference));
   }
 
   Optional<String> findRoleName(String oid) {
@@ -178,7 +180,8 @@ final class SessionView {
                 name.equals("SELECT")
                     || (name.equals("CREATE")
                         && !SystemRelations.isSystemSchema(schema.name())
-                        && source.mayCreateIn(session.caller(), session.dialect().namespaceOf(schema.name()))));
+                        && source.mayCreateIn(
+                            session.caller(), session.dialect().namespaceOf(schema.name()))));
   }
 
   /** Returns whether the caller has one of the privileges on the database. */

@@ -109,6 +109,7 @@ public final class SystemCatalog implements AutoCloseable {
 
   private PgDescription describe(String sql) {
     try (CatalogDatabase.Lease lease = database().lease(CatalogContents.EMPTY, null)) {
+      database().installFunctions(sql);
       return CatalogResults.describe(lease.connection(), sql);
     } catch (SQLException e) {
       throw failure(e);
@@ -144,6 +145,7 @@ public final class SystemCatalog implements AutoCloseable {
         query.readsRelations() ? load(view, canceller) : CatalogContents.EMPTY;
     try (CatalogDatabase.Lease lease = database().lease(contents, view)) {
       try {
+        database().installFunctions(query.sql());
         String zone = SqlText.string(request.session().timeZone().getId().replaceAll("^Z$", "UTC"));
         CatalogTables.execute(lease.connection(), "SET SESSION TimeZone = " + zone);
         CatalogResults.run(

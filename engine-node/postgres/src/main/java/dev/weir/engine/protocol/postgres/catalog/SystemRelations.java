@@ -1,7 +1,7 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
-import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.files.BundledResources;
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.RelationShape;
 import dev.weir.engine.protocol.postgres.session.PgSession;
@@ -25,7 +25,8 @@ final class SystemRelations {
   /** Stands for {@code information_schema} in DuckDB, which reserves that name. */
   static final String ENGINE_INFORMATION_SCHEMA = "pg_information_schema";
 
-  private static final Set<String> DATABASES = Set.of(PgSession.DATABASE, SqlDialect.POSTGRES_DATABASE);
+  private static final Set<String> DATABASES =
+      Set.of(PgSession.DATABASE, SqlDialect.POSTGRES_DATABASE);
 
   /** Holds a {@code regproc}. It differs from {@code oid}, so that a result can print the name. */
   private static final String FUNCTION_TYPE = "UBIGINT";

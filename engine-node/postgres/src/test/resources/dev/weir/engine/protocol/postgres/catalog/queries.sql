@@ -215,3 +215,6 @@ SELECT c.tableoid, c.relname, n.tableoid AS schemas, tc.tableoid AS toast, right
   replace(array_to_string(acldefault('T', c.relowner), ','), pg_get_userbyid(c.relowner), 'owner')
 FROM pg_class c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace LEFT JOIN pg_class tc ON tc.oid = c.reltoastrelid
 WHERE c.relname = 'totals'
+
+-- Library functions
+SELECT initcap(relname), to_char(relnatts, 'FM000') FROM pg_class WHERE relname = 'orders'
