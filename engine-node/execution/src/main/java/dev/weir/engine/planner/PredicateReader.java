@@ -59,7 +59,8 @@ final class PredicateReader {
       case IN -> in(operands);
       case IS_NULL -> nullness(operands.getFirst(), true);
       case IS_NOT_NULL -> nullness(operands.getFirst(), false);
-      case NOT, NOT_EQUAL, DISTINCT_FROM, NOT_DISTINCT_FROM, COALESCE, GROUPING, OTHER -> ANY;
+      case NOT, NOT_EQUAL, DISTINCT_FROM, NOT_DISTINCT_FROM, COALESCE, GROUPING -> ANY;
+      case ARRAY, SUBSCRIPT, SLICE, FIELD, OTHER -> ANY;
     };
   }
 
@@ -152,7 +153,12 @@ final class PredicateReader {
    * always-true predicate, which skips no files.
    */
   private Expression function(Expr.Call call) {
-    if (!call.name().equals("~~") || call.arguments().size() != 2) {
+    boolean backslashEscapes =
+        call.name().equals("like_escape")
+            && call.arguments().size() == 3
+            && call.arguments().getLast() instanceof Expr.Literal escape
+            && escape.text().equals("\\");
+    if (!backslashEscapes && (!call.name().equals("~~") || call.arguments().size() != 2)) {
       return ANY;
     }
     NestedField column = column(call.arguments().get(0));

@@ -29,7 +29,14 @@ public final class FunctionLibrary {
   public static final int ARGUMENTS_MAX = 100;
 
   private static final List<String> FILES =
-      List.of("array.sql", "datetime.sql", "json.sql", "math.sql", "pattern.sql", "string.sql");
+      List.of(
+          "array.sql",
+          "datetime.sql",
+          "json.sql",
+          "math.sql",
+          "operators.sql",
+          "pattern.sql",
+          "string.sql");
 
   private static final String CREATE = "CREATE MACRO ";
   private static final String PREFIX = "pg_";

@@ -69,7 +69,7 @@ public record Dialect(Mode mode, EditedText query) {
    *     PIVOT value lists are added (see {@link PivotLists}), and the word AT is quoted where it
    *     may be a column name.
    */
-  static Dialect read(String sql, boolean rejected) {
+  public static Dialect read(String sql, boolean rejected) {
     ExplainPrefix explain = ExplainPrefix.of(sql);
     Mode mode = explain.mode();
     int queryStart = explain.end();

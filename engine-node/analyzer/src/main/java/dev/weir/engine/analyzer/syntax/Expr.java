@@ -102,7 +102,21 @@ public sealed interface Expr extends Node {
   record Lambda(Origin origin, Expr parameters, Expr body, boolean arrow) implements Expr {}
 
   /** A scalar, EXISTS, IN or ANY subquery. */
-  record Subquery(Origin origin, Query query, boolean exists) implements Expr {}
+  record Subquery(Origin origin, Query query, boolean exists) implements Expr {
+    /** Returns the left operand of IN or ANY; otherwise null. */
+    public @Nullable Expr operand() {
+      return children().stream()
+          .filter(Expr.class::isInstance)
+          .map(Expr.class::cast)
+          .findAny()
+          .orElse(null);
+    }
+
+    /** Returns the comparison of IN or ANY. ALL parses as NOT ANY of the opposite comparison. */
+    public Operator comparison() {
+      return Operator.of(origin.json.path("comparison_type").asText());
+    }
+  }
 
   /** Any other kind, such as COLLATE. */
   record Other(Origin origin) implements Expr {}

@@ -21,12 +21,25 @@ public enum Operator {
   IS_NOT_NULL("OPERATOR_IS_NOT_NULL"),
   COALESCE("OPERATOR_COALESCE"),
   GROUPING("GROUPING_FUNCTION"),
+  ARRAY("ARRAY_CONSTRUCTOR"),
+  SUBSCRIPT("ARRAY_EXTRACT"),
+  SLICE("ARRAY_SLICE"),
+  FIELD("STRUCT_EXTRACT"),
   OTHER("");
 
   private final String jsonType;
 
   Operator(String jsonType) {
     this.jsonType = jsonType;
+  }
+
+  /** Returns whether the operator compares exactly two operands. */
+  public boolean isComparison() {
+    return jsonType.startsWith("COMPARE_") && this != BETWEEN && this != IN;
+  }
+
+  String jsonType() {
+    return jsonType;
   }
 
   static Operator of(String type) {

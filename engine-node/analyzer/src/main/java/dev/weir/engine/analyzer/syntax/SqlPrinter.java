@@ -20,6 +20,11 @@ public final class SqlPrinter {
    */
   private static final int DEPTH_MAX = 300;
 
+  /** Limits the size of the result, because nested replacements can each repeat an operand. */
+  private static final int GROWTH_MAX = 8;
+
+  private static final int GROWTH_NODES_FREE = 20_000;
+
   /**
    * The replacement of a node. An expression or FROM item retains its alias, if it has one.
    *
@@ -55,9 +60,22 @@ public final class SqlPrinter {
         copies.put(node.origin().json, node.alias().isEmpty() ? json : aliased(json, node.alias()));
       }
     }
-    requireShallow(copies.get(query.origin().json), 1);
+    return print(query, copies.get(query.origin().json));
+  }
+
+  /**
+   * Prints the replacement of a query.
+   *
+   * @throws WeirException STATEMENT_NOT_SUPPORTED if the result is nested too deeply
+   */
+  public String print(Query query, TreeEditor editor) {
+    return print(query, editor.get(query).json);
+  }
+
+  private String print(Query original, JsonNode query) {
+    requireBounded(query, 1, GROWTH_MAX * original.findAll(Node.class).size() + GROWTH_NODES_FREE);
     ObjectNode tree = SyntaxTree.JSON.createObjectNode().put("error", false);
-    tree.putArray("statements").addObject().set("node", copies.get(query.origin().json));
+    tree.putArray("statements").addObject().set("node", query);
     try {
       String json = SyntaxTree.JSON.writeValueAsString(tree);
       return converter.convert("SELECT json_deserialize_sql(?::JSON)", json);
@@ -66,13 +84,17 @@ public final class SqlPrinter {
     }
   }
 
-  private static void requireShallow(JsonNode json, int depth) {
-    if (depth > DEPTH_MAX) {
+  /** Returns how many more nodes the tree may have. */
+  private static int requireBounded(JsonNode json, int depth, int nodesLeft) {
+    if (depth > DEPTH_MAX || nodesLeft < 0) {
       throw SyntaxTree.nestedTooDeeply(null);
     }
+    int left = nodesLeft;
     for (JsonNode child : json) {
-      requireShallow(child, NodeReader.isNode(child) ? depth + 1 : depth);
+      int nodes = NodeReader.isNode(child) ? 1 : 0;
+      left = requireBounded(child, depth + nodes, left - nodes);
     }
+    return left;
   }
 
   private static JsonNode instantiate(Replacement replacement, Map<JsonNode, JsonNode> rewritten) {
@@ -97,6 +119,10 @@ public final class SqlPrinter {
     } else if (json instanceof ArrayNode array) {
       return array.arrayNode().addAll(array.valueStream().map(each -> copy(each, copies)).toList());
     }
+    return copyFields(json, copies);
+  }
+
+  static JsonNode copyFields(JsonNode json, Map<JsonNode, JsonNode> copies) {
     ObjectNode object = SyntaxTree.JSON.createObjectNode();
     json.forEachEntry((field, value) -> object.set(field, copy(value, copies)));
     return object;

@@ -82,7 +82,8 @@ final class ExpressionTranslator {
           Comparisons.between(
               translate(operands.get(0)), translate(operands.get(1)), translate(operands.get(2)));
       case COALESCE -> Conditionals.coalesce(all(operands));
-      case GROUPING, OTHER -> throw new UntranslatableException(operation.origin().toString());
+      case GROUPING, ARRAY, SUBSCRIPT, SLICE, FIELD, OTHER ->
+          throw new UntranslatableException(operation.origin().toString());
     };
   }
 

@@ -1,0 +1,160 @@
+package dev.weir.engine.analyzer.postgres;
+
+import dev.weir.engine.analyzer.postgres.Operand.Kind;
+import dev.weir.engine.analyzer.syntax.Fragment;
+import java.util.List;
+
+/** Rewrites arithmetic. DuckDB's own operator stays where the syntax shows that it is right. */
+final class Arithmetic {
+  private Arithmetic() {}
+
+  /** Rewrites {@code +} or {@code -}. */
+  static Operand add(Operand left, String symbol, Operand right) {
+    Operand a = left.asNumber();
+    Operand b = right.asNumber();
+    if (a.kind() == Kind.INTERVAL || b.kind() == Kind.INTERVAL) {
+      return infix(a, symbol, b, a.kind() == b.kind() ? Kind.INTERVAL : Kind.UNKNOWN);
+    }
+    Kind kind = common(a, b);
+    if (kind != Kind.UNKNOWN || a.kind().isUntyped() || b.kind().isUntyped()) {
+      return infix(a, symbol, b, kind);
+    }
+    if (a.kind().isExact() || b.kind().isExact()) {
+      return infix(widen(a), symbol, widen(b), kind);
+    }
+    return Operand.guarded(symbol.equals("+") ? "pg_op_add" : "pg_op_subtract", kind, a, b);
+  }
+
+  static Operand multiply(Operand left, Operand right) {
+    Operand a = left.asNumber();
+    Operand b = right.asNumber();
+    if (a.kind() == Kind.INTERVAL || b.kind() == Kind.INTERVAL) {
+      return infix(a, "*", b, Kind.INTERVAL);
+    }
+    if (a.kind() == Kind.DOUBLE || b.kind() == Kind.DOUBLE) {
+      // The other operand may be an interval.
+      return infix(
+          a,
+          "*",
+          b,
+          a.kind() == Kind.UNKNOWN || b.kind() == Kind.UNKNOWN ? Kind.UNKNOWN : Kind.DOUBLE);
+    }
+    Kind kind = common(a, b);
+    return kind == Kind.INTEGER || a.kind() == Kind.NULL || b.kind() == Kind.NULL
+        ? infix(a, "*", b, kind)
+        : Operand.guarded("pg_op_multiply", kind, inferable(a, b), inferable(b, a));
+  }
+
+  /** Unlike {@code /}, DuckDB's {@code //} truncates integers, and fails on a divisor of zero. */
+  static Operand divide(Operand left, Operand right) {
+    Operand a = left.asNumber();
+    Operand b = right.asNumber();
+    if (a.kind() == Kind.INTERVAL) {
+      return infix(a, "/", b, Kind.INTERVAL);
+    }
+    Kind kind = a.kind() == Kind.UNKNOWN ? Kind.UNKNOWN : common(a, b);
+    if (kind == Kind.INTEGER || kind == Kind.DOUBLE) {
+      return infix(a, "//", b, kind);
+    }
+    return Operand.guarded("pg_op_divide", kind, inferable(a, b), inferable(b, a));
+  }
+
+  /** DuckDB computes in floating point if the operands have no exact common type. */
+  static Operand modulo(Operand left, Operand right) {
+    Operand a = left.asNumber();
+    Operand b = right.asNumber();
+    return a.kind().mayBeDecimal() && b.kind().mayBeDecimal()
+        ? infix(a.narrowed(), "%", b.narrowed(), common(a, b))
+        : infix(a, "%", b, common(a, b));
+  }
+
+  static Operand power(Operand base, Operand exponent) {
+    Kind kind = common(base, exponent);
+    return Operand.of(
+        Fragment.call("pg_op_power", base.asNumber().sql(), exponent.asNumber().sql()),
+        kind == Kind.INTEGER ? Kind.DOUBLE : kind);
+  }
+
+  /** Rewrites {@code ceil}, {@code floor}, {@code round} or {@code trunc} of one argument. */
+  static Operand toWhole(String function, Operand value) {
+    Kind kind =
+        value.kind() == Kind.INTEGER || value.kind().isUntyped() ? Kind.DOUBLE : value.kind();
+    Operand number =
+        value.kind().isUntyped() ? value.with(value.sql().cast(Types.DOUBLE), kind) : value;
+    if (function.equals("round")) {
+      return number.in("pg_op_round", kind);
+    }
+    boolean fractional = number.kind() == Kind.DOUBLE;
+    return (fractional ? number : number.in("pg_op_fractional", kind))
+        .in(function, kind)
+        .narrowed();
+  }
+
+  /** Rewrites {@code round} or {@code trunc} with a number of digits, which return a numeric. */
+  static Operand toDigits(String function, Operand value, Operand digits) {
+    String literal = digits.kind() == Kind.INTEGER ? digits.literal() : null;
+    if (literal == null || literal.length() > 2) {
+      return value
+          .with(
+              Fragment.call(function, Casts.toDecimal(value, Types.UNBOUNDED).sql(), digits.sql()),
+              Kind.NUMERIC)
+          .narrowed();
+    }
+    int scale = Math.clamp(Integer.parseInt(literal), 0, Types.UNBOUNDED_SCALE);
+    Fragment type =
+        Fragment.type("DECIMAL", Types.DIGITS_MAX - Types.UNBOUNDED_SCALE + scale, scale);
+    if (function.equals("round") && !literal.startsWith("-")) {
+      return Casts.toDecimal(value, type);
+    }
+    Fragment exact = Casts.toDecimal(value, Types.UNBOUNDED).sql();
+    return value.with(Fragment.call(function, exact, digits.sql()).cast(type), Kind.NUMERIC);
+  }
+
+  /** Returns the kind of the common type of the branches of a CASE, or the like. */
+  static Kind common(List<Operand> branches) {
+    List<Kind> kinds =
+        branches.stream().map(Operand::kind).filter(kind -> kind != Kind.NULL).toList();
+    for (Kind decisive : List.of(Kind.DOUBLE, Kind.TEXT, Kind.INTERVAL, Kind.OTHER)) {
+      if (kinds.contains(decisive)) {
+        return decisive;
+      }
+    }
+    if (kinds.isEmpty()) {
+      return Kind.UNKNOWN;
+    }
+    if (kinds.stream().allMatch(Kind::isExact)) {
+      return kinds.contains(Kind.NUMERIC) ? Kind.NUMERIC : Kind.INTEGER;
+    }
+    return kinds.stream().allMatch(kind -> kind == Kind.STRING) ? Kind.TEXT : Kind.UNKNOWN;
+  }
+
+  private static Kind common(Operand a, Operand b) {
+    if (a.kind() == Kind.DOUBLE || b.kind() == Kind.DOUBLE) {
+      return Kind.DOUBLE;
+    }
+    if (a.kind().isExact() && b.kind().isExact()) {
+      return a.kind() == b.kind() ? a.kind() : Kind.NUMERIC;
+    }
+    return Kind.UNKNOWN;
+  }
+
+  private static Operand widen(Operand value) {
+    return value.kind() == Kind.UNKNOWN ? value.in("pg_op_widen", Kind.UNKNOWN) : value;
+  }
+
+  /** Without the hint, the parameter of {@code n / $1} would be described as a float. */
+  private static Operand inferable(Operand value, Operand other) {
+    return value.kind() == Kind.PARAMETER && !other.kind().isUntyped()
+        ? new Operand(
+            Fragment.call("pg_op_parameter", value.sql(), other.sql()),
+            Kind.UNKNOWN,
+            null,
+            other.repeats() + 1)
+        : value;
+  }
+
+  private static Operand infix(Operand a, String symbol, Operand b, Kind kind) {
+    return new Operand(
+        Fragment.infix(a.sql(), symbol, b.sql()), kind, null, Math.max(a.repeats(), b.repeats()));
+  }
+}

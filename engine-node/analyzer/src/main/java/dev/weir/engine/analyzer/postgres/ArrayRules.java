@@ -1,0 +1,116 @@
+package dev.weir.engine.analyzer.postgres;
+
+import dev.weir.engine.analyzer.postgres.Operand.Kind;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Fragment;
+import dev.weir.engine.analyzer.syntax.Operator;
+import dev.weir.engine.analyzer.syntax.Query;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Rewrites subscripts, ANY, series, and array literals without a cast. */
+final class ArrayRules {
+  private final Translation translation;
+
+  ArrayRules(Translation translation) {
+    this.translation = translation;
+  }
+
+  /** Converts a string literal where only an array is valid. */
+  static Fragment asList(Operand array) {
+    String text = array.string();
+    return text == null ? array.sql() : ArrayLiteral.parse(text).toList(Fragment::string);
+  }
+
+  /** Converts a string literal that is an array if the other operand is one. */
+  static Operand asTypeOf(Operand value, Operand other) {
+    ArrayLiteral array = ArrayLiteral.find(value.string());
+    if (array == null || (other.kind() != Kind.UNKNOWN && other.kind() != Kind.OTHER)) {
+      return value;
+    }
+    Fragment literal =
+        Fragment.call("pg_op_literal", value.sql(), array.toList(Fragment::string), other.sql());
+    return new Operand(literal, Kind.UNKNOWN, null, other.repeats() + 1);
+  }
+
+  /** Returns the first value, the last value and the step of a call of {@code generate_series}. */
+  static List<Operand> seriesArguments(List<Operand> arguments) {
+    List<Operand> series = new ArrayList<>(arguments.stream().map(Operand::asNumber).toList());
+    if (series.size() == 2) {
+      series.add(Operand.of(Fragment.integer(1), Kind.INTEGER));
+    }
+    String step = series.getLast().string();
+    if (step != null) {
+      series.set(2, Operand.of(IntervalLiteral.parse(step), Kind.INTERVAL));
+    } else if (series.getLast().kind() == Kind.INTEGER) {
+      series.replaceAll(
+          each ->
+              each.kind() == Kind.PARAMETER
+                  ? each.with(each.sql().cast(Fragment.type("BIGINT")), Kind.INTEGER)
+                  : each);
+    }
+    return series;
+  }
+
+  static boolean isSeries(Expr.Call call) {
+    return CallRules.isBuiltIn(call)
+        && call.name().equals("generate_series")
+        && (call.arguments().size() == 2 || call.arguments().size() == 3);
+  }
+
+  /** Rewrites a subscript or slice. An omitted bound is a node that the user did not write. */
+  Fragment subscript(Expr.Operation operation) {
+    for (Expr index : operation.operands().subList(1, operation.operands().size())) {
+      Operand value = translation.get(index);
+      boolean plain = value.literal() != null && !value.literal().startsWith("-");
+      if (!plain && !(index instanceof Expr.Call call && call.name().equals("list_value"))) {
+        translation.set(index, value.in("pg_op_subscript", value.kind()));
+      }
+    }
+    return translation.rebuild(operation);
+  }
+
+  /** Turns {@code x = ANY} of a written array into IN, which can prune files. */
+  Fragment any(Expr.Subquery subquery, Fragment rebuilt) {
+    Expr array = findArray(subquery.query());
+    Expr operand = subquery.operand();
+    if (array == null || operand == null || subquery.comparison() != Operator.EQUAL) {
+      return rebuilt;
+    }
+    List<Fragment> operands = new ArrayList<>(List.of(translation.get(operand).sql()));
+    ArrayLiteral literal = ArrayLiteral.find(translation.get(array).string());
+    if (literal != null && !literal.isNested()) {
+      operands.addAll(literal.toFragments(Fragment::string));
+    } else if (array instanceof Expr.Operation constructor
+        && constructor.operator() == Operator.ARRAY) {
+      operands.addAll(Operand.sql(translation.get(constructor.operands())));
+    }
+    return operands.size() == 1 ? rebuilt : Fragment.operation(Operator.IN, operands);
+  }
+
+  /** Rewrites the {@code unnest} to which ANY expands. For a NULL array, ANY is NULL. */
+  static Fragment elementsOfAny(Operand array) {
+    boolean nullable = array.kind() != Kind.STRING && array.kind() != Kind.PARAMETER;
+    Fragment list = asList(array);
+    return Fragment.call(
+        "unnest",
+        nullable
+            ? Fragment.operation(
+                Operator.COALESCE, list, Fragment.call("list_value", Fragment.NULL))
+            : list);
+  }
+
+  static boolean isExpansionOfAny(Expr.Call call) {
+    return call.name().equals("unnest")
+        && !Translation.isWritten(call)
+        && call.parent() instanceof Query.Select select
+        && select.parent() instanceof Expr.Subquery;
+  }
+
+  private static @Nullable Expr findArray(Query query) {
+    return query.loneExpression() instanceof Expr.Call call && isExpansionOfAny(call)
+        ? call.arguments().getFirst()
+        : null;
+  }
+}

@@ -1,0 +1,143 @@
+package dev.weir.engine.analyzer.postgres;
+
+import dev.weir.engine.analyzer.function.FunctionLibrary;
+import dev.weir.engine.analyzer.postgres.Operand.Kind;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Fragment;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Query;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Rewrites calls of functions, and the operators that DuckDB parses as calls. */
+final class CallRules {
+  private final Translation translation;
+  private final Patterns patterns;
+  private final AggregateRules aggregates;
+
+  CallRules(Translation translation, Query root) {
+    this.translation = translation;
+    this.patterns = new Patterns(translation);
+    this.aggregates = new AggregateRules(translation, root);
+  }
+
+  /** Returns whether a name has no qualifier other than {@code pg_catalog}. */
+  static boolean isBuiltIn(Expr.Call call) {
+    return call.path().size() == 1
+        || (call.path().size() == 2 && call.path().getFirst().equals("pg_catalog"));
+  }
+
+  /** Returns the call with the name of the function that has PostgreSQL's meaning. */
+  static Fragment rename(Expr.Call call, Fragment rebuilt) {
+    return FunctionLibrary.findPostgresVariant(call.name(), call.arguments().size())
+        .map(rebuilt::withName)
+        .orElseGet(() -> call.path().size() == 1 ? rebuilt : rebuilt.withName(call.name()));
+  }
+
+  Operand rewrite(Expr.Call call, Fragment rebuilt) {
+    if (!isBuiltIn(call)
+        || (call.parent() instanceof FromItem.TableFunction item && item.call() == call)) {
+      return Operand.of(rebuilt);
+    }
+    Fragment match = patterns.rewrite(call, rebuilt);
+    if (match != null) {
+      return Operand.of(match, Kind.OTHER);
+    }
+    List<Operand> arguments = translation.get(call.arguments());
+    Operand result = null;
+    if (call.argumentNames().stream().allMatch(String::isEmpty)) {
+      result = aggregates.rewrite(call, rebuilt);
+      if (result == null && !call.window() && !call.modified() && call.filter() == null) {
+        result = scalar(call, arguments, rebuilt);
+      }
+    }
+    return result == null ? Operand.of(rename(call, rebuilt)) : result;
+  }
+
+  private @Nullable Operand scalar(Expr.Call call, List<Operand> arguments, Fragment rebuilt) {
+    if (ArrayRules.isSeries(call)) {
+      Fragment list =
+          Fragment.call("pg_op_series", Operand.sql(ArrayRules.seriesArguments(arguments)));
+      return Operand.of(Fragment.call("unnest", list));
+    }
+    if (call.name().equals("greatest") || call.name().equals("least")) {
+      Operand choice = ExpressionRules.choice(translation, call, call.arguments());
+      return choice.with(choice.sql().withName(call.name()), choice.kind());
+    }
+    if (call.name().equals(PostgresSyntax.OVERLAPS)) {
+      return Operand.of(
+          rebuilt.withArguments(arguments.stream().map(DateTimeRules::asInstant).toList()),
+          Kind.OTHER);
+    }
+    return switch (arguments.size()) {
+      case 1 -> unary(call, arguments.getFirst(), rename(call, rebuilt));
+      case 2 -> binary(call, arguments.getFirst(), arguments.getLast());
+      default -> null;
+    };
+  }
+
+  private static @Nullable Operand unary(Expr.Call call, Operand value, Fragment renamed) {
+    return switch (call.name()) {
+      case "-", "+", "abs", "@" ->
+          Operand.of(renamed, value.kind().isUntyped() ? Kind.UNKNOWN : value.kind());
+      case "ceil", "ceiling", "floor", "round", "trunc" -> Arithmetic.toWhole(call.name(), value);
+      case "|/" ->
+          value.in(FunctionLibrary.findPostgresVariant("sqrt", 1).orElse("sqrt"), Kind.DOUBLE);
+      case "||/" -> value.in("cbrt", Kind.DOUBLE);
+      case "unnest" ->
+          ArrayRules.isExpansionOfAny(call) ? Operand.of(ArrayRules.elementsOfAny(value)) : null;
+      case "current_time", "current_timestamp", "localtime", "localtimestamp" -> {
+        String function = ExpressionRules.findValueFunction(call.name());
+        String digits = value.literal();
+        yield function == null || digits == null || !digits.matches("\\d")
+            ? null
+            : Operand.of(
+                Casts.roundSeconds(Fragment.call(function), Integer.parseInt(digits)), Kind.OTHER);
+      }
+      default -> null;
+    };
+  }
+
+  private @Nullable Operand binary(Expr.Call call, Operand a, Operand b) {
+    return switch (call.name()) {
+      case "+", "-" -> Arithmetic.add(a, call.name(), b);
+      case "*" -> Arithmetic.multiply(a, b);
+      case "/" -> Arithmetic.divide(a, b);
+      case "%", "mod" -> Arithmetic.modulo(a, b);
+      case "^", "pow", "power" -> Arithmetic.power(a, b);
+      case "round", "trunc" -> Arithmetic.toDigits(call.name(), a, b);
+      case "||" -> concatenate(a, b);
+      case "@>", "<@", "&&" ->
+          Operand.of(
+              Fragment.infix(
+                  ArrayRules.asTypeOf(a, b).sql(), call.name(), ArrayRules.asTypeOf(b, a).sql()),
+              Kind.OTHER);
+      case "date_part" -> DateTimeRules.part(a, b, translation.isWrittenAs(call, "extract"));
+      case "date_trunc" -> DateTimeRules.truncate(a, b);
+      case "timezone" -> DateTimeRules.atTimeZone(a, b);
+      case PostgresSyntax.XOR -> Operand.of(Fragment.call("xor", a.sql(), b.sql()));
+      case PostgresSyntax.JSON_MEMBER ->
+          Operand.of(Fragment.call("pg_op_json", a.sql(), b.sql()), Kind.OTHER);
+      case PostgresSyntax.JSON_MEMBER_TEXT ->
+          Operand.of(Fragment.call("pg_op_json_text", a.sql(), b.sql()), Kind.TEXT);
+      case PostgresSyntax.JSON_PATH ->
+          Operand.of(Fragment.call("pg_json_path", a.sql(), ArrayRules.asList(b)), Kind.OTHER);
+      case PostgresSyntax.JSON_PATH_TEXT ->
+          Operand.of(Fragment.call("pg_json_path_text", a.sql(), ArrayRules.asList(b)), Kind.TEXT);
+      default -> null;
+    };
+  }
+
+  private static Operand concatenate(Operand a, Operand b) {
+    if (isTextual(a) && isTextual(b)) {
+      return Operand.of(Fragment.infix(a.sql(), "||", b.sql()), Kind.TEXT);
+    }
+    return Operand.of(
+        Fragment.call(
+            "pg_op_concat", ArrayRules.asTypeOf(a, b).sql(), ArrayRules.asTypeOf(b, a).sql()));
+  }
+
+  private static boolean isTextual(Operand value) {
+    return value.kind() == Kind.TEXT || value.kind() == Kind.STRING || value.kind() == Kind.INTEGER;
+  }
+}

@@ -1,0 +1,207 @@
+package dev.weir.engine.analyzer.postgres;
+
+import dev.weir.engine.analyzer.postgres.Operand.Kind;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Fragment;
+import dev.weir.engine.analyzer.syntax.Operator;
+import java.math.BigDecimal;
+import java.util.Locale;
+
+/** Rewrites casts and typed literals. A cast of a parameter stays, so that its type is inferred. */
+final class Casts {
+  private static final int SECOND_DIGITS = 6;
+
+  private final Translation translation;
+  private final Types types;
+
+  Casts(Translation translation) {
+    this.translation = translation;
+    this.types = new Types(translation);
+  }
+
+  Operand rewrite(Expr.Cast cast, Fragment rebuilt) {
+    if (cast.tryCast() || !Translation.isWritten(cast)) {
+      return Operand.of(
+          rebuilt, Types.isArray(cast.type()) ? Kind.OTHER : kind(types.internalName(cast.type())));
+    }
+    return cast(cast.operand(), cast.type());
+  }
+
+  /**
+   * Returns the length to which a result column is padded; 0 if it is no cast to {@code char(n)}.
+   * Operators ignore the padding, so it is added only there.
+   */
+  int paddedLength(Expr item) {
+    return item instanceof Expr.Cast cast
+            && !Types.isArray(cast.type())
+            && types.internalName(cast.type()).equals("bpchar")
+        ? Types.parameter(cast.type(), 0, 0)
+        : 0;
+  }
+
+  /** Rounds the seconds of a timestamp, time or interval. */
+  static Fragment roundSeconds(Fragment value, int digits) {
+    return digits >= SECOND_DIGITS
+        ? value
+        : Fragment.call(
+            "pg_op_round_seconds",
+            value,
+            Fragment.integer((long) Math.pow(10, SECOND_DIGITS - digits)));
+  }
+
+  /** Converts a number to a decimal type as PostgreSQL does, which rounds a float first. */
+  static Operand toDecimal(Operand value, Fragment type) {
+    boolean mayBeFloat = value.kind() == Kind.UNKNOWN || value.kind() == Kind.DOUBLE;
+    Fragment digits = mayBeFloat ? Fragment.call("pg_op_digits", value.sql()) : value.sql();
+    return value.with(digits.cast(type), Kind.NUMERIC);
+  }
+
+  private Operand cast(Expr operand, Expr.TypeName type) {
+    Operand value = translation.get(operand);
+    if (!Types.isArray(type)) {
+      return scalar(value, type, !Translation.isWritten(operand));
+    }
+    Expr.TypeName element = type;
+    while (Types.isArray(element)) {
+      element = Types.element(element);
+    }
+    Expr.TypeName scalar = element;
+    String text = value.string();
+    if (text != null && text.stripLeading().startsWith("{")) {
+      ArrayLiteral array = ArrayLiteral.parse(text);
+      if (!array.isEmpty()) {
+        Fragment list = array.toList(each -> scalar(Operand.string(each), scalar, false).sql());
+        return Operand.of(
+            array.isNested() ? list : list.cast(Fragment.listType(translation.get(scalar).sql())),
+            Kind.OTHER);
+      }
+      value = Operand.of(Fragment.call("list_value"));
+    } else if (operand instanceof Expr.Operation array
+        && array.operator() == Operator.ARRAY
+        && !array.operands().isEmpty()) {
+      Fragment list =
+          Fragment.call(
+              "list_value",
+              array.operands().stream()
+                  .map(each -> cast(each, isConstructor(each) ? type : scalar).sql())
+                  .toList());
+      return Operand.of(list, Kind.OTHER);
+    }
+    return value.with(value.sql().cast(translation.get(type).sql()), Kind.OTHER);
+  }
+
+  private static boolean isConstructor(Expr expression) {
+    return expression instanceof Expr.Operation array && array.operator() == Operator.ARRAY;
+  }
+
+  /**
+   * @param typedLiteral whether the form is {@code type 'text'}
+   */
+  private Operand scalar(Operand value, Expr.TypeName type, boolean typedLiteral) {
+    String name = types.internalName(type);
+    Fragment target = translation.get(type).sql();
+    Kind from = value.kind();
+    boolean mayBeText = from == Kind.UNKNOWN || from == Kind.TEXT || from == Kind.STRING;
+    String text = value.string();
+    Fragment plain = value.sql().cast(target);
+    Fragment result =
+        switch (name) {
+          case "text", "varchar", "name" -> truncate(text(value), Types.parameter(type, 0, 0));
+          case "char" -> truncate(text(value), 1);
+          case "bpchar" -> {
+            boolean unlimited = typedLiteral || type.name().endsWith("BPCHAR");
+            Fragment cut = truncate(text(value), Types.parameter(type, 0, unlimited ? 0 : 1));
+            yield Fragment.call("rtrim", cut, Fragment.string(" "));
+          }
+          case "numeric" ->
+              type.parameters().isEmpty() ? unbounded(value) : toDecimal(value, target).sql();
+          case "int2", "int4", "int8" ->
+              mayBeText && (text == null || !text.matches("-?\\d+"))
+                  ? Fragment.call("pg_op_integer", value.sql()).cast(target)
+                  : plain;
+          case "bool" -> mayBeText ? Fragment.call("pg_op_boolean", value.sql()) : plain;
+          case "bytea" -> mayBeText ? Fragment.call("pg_op_bytea", value.sql()) : plain;
+          case "jsonb" -> Fragment.call("pg_jsonb", value.sql());
+          case "date", "timestamp", "timestamptz", "time", "timetz" ->
+              roundSeconds(
+                  text == null ? plain : DateTimeLiteral.rewrite(text, name).cast(target),
+                  Types.parameter(type, 0, SECOND_DIGITS));
+          case "interval" -> interval(value, type, plain);
+          default -> plain;
+        };
+    return value.with(result, kind(name));
+  }
+
+  private static Fragment text(Operand value) {
+    boolean same =
+        value.kind().isUntyped() || value.kind() == Kind.TEXT || value.kind() == Kind.INTEGER;
+    return same ? value.sql().cast(Types.TEXT) : Fragment.call("pg_op_text", value.sql());
+  }
+
+  private static Fragment truncate(Fragment text, int length) {
+    return length == 0 ? text : Fragment.call("left", text, Fragment.integer(length));
+  }
+
+  /** A literal that the type for unbounded numbers cannot hold retains its own type. */
+  private static Fragment unbounded(Operand value) {
+    Operand number = value.asNumber();
+    if (number.kind().isExact() && number.literal() != null) {
+      BigDecimal decimal = new BigDecimal(number.literal()).stripTrailingZeros();
+      if (decimal.scale() > Types.UNBOUNDED_SCALE
+          || decimal.precision() - decimal.scale() > Types.DIGITS_MAX - Types.UNBOUNDED_SCALE) {
+        return number.sql();
+      }
+    }
+    return toDecimal(value, Types.UNBOUNDED).sql();
+  }
+
+  private static Fragment interval(Operand value, Expr.TypeName type, Fragment plain) {
+    IntervalLiteral.Field first = field(type, 1);
+    IntervalLiteral.Field last = field(type, 2);
+    String text = value.string();
+    if (text == null && last != IntervalLiteral.Field.SECOND) {
+      throw Translation.unsupported(
+          "a cast of an expression to an interval with fields",
+          "Multiply a literal, as in n * INTERVAL '1 day', or use date_trunc.");
+    }
+    return roundSeconds(
+        text == null ? plain : IntervalLiteral.parse(text, first, last),
+        Types.parameter(type, 0, SECOND_DIGITS));
+  }
+
+  private static IntervalLiteral.Field field(Expr.TypeName type, int index) {
+    String name =
+        index < type.parameters().size()
+                && type.parameters().get(index) instanceof Expr.Literal literal
+            ? literal.text().toUpperCase(Locale.ROOT)
+            : "";
+    for (IntervalLiteral.Field field : IntervalLiteral.Field.values()) {
+      if (field.name().equals(name)) {
+        return field;
+      }
+    }
+    return IntervalLiteral.Field.SECOND;
+  }
+
+  private static Kind kind(String type) {
+    return switch (type) {
+      case "int2", "int4", "int8" -> Kind.INTEGER;
+      case "numeric" -> Kind.NUMERIC;
+      case "float8" -> Kind.DOUBLE;
+      case "text", "varchar", "bpchar", "char", "name" -> Kind.TEXT;
+      case "interval" -> Kind.INTERVAL;
+      case "bool",
+          "date",
+          "timestamp",
+          "timestamptz",
+          "time",
+          "timetz",
+          "uuid",
+          "bytea",
+          "json",
+          "jsonb" ->
+          Kind.OTHER;
+      default -> Kind.UNKNOWN;
+    };
+  }
+}

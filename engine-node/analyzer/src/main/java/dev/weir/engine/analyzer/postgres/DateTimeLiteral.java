@@ -1,0 +1,122 @@
+package dev.weir.engine.analyzer.postgres;
+
+import dev.weir.engine.analyzer.syntax.Fragment;
+import java.time.Month;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Converts a date, time or timestamp that PostgreSQL reads with {@code DateStyle = ISO, MDY} to the
+ * ISO format. DuckDB would read {@code 01/02/03} as a date of the year 1, and {@code PST} with
+ * daylight saving time. Any other text is left for DuckDB to read or refuse.
+ */
+final class DateTimeLiteral {
+  private static final int LENGTH_MAX = 128;
+  private static final String MONTH_NAME = "(?<month>[a-z]{3,9})";
+  private static final String REST = "(?<rest>(?:[\\st].*)?)";
+  private static final List<Pattern> DATES =
+      List.of(
+          date("(?<year>\\d{4})(?<month>\\d\\d)(?<day>\\d\\d)"),
+          date("(?<month>\\d\\d?)[-/.](?<day>\\d\\d?)[-/.](?<year>\\d{4}|\\d\\d?)"),
+          date("(?<year>\\d{4})[-\\s]" + MONTH_NAME + "[-\\s](?<day>\\d\\d?)"),
+          date("(?<day>\\d\\d?)[-\\s]" + MONTH_NAME + "[-\\s](?<year>\\d{4}|\\d\\d)"),
+          date(
+              "(?:[a-z]{3,9},?\\s)?"
+                  + MONTH_NAME
+                  + "[-\\s](?<day>\\d\\d?),?[-\\s](?<year>\\d{4}|\\d\\d)"));
+  private static final Pattern MERIDIEM =
+      Pattern.compile("(?i)\\b(1[0-2]|0?\\d)(:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?)\\s*([ap])m\\b");
+  private static final Pattern ZONE =
+      Pattern.compile("(?i)(?<=\\d)\\s+([a-z]{3,5}(?:[+-][\\d:]+)?)$");
+
+  private DateTimeLiteral() {}
+
+  /**
+   * Returns the operand for a cast.
+   *
+   * @param type PostgreSQL's internal name
+   */
+  static Fragment rewrite(String text, String type) {
+    Fragment today = Fragment.call("current_date");
+    return switch (text.strip().toLowerCase(Locale.ROOT)) {
+      case "now" -> Fragment.call("now");
+      case "today" -> today;
+      case "tomorrow" -> Fragment.infix(today, "+", Fragment.integer(1));
+      case "yesterday" -> Fragment.infix(today, "-", Fragment.integer(1));
+      case "allballs" -> Fragment.string("00:00:00");
+      default ->
+          Fragment.string(
+              text.length() > LENGTH_MAX ? text : zone(meridiem(isoDate(text.strip())), type));
+    };
+  }
+
+  private static Pattern date(String pattern) {
+    return Pattern.compile(pattern + REST, Pattern.CASE_INSENSITIVE);
+  }
+
+  private static String isoDate(String text) {
+    for (Pattern pattern : DATES) {
+      Matcher date = pattern.matcher(text);
+      if (date.matches()) {
+        int year = Integer.parseInt(date.group("year"));
+        year += date.group("year").length() > 2 ? 0 : year < 70 ? 2000 : 1900;
+        int day = Integer.parseInt(date.group("day"));
+        return String.format(
+            Locale.ROOT,
+            "%04d-%02d-%02d%s",
+            year,
+            month(date.group("month")),
+            day,
+            date.group("rest"));
+      }
+    }
+    return text;
+  }
+
+  /** Returns 0, which DuckDB refuses, for an unknown name. */
+  private static int month(String written) {
+    for (Month month : Month.values()) {
+      if (month.name().startsWith(written.toUpperCase(Locale.ROOT))) {
+        return month.getValue();
+      }
+    }
+    return Character.isDigit(written.charAt(0)) ? Integer.parseInt(written) : 0;
+  }
+
+  private static String meridiem(String text) {
+    return MERIDIEM
+        .matcher(text)
+        .replaceFirst(
+            time -> {
+              int hour =
+                  Integer.parseInt(time.group(1)) % 12
+                      + (time.group(3).equalsIgnoreCase("p") ? 12 : 0);
+              return String.format(Locale.ROOT, "%02d%s", hour, time.group(2));
+            });
+  }
+
+  private static String zone(String text, String type) {
+    Matcher zone = ZONE.matcher(text);
+    if (!zone.find()) {
+      return text;
+    }
+    Integer seconds = TimeZones.findOffset(zone.group(1));
+    if (seconds == null) {
+      return text;
+    }
+    String local = text.substring(0, zone.start());
+    if (!type.endsWith("tz")) {
+      return local;
+    }
+    // DuckDB accepts an offset only after seconds.
+    local +=
+        !local.contains(":")
+            ? " 00:00:00"
+            : local.indexOf(':') == local.lastIndexOf(':') ? ":00" : "";
+    int minutes = Math.abs(seconds) / 60;
+    return String.format(
+        Locale.ROOT, "%s%s%02d:%02d", local, seconds < 0 ? "-" : "+", minutes / 60, minutes % 60);
+  }
+}

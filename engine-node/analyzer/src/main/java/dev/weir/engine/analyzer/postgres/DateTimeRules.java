@@ -1,0 +1,80 @@
+package dev.weir.engine.analyzer.postgres;
+
+import dev.weir.engine.analyzer.postgres.Operand.Kind;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Fragment;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** Rewrites {@code extract}, {@code date_part}, {@code date_trunc} and AT TIME ZONE. */
+final class DateTimeRules {
+  /** Holds every integer field, and is still stored in 64 bits. */
+  private static final Fragment FIELD_TYPE = Fragment.type("DECIMAL", 18, 0);
+
+  private DateTimeRules() {}
+
+  /**
+   * @param exact whether the call is {@code extract}, which returns a numeric and not a float
+   */
+  static Operand part(Operand field, Operand source, boolean exact) {
+    String name = field.string();
+    if (name == null) {
+      return Operand.of(Fragment.call("pg_op_date_part", field.sql(), source.sql()), Kind.DOUBLE);
+    }
+    Fragment part = Fragment.call("date_part", field.sql(), source.sql());
+    Fragment value =
+        switch (name.toLowerCase(Locale.ROOT)) {
+          case "epoch" -> exact ? Fragment.call("pg_op_epoch", source.sql()) : part;
+          case "second", "seconds", "sec", "secs", "s" -> microseconds(source, ".000001");
+          case "millisecond", "milliseconds", "ms", "msec", "msecs", "msecond", "mseconds" ->
+              microseconds(source, ".001");
+          case "julian" -> exact ? Fragment.call("pg_op_numeric", part) : part;
+          default -> exact ? part.cast(FIELD_TYPE) : part;
+        };
+    return exact
+        ? Operand.of(value, Kind.NUMERIC)
+        : Operand.of(value.cast(Types.DOUBLE), Kind.DOUBLE);
+  }
+
+  static Operand truncate(Operand field, Operand source) {
+    String name = field.string();
+    boolean same = name != null && !name.matches("(?i)c|cent.*|mil|mils|millenni.*");
+    return Operand.of(
+        same
+            ? Fragment.call("date_trunc", field.sql(), Fragment.call("pg_op_moment", source.sql()))
+            : Fragment.call("pg_op_date_trunc", field.sql(), source.sql()));
+  }
+
+  static Operand atTimeZone(Operand zone, Operand source) {
+    String name = zone.string();
+    Fragment value = asInstant(source);
+    if (name == null) {
+      return Operand.of(Fragment.call("pg_op_at_zone", zone.sql(), value), Kind.OTHER);
+    }
+    Integer offset = TimeZones.findOffset(name);
+    return Operand.of(
+        offset == null
+            ? Fragment.call("timezone", zone.sql(), Fragment.call("pg_op_moment", value))
+            : Fragment.call(
+                "pg_op_at_offset",
+                IntervalLiteral.of(0, 0, TimeUnit.SECONDS.toMicros(offset)),
+                value),
+        Kind.OTHER);
+  }
+
+  /** Converts a string literal to the type that PostgreSQL prefers among dates and times. */
+  static Fragment asInstant(Operand value) {
+    String text = value.string();
+    return text == null
+        ? value.sql()
+        : DateTimeLiteral.rewrite(text, "timestamptz").cast(Types.TIMESTAMPTZ);
+  }
+
+  private static Fragment microseconds(Operand source, String unit) {
+    Fragment count = Fragment.call("date_part", Fragment.string("microseconds"), source.sql());
+    return Fragment.infix(
+        count.cast(Fragment.type("DECIMAL", 19, 0)),
+        "*",
+        Fragment.literal(Expr.LiteralKind.NUMERIC, unit));
+  }
+}

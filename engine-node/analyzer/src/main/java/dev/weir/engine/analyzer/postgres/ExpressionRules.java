@@ -1,0 +1,190 @@
+package dev.weir.engine.analyzer.postgres;
+
+import dev.weir.engine.analyzer.postgres.Operand.Kind;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Fragment;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Operator;
+import dev.weir.engine.analyzer.syntax.Query;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Rewrites one expression whose children are already rewritten. */
+final class ExpressionRules {
+  /**
+   * The functions that are written without parentheses. DuckDB parses them as columns, which the
+   * name of a result column would hide.
+   */
+  private static final Map<String, String> VALUE_FUNCTIONS =
+      Map.ofEntries(
+          Map.entry("current_date", "current_date"),
+          Map.entry("current_time", "get_current_time"),
+          Map.entry("current_timestamp", "now"),
+          Map.entry("localtime", "current_localtime"),
+          Map.entry("localtimestamp", "current_localtimestamp"),
+          Map.entry("current_catalog", "current_catalog"),
+          Map.entry("current_schema", "current_schema"),
+          Map.entry("current_role", "current_role"),
+          Map.entry("current_user", "current_user"),
+          Map.entry("session_user", "session_user"),
+          Map.entry("user", "user"));
+
+  private final Translation translation;
+  private final CaseConflicts conflicts;
+  private final Types types;
+  private final Casts casts;
+  private final CallRules calls;
+  private final ArrayRules arrays;
+  private final RowComparisons rows;
+
+  /** DuckDB can fail internally if a typed macro binds a column of an outer query. */
+  private final Set<Node> correlatable = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  ExpressionRules(Translation translation, CaseConflicts conflicts, Query root) {
+    this.translation = translation;
+    this.conflicts = conflicts;
+    this.types = new Types(translation);
+    this.casts = new Casts(translation);
+    this.calls = new CallRules(translation, root);
+    this.arrays = new ArrayRules(translation);
+    this.rows = new RowComparisons(translation);
+    root.walk(
+        node -> {
+          boolean seesOuterColumns =
+              (node instanceof Query && node.parent() instanceof Expr.Subquery)
+                  || (node.parent() instanceof FromItem.Join join && join.right() == node);
+          if (seesOuterColumns) {
+            correlatable.addAll(node.findAll(Expr.Column.class));
+          }
+          return !seesOuterColumns;
+        });
+  }
+
+  /** Returns the DuckDB function for a name such as {@code current_timestamp}. */
+  static @Nullable String findValueFunction(String name) {
+    return VALUE_FUNCTIONS.get(name);
+  }
+
+  static boolean isValueFunction(Expr.Column column, Translation translation) {
+    String name = column.path().getFirst();
+    return column.path().size() == 1
+        && VALUE_FUNCTIONS.containsKey(name)
+        && translation.isWrittenAs(column, name);
+  }
+
+  /** Rewrites an expression that yields one of its branches, in their common type. */
+  static Operand choice(Translation translation, Expr parent, List<Expr> branches) {
+    List<Operand> values = translation.get(branches);
+    Kind kind = Arithmetic.common(values);
+    boolean text = values.stream().anyMatch(value -> value.asNumber().kind() == Kind.STRING);
+    int repeats = 0;
+    if (kind.mayBeDecimal()
+        && !text
+        && values.stream().filter(value -> value.kind().mayBeDecimal()).count() > 1) {
+      for (Expr branch : branches) {
+        Operand narrowed = translation.get(branch).narrowed();
+        translation.set(branch, narrowed);
+        repeats = Math.max(repeats, narrowed.repeats());
+      }
+    }
+    return new Operand(translation.rebuild(parent), kind, null, repeats);
+  }
+
+  Operand rewrite(Expr expression, Fragment rebuilt) {
+    return switch (expression) {
+      case Expr.Literal literal -> literal(literal, rebuilt);
+      case Expr.Parameter _ -> Operand.of(rebuilt, Kind.PARAMETER);
+      case Expr.Column column ->
+          new Operand(
+              column(column, rebuilt),
+              Kind.UNKNOWN,
+              null,
+              correlatable.contains(column) ? Operand.REPEATS_MAX : 0);
+      case Expr.TypeName type -> Operand.of(types.rewrite(type, rebuilt));
+      case Expr.Cast cast -> casts.rewrite(cast, rebuilt);
+      case Expr.Call call -> calls.rewrite(call, rebuilt.withNullsLargest());
+      case Expr.Case choice -> choice(translation, choice, choice.results());
+      case Expr.Operation operation -> operation(operation, rebuilt);
+      case Expr.Subquery subquery -> Operand.of(arrays.any(subquery, rebuilt));
+      case Expr.Star _, Expr.Positional _, Expr.Lambda _, Expr.Other _ -> Operand.of(rebuilt);
+    };
+  }
+
+  private Operand literal(Expr.Literal literal, Fragment rebuilt) {
+    return switch (literal.kind()) {
+      case STRING -> Operand.string(literal.text());
+      case NULL_LITERAL -> Operand.of(rebuilt, Kind.NULL);
+      case BOOLEAN -> Operand.of(rebuilt, Kind.OTHER);
+      case INTEGER, NUMERIC -> {
+        Operand number = Operand.findNumber(literal.text());
+        yield number == null ? Operand.of(rebuilt) : number;
+      }
+      case OTHER -> {
+        if (translation.isWrittenAs(literal, "x'")) {
+          throw Translation.unsupported(
+              "a bit string in hexadecimal", "Write bytes as '\\xdead'::bytea.");
+        }
+        yield Operand.of(rebuilt);
+      }
+    };
+  }
+
+  private Fragment column(Expr.Column column, Fragment rebuilt) {
+    List<String> path = new ArrayList<>(column.path());
+    if (isValueFunction(column, translation)) {
+      return Fragment.call(VALUE_FUNCTIONS.get(path.getFirst()));
+    }
+    path.add(conflicts.rename(path.removeLast()));
+    return path.equals(column.path()) ? rebuilt : Fragment.column(path);
+  }
+
+  private Operand operation(Expr.Operation operation, Fragment rebuilt) {
+    List<Operand> operands = translation.get(operation.operands());
+    Operator operator = operation.operator();
+    Fragment expanded = operands.isEmpty() ? null : rows.rewrite(operation);
+    if (expanded != null) {
+      return Operand.of(expanded, Kind.OTHER);
+    }
+    if (operator.isComparison()) {
+      Operand left = ArrayRules.asTypeOf(operands.getFirst(), operands.getLast());
+      Operand right = ArrayRules.asTypeOf(operands.getLast(), operands.getFirst());
+      return Operand.of(Fragment.operation(operator, left.sql(), right.sql()), Kind.OTHER);
+    }
+    return switch (operator) {
+      case COALESCE -> choice(translation, operation, operation.operands());
+      case ARRAY -> {
+        Operand array = choice(translation, operation, operation.operands());
+        yield array.with(array.sql(), Kind.OTHER);
+      }
+      case SUBSCRIPT, SLICE -> Operand.of(arrays.subscript(operation));
+      case BETWEEN ->
+          Operand.of(
+              translation.isWrittenAs(operation, PostgresSyntax.SYMMETRIC)
+                  ? symmetric(operands)
+                  : rebuilt,
+              Kind.OTHER);
+      case GROUPING -> Operand.of(rebuilt.cast(Fragment.type("INTEGER")), Kind.INTEGER);
+      default -> Operand.of(rebuilt);
+    };
+  }
+
+  private static Fragment symmetric(List<Operand> operands) {
+    Fragment value = operands.getFirst().sql();
+    List<Fragment> ranges = new ArrayList<>();
+    for (List<Operand> bounds :
+        List.of(operands.subList(1, 3), operands.subList(1, 3).reversed())) {
+      ranges.add(
+          Fragment.operation(
+              Operator.AND,
+              Fragment.operation(Operator.GREATER_OR_EQUAL, value, bounds.getFirst().sql()),
+              Fragment.operation(Operator.LESS_OR_EQUAL, value, bounds.getLast().sql())));
+    }
+    return Fragment.operation(Operator.OR, ranges);
+  }
+}

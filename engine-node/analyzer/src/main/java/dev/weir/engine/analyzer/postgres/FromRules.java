@@ -1,0 +1,84 @@
+package dev.weir.engine.analyzer.postgres;
+
+import dev.weir.engine.analyzer.postgres.Operand.Kind;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Fragment;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Query;
+import java.util.List;
+import java.util.Set;
+
+/** Rewrites the items of a FROM clause. */
+final class FromRules {
+  /** The functions whose only column has no name of its own, and takes that of the alias. */
+  private static final Set<String> NAMED_BY_ALIAS =
+      Set.of(
+          "generate_series",
+          "json_object_keys",
+          "jsonb_object_keys",
+          "regexp_matches",
+          "regexp_split_to_table",
+          "string_to_table",
+          "unnest");
+
+  private final Translation translation;
+
+  FromRules(Translation translation) {
+    this.translation = translation;
+  }
+
+  Fragment rewrite(FromItem item, Fragment rebuilt) {
+    if (item instanceof FromItem.TableFunction function && CallRules.isBuiltIn(function.call())) {
+      return function(function);
+    }
+    Query.Cte cte = item instanceof FromItem.Table table ? table.findCte() : null;
+    if (cte != null
+        && item instanceof FromItem.Table table
+        && !cte.name().equals(table.path().getLast())) {
+      throw Translation.unsupported(
+          "a table whose name differs only in case from the WITH query " + cte.name(),
+          "Spell both names alike, or rename the WITH query.");
+    }
+    if (item.isSampled()) {
+      throw Translation.unsupported("TABLESAMPLE", "Filter with random() < 0.1 instead.");
+    }
+    return rebuilt;
+  }
+
+  private Fragment function(FromItem.TableFunction function) {
+    Expr.Call call = function.call();
+    Fragment original = translation.get(call).sql();
+    Fragment rewritten =
+        ArrayRules.isSeries(call) ? series(function) : CallRules.rename(call, original);
+    translation.set(call, Operand.of(rewritten));
+    Fragment item = translation.rebuild(function);
+    String alias = function.alias().isEmpty() ? call.name() : function.alias();
+    if (NAMED_BY_ALIAS.contains(call.name()) && function.columnAliases().isEmpty()) {
+      return item.withAlias(alias).withColumnAliases(List.of(alias));
+    }
+    return rewritten == original ? item : item.withAlias(alias);
+  }
+
+  /** A series of integers is streamed, if its bounds need no row of another table. */
+  private Fragment series(FromItem.TableFunction function) {
+    List<Operand> arguments =
+        ArrayRules.seriesArguments(translation.get(function.call().arguments()));
+    boolean streamed =
+        !function.withOrdinality()
+            && arguments.stream()
+                .allMatch(argument -> argument.kind() == Kind.INTEGER && argument.repeats() == 0)
+            && function.call().arguments().stream().allMatch(FromRules::isConstant);
+    return streamed
+        ? Fragment.call("pg_op_integer_series", Operand.sql(arguments))
+        : Fragment.call("unnest", Fragment.call("pg_op_series", Operand.sql(arguments)));
+  }
+
+  private static boolean isConstant(Expr argument) {
+    return switch (argument) {
+      case Expr.Literal _, Expr.Parameter _ -> true;
+      case Expr.Cast cast ->
+          cast.operand() instanceof Expr.Literal || cast.operand() instanceof Expr.Parameter;
+      default -> false;
+    };
+  }
+}

@@ -1,0 +1,205 @@
+package dev.weir.engine.analyzer.postgres;
+
+import dev.weir.sql.EditedText;
+import dev.weir.sql.EditedText.Edit;
+import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Prepares PostgreSQL's SQL for DuckDB's parser. It folds unquoted names, and replaces syntax that
+ * the parser rejects, discards or gives another precedence with markers that survive in the tree.
+ */
+final class PostgresSyntax {
+  static final String SIMILAR = "like/*similar*/";
+  static final String SYMMETRIC = "between/*symmetric*/";
+  static final String ANY = "pg_any_of";
+  static final String ALL = "pg_all_of";
+  static final String OVERLAPS = "pg_op_overlaps";
+
+  static final String JSON_MEMBER = "~>";
+  static final String JSON_MEMBER_TEXT = "~>>";
+  static final String JSON_PATH = "~>>>";
+  static final String JSON_PATH_TEXT = "~>>>>";
+  static final String XOR = "~<>";
+
+  /** The prefix of a type with a precision or, for an interval, with fields. */
+  static final String MODIFIED_TYPE = "pg_modified_";
+
+  private static final List<Map.Entry<String, String>> OPERATORS =
+      List.of(
+          Map.entry("->>", JSON_MEMBER_TEXT),
+          Map.entry("->", JSON_MEMBER),
+          Map.entry("#>>", JSON_PATH_TEXT),
+          Map.entry("#>", JSON_PATH),
+          Map.entry("#", XOR),
+          Map.entry("<->", "<->"));
+
+  private static final Set<String> FIELDS =
+      Set.of("YEAR", "MONTH", "DAY", "HOUR", "MINUTE", "SECOND");
+  private static final Set<String> TIME_TYPES =
+      Set.of("TIME", "TIMETZ", "TIMESTAMP", "TIMESTAMPTZ");
+  private static final Set<String> QUANTIFIERS = Set.of("ANY", "SOME", "ALL");
+
+  private final String sql;
+  private final TokenSpan tokens;
+  private final List<Edit> edits = new ArrayList<>();
+
+  /** The index of the opening parenthesis for each closing one that precedes OVERLAPS. */
+  private final Map<Integer, Integer> periods = new HashMap<>();
+
+  private PostgresSyntax(String sql) {
+    this.sql = sql;
+    this.tokens = TokenSpan.of(sql);
+  }
+
+  /** Accepts any text. */
+  static String normalize(String sql) {
+    PostgresSyntax syntax =
+        new PostgresSyntax(
+            EditedText.replaceTokens(
+                sql, token -> token.kind() == Token.Kind.WORD ? fold(token) : null));
+    int index = 0;
+    while (index < syntax.tokens.size()) {
+      index = syntax.read(index);
+    }
+    return syntax.apply();
+  }
+
+  /** In UTF-8, PostgreSQL folds only ASCII letters. */
+  private static String fold(Token word) {
+    char[] characters = word.text().toCharArray();
+    for (int i = 0; i < characters.length; i++) {
+      characters[i] = characters[i] < 0x80 ? Character.toLowerCase(characters[i]) : characters[i];
+    }
+    return new String(characters);
+  }
+
+  /** Edits overlap only in invalid SQL. */
+  private String apply() {
+    edits.sort(Comparator.comparingInt(Edit::start).thenComparingInt(Edit::end));
+    for (int i = 1; i < edits.size(); i++) {
+      if (edits.get(i).start() < edits.get(i - 1).end()) {
+        return sql;
+      }
+    }
+    return EditedText.of(sql, edits).text();
+  }
+
+  /** Returns the index of the next token to read. */
+  private int read(int i) {
+    Token token = tokens.get(i);
+    if (token.isSymbol('(')
+        && tokens.closing(i) > 0
+        && tokens.is(tokens.closing(i) + 1, "OVERLAPS")) {
+      periods.put(tokens.closing(i), i);
+    } else if (token.isSymbolIn("-#<")) {
+      return operator(i);
+    } else if (tokens.is(i, "NOT", "SIMILAR", "TO")) {
+      return replace(i, i + 3, "not " + SIMILAR);
+    } else if (tokens.is(i, "SIMILAR", "TO")) {
+      return replace(i, i + 2, SIMILAR);
+    } else if (tokens.is(i, "BETWEEN", "SYMMETRIC")) {
+      return replace(i, i + 2, SYMMETRIC);
+    } else if (tokens.is(i, "BETWEEN", "ASYMMETRIC")) {
+      return replace(i, i + 2, "between");
+    } else if (token.isWordIn(QUANTIFIERS) && followsMatch(i) && tokens.closing(i + 1) > 0) {
+      quantifier(i);
+    } else if (token.isWord("OVERLAPS") && periods.containsKey(i - 1)) {
+      return overlaps(i, periods.get(i - 1));
+    } else if (token.isWord("INTERVAL")) {
+      return interval(i);
+    } else if (token.isWordIn(TIME_TYPES) && hasPrecision(i + 1)) {
+      boolean with = tokens.is(i + 4, "WITH", "TIME", "ZONE");
+      int end = with || tokens.is(i + 4, "WITHOUT", "TIME", "ZONE") ? i + 7 : i + 4;
+      String type =
+          MODIFIED_TYPE + token.text() + (with ? "tz" : "") + tokens.slice(i + 1, i + 4).compact();
+      return tokens.at(end).kind() == Token.Kind.STRING
+          ? replace(i, end + 1, cast(tokens.get(end), type))
+          : replace(i, end, type);
+    }
+    return i + 1;
+  }
+
+  private int operator(int i) {
+    for (Map.Entry<String, String> operator : OPERATORS) {
+      if (sql.startsWith(operator.getKey(), tokens.get(i).start())) {
+        return replace(i, i + operator.getKey().length(), " " + operator.getValue() + " ");
+      }
+    }
+    return i + 1;
+  }
+
+  private boolean followsMatch(int i) {
+    return tokens.is(i - 1, "LIKE")
+        || tokens.is(i - 1, "ILIKE")
+        || tokens.is(i - 1, "~")
+        || tokens.is(i - 2, "~", "*");
+  }
+
+  private void quantifier(int i) {
+    String marker = tokens.is(i, "ALL") ? ALL : ANY;
+    boolean subquery = tokens.startsQuery(i + 2);
+    edits.add(new Edit(tokens.get(i), subquery ? marker + "(array" : marker));
+    if (subquery) {
+      int end = tokens.get(tokens.closing(i + 1)).end();
+      edits.add(new Edit(end, end, ")"));
+    }
+  }
+
+  private int overlaps(int i, int open) {
+    int second = tokens.is(i + 1, "ROW") ? i + 2 : i + 1;
+    if (!tokens.is(second, "(") || tokens.inside(open).splitAtCommas().size() != 2) {
+      return i + 1;
+    }
+    replace(tokens.is(open - 1, "ROW") ? open - 1 : open, open + 1, " " + OVERLAPS + "(");
+    return replace(i - 1, second + 1, ", ");
+  }
+
+  /** Reads {@code INTERVAL [(p)] ['text'] [field [TO field]] [(p)]}. */
+  private int interval(int i) {
+    int next = hasPrecision(i + 1) ? i + 4 : i + 1;
+    String precision = next > i + 1 ? tokens.get(i + 2).text() : "6";
+    Token literal = tokens.at(next);
+    boolean typedLiteral = literal.kind() == Token.Kind.STRING;
+    boolean modified = next > i + 1;
+    next += typedLiteral ? 1 : 0;
+    String first = "second";
+    String last = first;
+    if (tokens.at(next).isWordIn(FIELDS)) {
+      modified = true;
+      first = tokens.get(next).text();
+      next += tokens.is(next + 1, "TO") && tokens.at(next + 2).isWordIn(FIELDS) ? 3 : 1;
+      last = tokens.get(next - 1).text();
+      if (last.equals("second") && hasPrecision(next)) {
+        precision = tokens.get(next + 1).text();
+        next += 3;
+      }
+    }
+    if (!modified || !(typedLiteral || tokens.is(i - 1, ":") || tokens.is(i - 1, "AS"))) {
+      return i + 1;
+    }
+    String type = MODIFIED_TYPE + "interval(" + precision + ",'" + first + "','" + last + "')";
+    return replace(i, next, typedLiteral ? cast(literal, type) : type);
+  }
+
+  private boolean hasPrecision(int open) {
+    return tokens.is(open, "(")
+        && tokens.at(open + 1).text().matches("\\d")
+        && tokens.is(open + 2, ")");
+  }
+
+  private static String cast(Token literal, String type) {
+    return "cast(" + literal.text() + " as " + type + ")";
+  }
+
+  private int replace(int from, int to, String replacement) {
+    edits.add(new Edit(tokens.get(from).start(), tokens.get(to - 1).end(), replacement));
+    return to;
+  }
+}

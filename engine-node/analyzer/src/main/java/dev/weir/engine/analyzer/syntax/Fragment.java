@@ -1,0 +1,177 @@
+package dev.weir.engine.analyzer.syntax;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * A part of a syntax tree that a {@link TreeEditor} puts in the place of a node. Names and literals
+ * are values of the tree, so they need no quoting. Immutable.
+ */
+public final class Fragment {
+  public static final Fragment NULL = literal(Expr.LiteralKind.NULL_LITERAL, "");
+
+  final JsonNode json;
+
+  Fragment(JsonNode json) {
+    this.json = json;
+  }
+
+  public static Fragment literal(Expr.LiteralKind kind, String text) {
+    ObjectNode json = expression("CONSTANT", "VALUE_CONSTANT");
+    json.putObject("literal").put("kind", kind.name()).put("text", text);
+    return new Fragment(json);
+  }
+
+  public static Fragment string(String text) {
+    return literal(Expr.LiteralKind.STRING, text);
+  }
+
+  public static Fragment integer(long value) {
+    return literal(Expr.LiteralKind.INTEGER, Long.toString(value));
+  }
+
+  public static Fragment column(List<String> path) {
+    ObjectNode json = expression("COLUMN_REF", "COLUMN_REF");
+    path.forEach(json.putArray("column_names")::add);
+    return new Fragment(json);
+  }
+
+  public static Fragment call(String name, Fragment... arguments) {
+    return call(name, List.of(arguments));
+  }
+
+  public static Fragment call(String name, List<Fragment> arguments) {
+    ObjectNode json = expression("FUNCTION", "FUNCTION");
+    json.putObject("order_bys").put("type", "ORDER_MODIFIER").putArray("orders");
+    return new Fragment(json).withName(name).withArguments(arguments);
+  }
+
+  /** Returns a binary operator that DuckDB treats as a function, such as {@code +}. */
+  public static Fragment infix(Fragment left, String symbol, Fragment right) {
+    return new Fragment(call(symbol, left, right).copy().put("is_operator", true));
+  }
+
+  /** Returns an operation other than BETWEEN, with operands as in {@link Expr.Operation}. */
+  public static Fragment operation(Operator operator, List<Fragment> operands) {
+    boolean conjunction = operator == Operator.AND || operator == Operator.OR;
+    if (operator.isComparison()) {
+      ObjectNode json = expression("COMPARISON", operator.jsonType());
+      json.set("left", operands.getFirst().unaliased());
+      return new Fragment(json.set("right", operands.getLast().unaliased()));
+    }
+    ObjectNode json = expression(conjunction ? "CONJUNCTION" : "OPERATOR", operator.jsonType());
+    ArrayNode children = json.putArray("children");
+    operands.forEach(operand -> children.add(operand.unaliased()));
+    return conjunction && operands.size() == 1 ? operands.getFirst() : new Fragment(json);
+  }
+
+  public static Fragment operation(Operator operator, Fragment... operands) {
+    return operation(operator, List.of(operands));
+  }
+
+  public static Fragment type(String name, int... parameters) {
+    return type(name, IntStream.of(parameters).mapToObj(Fragment::integer).toList());
+  }
+
+  public static Fragment listType(Fragment element) {
+    return type("list", List.of(element));
+  }
+
+  private static Fragment type(String name, List<Fragment> parameters) {
+    ObjectNode json = expression("TYPE", "TYPE").put("type_name", name);
+    json.putObject("qualified_name").putArray("path").add(name);
+    ArrayNode children = json.putArray("children");
+    parameters.forEach(parameter -> children.add(parameter.json));
+    return new Fragment(json);
+  }
+
+  public Fragment cast(Fragment type) {
+    ObjectNode cast = expression("CAST", "OPERATOR_CAST").set("child", unaliased());
+    return new Fragment(cast.set("type_expr", type.json));
+  }
+
+  /** Names an expression or FROM item. An empty alias removes the name. */
+  public Fragment withAlias(String alias) {
+    return new Fragment(copy().put("alias", alias));
+  }
+
+  /** Names the leading columns of a FROM item. */
+  public Fragment withColumnAliases(List<String> aliases) {
+    ObjectNode copy = copy();
+    aliases.forEach(copy.putArray("column_name_alias")::add);
+    return new Fragment(copy);
+  }
+
+  /** Replaces the qualified name of a call, and retains clauses such as FILTER and OVER. */
+  public Fragment withName(String name) {
+    ObjectNode copy = copy().put("function_name", name).put("schema", "").put("catalog", "");
+    copy.putObject("qualified_name").putArray("path").add(name);
+    return new Fragment(copy);
+  }
+
+  /** Replaces the arguments of a call with positional ones. */
+  public Fragment withArguments(List<Fragment> arguments) {
+    ObjectNode copy = copy();
+    ArrayNode array = copy.putArray("arguments");
+    arguments.forEach(
+        each -> array.addObject().put("name", "").set("expression", each.unaliased()));
+    return new Fragment(copy);
+  }
+
+  /** Replaces the select list of a SELECT. */
+  public Fragment withItems(List<Fragment> items) {
+    ObjectNode copy = copy();
+    ArrayNode array = copy.putArray("select_list");
+    items.forEach(item -> array.add(item.json));
+    return new Fragment(copy);
+  }
+
+  /** Sorts the input of an aggregate by its first argument, if it has DISTINCT and no ORDER BY. */
+  public Fragment withDistinctSorted() {
+    JsonNode orders = json.path("order_bys").path("orders");
+    if (!json.path("distinct").asBoolean() || !orders.isArray() || !orders.isEmpty()) {
+      return this;
+    }
+    ObjectNode copy = copy();
+    copy.putObject("order_bys")
+        .put("type", "ORDER_MODIFIER")
+        .putArray("orders")
+        .addObject()
+        .put("type", "ORDER_DEFAULT")
+        .put("null_order", "ORDER_DEFAULT")
+        .set("expression", json.path("arguments").path(0).path("expression"));
+    return new Fragment(copy);
+  }
+
+  /** Makes NULLS FIRST the default of the descending keys of an ORDER BY or a window call. */
+  public Fragment withNullsLargest() {
+    ObjectNode copy = copy();
+    for (String field : List.of("orders", "arg_orders")) {
+      if (json.has(field)) {
+        ArrayNode keys = copy.putArray(field);
+        for (JsonNode key : json.path(field)) {
+          boolean implicit =
+              key.path("type").asText().equals("DESCENDING")
+                  && key.path("null_order").asText().equals("ORDER_DEFAULT");
+          keys.add(implicit ? new Fragment(key).copy().put("null_order", "NULLS FIRST") : key);
+        }
+      }
+    }
+    return new Fragment(copy);
+  }
+
+  private JsonNode unaliased() {
+    return json.path("alias").asText().isEmpty() ? json : copy().put("alias", "");
+  }
+
+  private ObjectNode copy() {
+    return SyntaxTree.JSON.createObjectNode().setAll((ObjectNode) json);
+  }
+
+  private static ObjectNode expression(String category, String type) {
+    return SyntaxTree.JSON.createObjectNode().put("class", category).put("type", type);
+  }
+}

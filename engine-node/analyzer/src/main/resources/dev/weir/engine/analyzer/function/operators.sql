@@ -1,0 +1,516 @@
+-- The macros with which PostgresRewriter gives operators, casts and aggregates PostgreSQL's meaning. Its output is stored
+-- in views, so a macro that it calls is never renamed or removed.
+--
+-- DuckDB pastes an argument wherever a macro mentions it, and selects a typed overload with a binder that knows no
+-- aggregates or windows. A macro therefore passes its arguments through invoke, which binds and evaluates them once, to
+-- overloads (named …_as) that are selected by a tag.
+--
+-- "Unbounded" is DECIMAL(38, 18), which stands for PostgreSQL's numeric without a precision.
+
+-- Dispatch on types. All of these are evaluated during binding.
+
+-- typeof is not a constant for an untyped NULL, unless it is in a list.
+CREATE MACRO pg_op_type(x) AS typeof([x])[:-3];
+
+CREATE MACRO pg_op_null(type_name) AS from_json('null', '"' || type_name || '"');
+
+-- A NULL of the type STRUCT(name BOOL), which DuckDB does not cast to the tag of another name.
+CREATE MACRO pg_op_tag(name) AS from_json('null', '{"' || name || '":"BOOL"}');
+
+CREATE MACRO pg_op_tag_if(x, type_pattern) AS
+  from_json('null', CASE WHEN regexp_matches(typeof([x]), type_pattern) THEN '{"matches":"BOOL"}' ELSE '"UUID"' END);
+
+CREATE MACRO pg_op_width(type_name) AS coalesce(try_cast(regexp_extract(type_name, '\((\d+),', 1) AS INTEGER), 0);
+
+CREATE MACRO pg_op_scale(type_name) AS coalesce(try_cast(regexp_extract(type_name, ',(\d+)\)', 1) AS INTEGER), 0);
+
+CREATE MACRO pg_op_narrow_type(type_name) AS
+  'DECIMAL(' || least(38, 20 + pg_op_scale(type_name)) || ',' || pg_op_scale(type_name) || ')';
+
+-- Arithmetic. The macro of an operator leaves DuckDB's own operator in the plan wherever that is right. It binds its
+-- operands three times, so nested operators use the variant …_once, which is also chosen for an operand with an aggregate.
+
+CREATE MACRO pg_op_widen(x) AS replace_type(x, NULL::FLOAT, NULL::DOUBLE);
+
+-- PostgreSQL computes in single precision only if both operands are real.
+CREATE MACRO pg_op_operand(x, other) AS
+  replace_type(x, NULL::FLOAT, pg_op_null(CASE WHEN pg_op_type(other) = 'FLOAT' THEN 'FLOAT' ELSE 'DOUBLE' END));
+
+-- Lets DuckDB infer the type of a parameter from the other operand, without converting a value of another type.
+CREATE MACRO pg_op_parameter(parameter, other) AS
+  coalesce(parameter, replace_type(cast_to_type(NULL, other), NULL::INTERVAL, NULL::DOUBLE));
+
+-- Several of DuckDB's functions return BIGINT where PostgreSQL's return an integer, which can be added to a date.
+CREATE MACRO pg_op_term(x, other) AS
+  replace_type(pg_op_operand(x, other), NULL::BIGINT,
+    pg_op_null(CASE WHEN pg_op_type(other) = 'DATE' THEN 'INTEGER' ELSE 'BIGINT' END));
+
+CREATE MACRO pg_op_add_once(a, b) AS
+  invoke(lambda _pg_a, _pg_b: pg_op_term(_pg_a, _pg_b) + pg_op_term(_pg_b, _pg_a), a, b);
+
+CREATE MACRO pg_op_add_as(tag STRUCT(matches BOOL), a, b) AS pg_op_add_once(a, b), (tag, a, b) AS a + b;
+
+CREATE MACRO pg_op_add(a, b) AS pg_op_add_as(pg_op_tag_if((a, b), 'FLOAT|DATE'), a, b);
+
+CREATE MACRO pg_op_difference_as(tag STRUCT(dates BOOL), a, b) AS CAST(a - b AS INTEGER),
+  -- DuckDB would count calendar days, which have 23 to 25 hours.
+  (tag STRUCT(instants BOOL), a, b) AS timezone('UTC', a::TIMESTAMPTZ) - timezone('UTC', b::TIMESTAMPTZ),
+  (tag STRUCT(times BOOL), a, b) AS to_microseconds(epoch_us(a) - epoch_us(b)),
+  (tag, a, b) AS pg_op_term(a, b) - pg_op_term(b, a);
+
+CREATE MACRO pg_op_difference_kind(types) AS
+  CASE
+    WHEN types = 'DATE DATE' THEN 'dates'
+    WHEN types = 'TIME TIME' THEN 'times'
+    WHEN types LIKE '%TIMESTAMP WITH%' AND types NOT LIKE '%INTERVAL%' THEN 'instants'
+    ELSE 'other' END;
+
+CREATE MACRO pg_op_subtract_once(a, b) AS
+  invoke(lambda _pg_a, _pg_b:
+    pg_op_difference_as(pg_op_tag(pg_op_difference_kind(pg_op_type(_pg_a) || ' ' || pg_op_type(_pg_b))), _pg_a, _pg_b), a, b);
+
+CREATE MACRO pg_op_subtract_as(tag STRUCT(matches BOOL), a, b) AS pg_op_subtract_once(a, b), (tag, a, b) AS a - b;
+
+CREATE MACRO pg_op_subtract(a, b) AS pg_op_subtract_as(pg_op_tag_if((a, b), 'FLOAT|DATE|TIME'), a, b);
+
+-- Multiplies the integer parts and the fractions separately, because the exact product can have 76 digits.
+CREATE MACRO pg_op_long_product(a, b) AS
+  invoke(lambda _pg_x, _pg_y, _pg_i, _pg_j:
+    CAST(_pg_i * _pg_y + (_pg_x - _pg_i) * _pg_j + CAST((_pg_x - _pg_i) * (_pg_y - _pg_j) AS DECIMAL(38, 18)) AS DECIMAL(38, 18)),
+    a::DECIMAL(38, 18), b::DECIMAL(38, 18), trunc(a)::DECIMAL(20, 0), trunc(b)::DECIMAL(20, 0));
+
+CREATE MACRO pg_op_product_as(tag STRUCT(long BOOL), a, b) AS pg_op_long_product(a, b),
+  -- DuckDB multiplies short decimals in 18 digits, of which a long fraction leaves too few.
+  (tag STRUCT(wide BOOL), a, b) AS a * 1::DECIMAL(19, 0) * b,
+  (tag, a, b) AS pg_op_operand(a, b) * pg_op_operand(b, a);
+
+CREATE MACRO pg_op_product_kind(a_type, b_type) AS
+  CASE
+    WHEN regexp_matches(a_type || b_type, 'DOUBLE|FLOAT|INTERVAL') THEN 'other'
+    WHEN pg_op_scale(a_type) + pg_op_scale(b_type) > 18 THEN 'long'
+    WHEN (a_type || b_type) LIKE '%DECIMAL%' THEN 'wide'
+    ELSE 'other' END;
+
+CREATE MACRO pg_op_multiply_once(a, b) AS
+  invoke(lambda _pg_a, _pg_b: pg_op_product_as(pg_op_tag(pg_op_product_kind(pg_op_type(_pg_a), pg_op_type(_pg_b))), _pg_a, _pg_b), a, b);
+
+CREATE MACRO pg_op_multiply_as(tag STRUCT(matches BOOL), a, b) AS pg_op_multiply_once(a, b), (tag, a, b) AS a * b;
+
+CREATE MACRO pg_op_multiply(a, b) AS pg_op_multiply_as(pg_op_tag_if(a * b, '^FLOAT|,([7-9]|\d\d)\)'), a, b);
+
+-- The digits of a decimal as an integer, at the scale of the sum of both operands.
+CREATE MACRO pg_op_unscaled(x, other) AS replace(cast_to_type(x, x + other + 0::DECIMAL(38, 0))::VARCHAR, '.', '')::HUGEINT;
+
+-- The first 18 digits of remainder / divisor, rounded, in two steps of nine. The divisor has at most 28 digits.
+CREATE MACRO pg_op_fraction(remainder, divisor) AS
+  remainder * 1000000000 // divisor * 1000000000
+    + (remainder * 1000000000 % divisor * 2000000000 + divisor) // (2 * divisor);
+
+CREATE MACRO pg_op_long_quotient(a, b) AS
+  invoke(lambda _pg_n, _pg_d:
+    invoke(lambda _pg_sign, _pg_whole, _pg_remainder, _pg_divisor, _pg_excess:
+      CAST(_pg_sign * (_pg_whole * 1000000000000000000 + pg_op_fraction(_pg_remainder // _pg_excess, _pg_divisor // _pg_excess))
+        AS DECIMAL(38, 0)) * 0.000000000000000001,
+      sign(_pg_n) * sign(_pg_d), abs(_pg_n // _pg_d), abs(_pg_n % _pg_d), abs(_pg_d),
+      (10 ** greatest(length(abs(_pg_d)::VARCHAR) - 28, 0))::BIGINT),
+    pg_op_unscaled(a, b), pg_op_unscaled(b, a));
+
+-- decimal_division is faster, but the digits of its operands and of the result must add up to at most 38.
+CREATE MACRO pg_op_decimal_quotient(a, b) AS
+  CASE
+    WHEN a = try_cast(a AS DECIMAL(18, 6)) AND b = try_cast(b AS DECIMAL(18, 6)) AND b <> 0
+      THEN decimal_division(a::DECIMAL(18, 6), b::DECIMAL(18, 6), 18)::DECIMAL(38, 18)
+    WHEN b = 0 AND a IS NOT NULL THEN weir_error('22012', 'division by zero')
+    ELSE pg_op_long_quotient(a, b)
+  END;
+
+CREATE MACRO pg_op_quotient_as(tag STRUCT(decimals BOOL), a, b) AS pg_op_decimal_quotient(a, b),
+  (tag STRUCT(span BOOL), a, b) AS a / b,
+  (tag, a, b) AS pg_op_operand(a, b) // pg_op_operand(b, a);
+
+-- HUGEINT is the type of sum(bigint) and of long literals, which are numeric in PostgreSQL.
+CREATE MACRO pg_op_quotient_kind(types) AS
+  CASE
+    WHEN types LIKE 'INTERVAL%' THEN 'span'
+    WHEN regexp_matches(types, 'DECIMAL|HUGEINT') AND NOT regexp_matches(types, 'DOUBLE|FLOAT') THEN 'decimals'
+    ELSE 'other' END;
+
+CREATE MACRO pg_op_divide_once(a, b) AS
+  invoke(lambda _pg_a, _pg_b: pg_op_quotient_as(pg_op_tag(pg_op_quotient_kind(pg_op_type(_pg_a) || pg_op_type(_pg_b))), _pg_a, _pg_b), a, b);
+
+CREATE MACRO pg_op_divide_as(tag STRUCT(matches BOOL), a, b) AS pg_op_divide_once(a, b), (tag, a, b) AS a // b;
+
+CREATE MACRO pg_op_divide(a, b) AS pg_op_divide_as(pg_op_tag_if(a * b, '^(DECIMAL|HUGEINT|FLOAT|INTERVAL)'), a, b);
+
+-- Where the common type of two decimals would need more than 38 digits, DuckDB drops fractional digits. With at most 20
+-- integer digits, a decimal has an exact common type with an unbounded one.
+CREATE MACRO pg_op_narrowed_as(tag STRUCT(wide BOOL), x) AS cast_to_type(x, pg_op_null(pg_op_narrow_type(pg_op_type(x)))),
+  (tag, x) AS x;
+
+CREATE MACRO pg_op_narrowed_kind(type_name) AS
+  CASE WHEN type_name LIKE 'DECIMAL%)' AND pg_op_width(type_name) - pg_op_scale(type_name) > 20 THEN 'wide' ELSE 'other' END;
+
+CREATE MACRO pg_op_narrow_once(x) AS invoke(lambda _pg_x: pg_op_narrowed_as(pg_op_tag(pg_op_narrowed_kind(pg_op_type(_pg_x))), _pg_x), x);
+
+CREATE MACRO pg_op_narrow_as(tag STRUCT(matches BOOL), x) AS pg_op_narrow_once(x), (tag, x) AS x;
+
+CREATE MACRO pg_op_narrow(x) AS pg_op_narrow_as(pg_op_tag_if(x, '^DECIMAL\([23]\d,'), x);
+
+-- Numbers
+
+-- PostgreSQL converts a float to numeric through its first 15 digits, or 6 for a real.
+CREATE MACRO pg_op_digits_as(tag STRUCT("double" BOOL), x) AS printf('%.15g', x),
+  (tag STRUCT("float" BOOL), x) AS printf('%.6g', x::DOUBLE),
+  (tag, x) AS x;
+
+CREATE MACRO pg_op_digits(x) AS
+  invoke(lambda _pg_x: pg_op_digits_as(pg_op_tag(regexp_replace(pg_op_type(_pg_x), '\W', '_', 'g')), _pg_x), x);
+
+CREATE MACRO pg_op_numeric(x) AS CAST(pg_op_digits(x) AS DECIMAL(38, 18));
+
+CREATE MACRO pg_op_unbounded_as(tag STRUCT(matches BOOL), x) AS x::DECIMAL(38, 18), (tag, x) AS x;
+
+CREATE MACRO pg_op_unbounded(x) AS invoke(lambda _pg_x: pg_op_unbounded_as(pg_op_tag_if(_pg_x, '^DECIMAL[^[]*\[\]$'), _pg_x), x);
+
+-- The argument of ceil, floor, round or trunc, which PostgreSQL defines only for double precision and numeric.
+CREATE MACRO pg_op_fractional(x) AS
+  replace_type(
+    replace_type(replace_type(replace_type(pg_op_widen(x), NULL::SMALLINT, NULL::DOUBLE), NULL::INTEGER, NULL::DOUBLE),
+      NULL::BIGINT, NULL::DOUBLE),
+    NULL::HUGEINT, NULL::DECIMAL(38, 0));
+
+CREATE MACRO pg_op_round_as(tag STRUCT(matches BOOL), x) AS CASE WHEN abs(x - trunc(x)) = 0.5 THEN 2 * round(x / 2) ELSE round(x) END,
+  (tag, x) AS round(x)::DECIMAL(20, 0);
+
+CREATE MACRO pg_op_round(x) AS invoke(lambda _pg_x: pg_op_round_as(pg_op_tag_if(_pg_x, '^DOUBLE'), _pg_x), pg_op_fractional(x));
+
+CREATE MACRO pg_op_checked_power(a, b) AS
+  CASE
+    WHEN a = 0 AND b < 0 THEN weir_error('2201F', 'zero raised to a negative power is undefined')
+    WHEN a < 0 AND b <> trunc(b) THEN weir_error('2201F', 'a negative number raised to a non-integer power yields a complex result')
+    WHEN isinf(power(a, b)) AND isfinite(a) AND isfinite(b) THEN weir_error('22003', 'value out of range: overflow')
+    ELSE power(a, b)
+  END;
+
+CREATE MACRO pg_op_power_as(tag STRUCT(decimals BOOL), a, b) AS pg_op_numeric(pg_op_checked_power(a::DOUBLE, b::DOUBLE)),
+  (tag, a, b) AS pg_op_checked_power(a::DOUBLE, b::DOUBLE);
+
+CREATE MACRO pg_op_power(a, b) AS
+  invoke(lambda _pg_a, _pg_b: pg_op_power_as(pg_op_tag(pg_op_quotient_kind(pg_op_type(_pg_a) || pg_op_type(_pg_b))), _pg_a, _pg_b), a, b);
+
+-- Aggregates. DuckDB removes an aggregate of which only the type is used.
+
+CREATE MACRO pg_op_sum(total, sample) AS
+  cast_to_type(total, pg_op_null(invoke(lambda _pg_type:
+    CASE
+      WHEN _pg_type LIKE 'DECIMAL%' THEN
+        CASE WHEN pg_op_width(_pg_type) - pg_op_scale(_pg_type) <= 20 THEN pg_op_narrow_type(_pg_type)
+          ELSE 'DECIMAL(38,' || pg_op_scale(_pg_type) || ')' END
+      WHEN _pg_type LIKE '%BIGINT' THEN 'HUGEINT'
+      WHEN regexp_matches(_pg_type, 'TINYINT|SMALLINT|INTEGER|BOOLEAN|NULL') THEN 'BIGINT'
+      ELSE _pg_type
+    END, pg_op_type(sample))));
+
+-- DuckDB has no sum of intervals, so their list is added up instead.
+CREATE MACRO pg_op_summand(x) AS replace_type(x, NULL::INTERVAL, NULL::DOUBLE);
+
+CREATE MACRO pg_op_interval_total(spans) AS
+  invoke(lambda _pg_spans: CASE WHEN len(_pg_spans) > 0 THEN list_reduce(_pg_spans, lambda _pg_a, _pg_b: _pg_a + _pg_b) END,
+    list_filter(spans::INTERVAL[], lambda _pg_span: _pg_span IS NOT NULL));
+
+CREATE MACRO pg_op_total_type(total, inputs) AS
+  pg_op_null(CASE WHEN typeof(inputs) = 'INTERVAL[]' THEN 'INTERVAL' ELSE pg_op_type(total) END);
+
+CREATE MACRO pg_op_total(total, inputs) AS
+  CASE WHEN typeof(inputs) = 'INTERVAL[]' THEN cast_to_type(pg_op_interval_total(inputs), pg_op_total_type(total, inputs))
+    ELSE cast_to_type(total, pg_op_total_type(total, inputs)) END;
+
+-- percentile_cont interpolates in double precision, whereas DuckDB would round to the scale of a decimal.
+CREATE MACRO pg_op_continuous_as(tag STRUCT(matches BOOL), x) AS x::DOUBLE, (tag, x) AS x;
+
+CREATE MACRO pg_op_continuous(x) AS invoke(lambda _pg_x: pg_op_continuous_as(pg_op_tag_if(_pg_x, '^(DECIMAL|FLOAT)'), _pg_x), x);
+
+-- Text
+
+-- Converts DuckDB's shortest form of a float, which has no exponent below 1e16.
+CREATE MACRO pg_op_float_text(x, written, exponent_from) AS
+  CASE
+    WHEN isnan(x) THEN 'NaN'
+    WHEN isinf(x) THEN replace(written, 'inf', 'Infinity')
+    WHEN abs(x) < exponent_from OR contains(written, 'e') THEN regexp_replace(written, '\.0$', '')
+    ELSE rtrim(regexp_replace(rtrim(replace(written, '.', ''), '0'), '\d', '\0.'), '.')
+      || printf('e+%02d', strpos(ltrim(written, '-'), '.') - 2)
+  END;
+
+CREATE MACRO pg_op_interval_field(amount, unit, after_negative) AS
+  CASE WHEN amount <> 0 THEN
+    CASE WHEN after_negative AND amount > 0 THEN '+' ELSE '' END || amount || ' ' || unit || CASE WHEN amount = 1 THEN '' ELSE 's' END
+  END;
+
+CREATE MACRO pg_op_interval_text(x) AS
+  invoke(lambda _pg_years, _pg_months, _pg_days, _pg_micros:
+    CASE WHEN _pg_years IS NOT NULL THEN concat_ws(' ',
+      pg_op_interval_field(_pg_years, 'year', false),
+      pg_op_interval_field(_pg_months, 'mon', false),
+      pg_op_interval_field(_pg_days, 'day', _pg_years < 0 OR _pg_months < 0),
+      CASE WHEN _pg_micros <> 0 OR (_pg_years = 0 AND _pg_months = 0 AND _pg_days = 0) THEN
+        CASE WHEN _pg_micros > 0 AND coalesce(nullif(_pg_days, 0), _pg_years + _pg_months) < 0 THEN '+' ELSE '' END
+          || to_microseconds(_pg_micros)::VARCHAR
+      END)
+    END,
+    year(x), month(x), day(x), (hour(x) * 60 + minute(x)) * 60000000 + microsecond(x));
+
+CREATE MACRO pg_op_scalar_text_as(tag STRUCT("double" BOOL), x) AS pg_op_float_text(x, x::VARCHAR, 1e15),
+  (tag STRUCT("float" BOOL), x) AS pg_op_float_text(x, x::VARCHAR, 1e6),
+  (tag STRUCT("interval" BOOL), x) AS pg_op_interval_text(x),
+  (tag STRUCT(blob BOOL), x) AS '\x' || lower(hex(x)),
+  (tag STRUCT(decimal_38_18_ BOOL), x) AS rtrim(rtrim(x::VARCHAR, '0'), '.'),
+  (tag STRUCT(nested BOOL), x) AS
+    CASE WHEN x IS NOT NULL THEN weir_error('0A000', 'a row, a map or an array of three dimensions cannot be converted to text') END::VARCHAR,
+  -- DuckDB omits the zero before the point if the type has no integer digits.
+  (tag STRUCT(fraction BOOL), x) AS regexp_replace(x::VARCHAR, '^(-?)\.', '\10.'),
+  (tag, x) AS x::VARCHAR;
+
+CREATE MACRO pg_op_scalar_kind(type_name) AS
+  CASE
+    WHEN regexp_matches(type_name, '^(STRUCT|TUPLE|MAP)|\]$') THEN 'nested'
+    WHEN type_name LIKE 'DECIMAL%' AND pg_op_width(type_name) = pg_op_scale(type_name) THEN 'fraction'
+    ELSE regexp_replace(type_name, '\W', '_', 'g') END;
+
+CREATE MACRO pg_op_scalar_text(x) AS pg_op_scalar_text_as(pg_op_tag(pg_op_scalar_kind(pg_op_type(x))), x);
+
+CREATE MACRO pg_op_element_text(x) AS
+  invoke(lambda _pg_text:
+    CASE
+      WHEN _pg_text IS NULL THEN 'NULL'
+      WHEN regexp_matches(_pg_text, '(?i)^(null)?$|[{}",\\\s\v]') THEN '"' || regexp_replace(_pg_text, '["\\]', '\\\0', 'g') || '"'
+      ELSE _pg_text
+    END,
+    CASE WHEN pg_op_type(x) = 'BOOLEAN' THEN left(x::VARCHAR, 1) ELSE pg_op_scalar_text(x) END);
+
+CREATE MACRO pg_op_braces(texts) AS
+  invoke(lambda _pg_texts: CASE WHEN len(_pg_texts) = 0 THEN '{}' ELSE '{' || list_aggr(_pg_texts, 'string_agg', ',') || '}' END, texts);
+
+CREATE MACRO pg_op_array_text(x) AS pg_op_braces(list_transform(x, lambda _pg_element: pg_op_element_text(_pg_element)));
+
+CREATE MACRO pg_op_text_as(tag STRUCT(matrix BOOL), x) AS pg_op_braces(list_transform(x, lambda _pg_row: pg_op_array_text(_pg_row))),
+  (tag STRUCT(list BOOL), x) AS pg_op_array_text(x),
+  (tag STRUCT(plain BOOL), x) AS x::VARCHAR,
+  (tag, x) AS pg_op_scalar_text(x);
+
+CREATE MACRO pg_op_text_kind(type_name) AS
+  CASE
+    WHEN type_name IN ('VARCHAR', 'INTEGER', 'BIGINT') THEN 'plain'
+    WHEN type_name LIKE '%[][]' THEN 'matrix'
+    WHEN type_name LIKE '%]' THEN 'list'
+    ELSE 'other' END;
+
+CREATE MACRO pg_op_text(x) AS invoke(lambda _pg_value: pg_op_text_as(pg_op_tag(pg_op_text_kind(pg_op_type(_pg_value))), _pg_value), x);
+
+-- The operand of a cast to an integer type. DuckDB would round '2.5'.
+CREATE MACRO pg_op_integer_as(tag STRUCT(matches BOOL), x) AS
+    CASE WHEN NOT regexp_matches(x, '^\s*[+-]?\d+\s*$') THEN weir_error('22P02', 'invalid input syntax for type integer: "' || x || '"') ELSE x END,
+  (tag, x) AS x;
+
+CREATE MACRO pg_op_integer(x) AS invoke(lambda _pg_x: pg_op_integer_as(pg_op_tag_if(_pg_x, '^VARCHAR\[\]$'), _pg_x), x);
+
+CREATE MACRO pg_op_boolean_as(tag STRUCT(matches BOOL), x) AS
+    CASE
+      WHEN regexp_matches(x, '(?i)^\s*(t|tr|tru|true|y|ye|yes|on|1)\s*$') THEN true
+      WHEN regexp_matches(x, '(?i)^\s*(f|fa|fal|fals|false|n|no|of|off|0)\s*$') THEN false
+      WHEN x IS NOT NULL THEN weir_error('22P02', 'invalid input syntax for type boolean: "' || x || '"')
+    END,
+  (tag, x) AS x::BOOLEAN;
+
+CREATE MACRO pg_op_boolean(x) AS invoke(lambda _pg_x: pg_op_boolean_as(pg_op_tag_if(_pg_x, '^VARCHAR\[\]$'), _pg_x), x);
+
+CREATE MACRO pg_op_bytea_as(tag STRUCT(matches BOOL), x) AS
+    CASE
+      WHEN regexp_matches(x, '^\\x(\s*[[:xdigit:]]{2})*\s*$') THEN unhex(regexp_replace(x[3:], '\s', '', 'g'))
+      WHEN regexp_matches(x, '^([^\\]|\\\\)*$') THEN encode(replace(x, '\\', '\'))
+      WHEN x IS NOT NULL THEN weir_error('22P02', 'invalid input syntax for type bytea: use the hex format, as in \xdead')
+    END,
+  (tag, x) AS x::BLOB;
+
+CREATE MACRO pg_op_bytea(x) AS invoke(lambda _pg_x: pg_op_bytea_as(pg_op_tag_if(_pg_x, '^VARCHAR\[\]$'), _pg_x), x);
+
+CREATE MACRO pg_op_concat_as(tag STRUCT(lists BOOL), a, b) AS CASE WHEN a IS NOT NULL OR b IS NOT NULL THEN list_concat(a, b) END,
+  (tag STRUCT(append BOOL), a, b) AS list_concat(a, [b]),
+  (tag STRUCT(prepend BOOL), a, b) AS list_concat([a], b),
+  (tag STRUCT(bytes BOOL), a, b) AS pg_op_bytea(a) || pg_op_bytea(b),
+  (tag STRUCT(documents BOOL), a, b) AS
+    CASE WHEN a IS NOT NULL AND b IS NOT NULL THEN
+      weir_error('0A000', 'the operator || is not supported for JSON: cast the operand to text, or use json_merge_patch') END::VARCHAR,
+  (tag, a, b) AS pg_op_text(a) || pg_op_text(b);
+
+CREATE MACRO pg_op_dimensions(type_name) AS length(regexp_extract(type_name, '(\[\])*$')) // 2;
+
+CREATE MACRO pg_op_concat_kind(a_type, b_type) AS
+  CASE
+    WHEN a_type LIKE '%]' OR b_type LIKE '%]' THEN
+      CASE
+        WHEN '"NULL"' IN (a_type, b_type) OR pg_op_dimensions(a_type) = pg_op_dimensions(b_type) THEN 'lists'
+        WHEN pg_op_dimensions(a_type) > pg_op_dimensions(b_type) THEN 'append'
+        ELSE 'prepend'
+      END
+    WHEN 'BLOB' IN (a_type, b_type) THEN 'bytes'
+    WHEN 'JSON' IN (a_type, b_type) THEN 'documents'
+    ELSE 'other' END;
+
+-- Two strings are the usual case, and this test for it binds much faster than pg_op_concat_kind.
+CREATE MACRO pg_op_concat_strings_as(tag STRUCT(matches BOOL), a, b) AS a || b,
+  (tag, a, b) AS pg_op_concat_as(pg_op_tag(pg_op_concat_kind(pg_op_type(a), pg_op_type(b))), a, b);
+
+CREATE MACRO pg_op_concat(a, b) AS
+  invoke(lambda _pg_a, _pg_b:
+    pg_op_concat_strings_as(pg_op_tag_if((_pg_a, _pg_b), '^TUPLE\(VARCHAR, VARCHAR\)'), _pg_a, _pg_b), a, b);
+
+-- A literal such as '{a}', which is an array if the other operand is an array, and text otherwise.
+CREATE MACRO pg_op_literal_as(tag STRUCT(matches BOOL), written, elements, other) AS cast_to_type(elements, other),
+  (tag, written, elements, other) AS written;
+
+CREATE MACRO pg_op_literal(written, elements, other) AS
+  invoke(lambda _pg_other: pg_op_literal_as(pg_op_tag_if(_pg_other, '\]\[\]$'), written, elements, _pg_other), cast_to_type(NULL, other));
+
+-- Arrays
+
+-- DuckDB counts a negative subscript from the end.
+CREATE MACRO pg_op_subscript(n) AS
+  invoke(lambda _pg_n: CASE WHEN try_cast(_pg_n AS BIGINT) < 0 AND pg_op_type(_pg_n) <> 'VARCHAR' THEN cast_to_type(0, _pg_n) ELSE _pg_n END, n);
+
+-- ANY over the results of a comparison with each element of an array.
+CREATE MACRO pg_op_any(results) AS
+  invoke(lambda _pg_results:
+    CASE WHEN list_contains(_pg_results, true) THEN true WHEN list_count(_pg_results) = len(_pg_results) THEN false END, results);
+
+CREATE MACRO pg_op_all(results) AS NOT pg_op_any(list_transform(results, lambda _pg_result: NOT _pg_result));
+
+CREATE MACRO pg_op_like_each(x, patterns) AS
+  invoke(lambda _pg_x, _pg_patterns: list_transform(_pg_patterns, lambda _pg_pattern: like_escape(_pg_x, _pg_pattern, '\')), x, patterns::VARCHAR[]);
+
+CREATE MACRO pg_op_ilike_each(x, patterns) AS
+  invoke(lambda _pg_x, _pg_patterns: list_transform(_pg_patterns, lambda _pg_pattern: ilike_escape(_pg_x, _pg_pattern, '\')), x, patterns::VARCHAR[]);
+
+CREATE MACRO pg_op_match_each(x, patterns, flags) AS
+  invoke(lambda _pg_x, _pg_patterns:
+    list_transform(_pg_patterns, lambda _pg_pattern: regexp_matches(_pg_x, pg_regex(_pg_pattern, flags))), x, patterns::VARCHAR[]);
+
+-- Series
+
+CREATE MACRO pg_op_step(step, zero) AS CASE WHEN step = zero THEN weir_error('22023', 'step size cannot equal zero') ELSE step END;
+
+CREATE MACRO pg_op_series_as(tag STRUCT(decimals BOOL), low, high, step) AS
+    list_transform(generate_series(0, floor(pg_op_decimal_quotient(high - low, pg_op_step(step, 0)))::BIGINT), lambda _pg_n: low + _pg_n * step),
+  (tag STRUCT(instants BOOL), low, high, step) AS
+    generate_series(low::TIMESTAMPTZ, high::TIMESTAMPTZ, pg_op_step(step::INTERVAL, INTERVAL 0 DAY)),
+  (tag STRUCT(timestamps BOOL), low, high, step) AS
+    generate_series(low::TIMESTAMP, high::TIMESTAMP, pg_op_step(step::INTERVAL, INTERVAL 0 DAY)),
+  (tag, low, high, step) AS cast_to_type(generate_series(low, high, pg_op_step(step, 0)), [low, high, step, 0::INTEGER]);
+
+CREATE MACRO pg_op_series_kind(types) AS
+  CASE
+    WHEN types LIKE '%WITH TIME ZONE%' THEN 'instants'
+    WHEN types LIKE '%TIMESTAMP%' THEN 'timestamps'
+    WHEN regexp_matches(types, 'DATE|INTERVAL') THEN 'instants'
+    WHEN regexp_matches(types, 'DECIMAL|HUGEINT') THEN 'decimals'
+    ELSE 'other' END;
+
+CREATE MACRO pg_op_series(low, high, step) AS
+  invoke(lambda _pg_low, _pg_high, _pg_step:
+    pg_op_series_as(pg_op_tag(pg_op_series_kind(pg_op_type(_pg_low) || pg_op_type(_pg_high) || pg_op_type(_pg_step))), _pg_low, _pg_high, _pg_step),
+    low, high, step);
+
+-- Unlike pg_op_series, it builds no list.
+CREATE MACRO pg_op_integer_series(low, high, step) AS TABLE
+  SELECT cast_to_type(_pg_n, coalesce(low, high, step, 0::INTEGER)) AS generate_series
+  FROM generate_series(low, high, pg_op_step(step, 0)) AS _pg_series(_pg_n);
+
+-- Dates and times
+
+-- PostgreSQL resolves a date to timestamptz where a function accepts both kinds of timestamp.
+CREATE MACRO pg_op_moment(x) AS replace_type(x, NULL::DATE, NULL::TIMESTAMPTZ);
+
+-- epoch_us counts a year of an interval as 360 days, and PostgreSQL as 365.25.
+CREATE MACRO pg_op_epoch_as(tag STRUCT(matches BOOL), x) AS epoch_us(x) + year(x) * 453600000000,
+  (tag, x) AS epoch_us(x);
+
+CREATE MACRO pg_op_epoch(x) AS
+  invoke(lambda _pg_x: pg_op_epoch_as(pg_op_tag_if(_pg_x, '^INTERVAL'), _pg_x), x)::DECIMAL(19, 0) * .000001;
+
+-- date_part with a field that is not a literal.
+CREATE MACRO pg_op_date_part(field, x) AS
+  invoke(lambda _pg_field, _pg_x:
+    CASE
+      WHEN regexp_matches(_pg_field, '^(s|sec|second)s?$') THEN date_part('microseconds', _pg_x) / 1e6
+      WHEN regexp_matches(_pg_field, '^(ms|msec|msecond|millisecond)s?$') THEN date_part('microseconds', _pg_x) / 1e3
+      WHEN _pg_field = 'epoch' THEN epoch(_pg_x)
+      WHEN _pg_field = 'julian' THEN weir_error('0A000', 'the field julian must be a literal')
+      ELSE date_part(_pg_field, _pg_x)
+    END, lower(field), x);
+
+-- Centuries and millennia begin with a year that ends in 1.
+CREATE MACRO pg_op_date_trunc(field, x) AS
+  invoke(lambda _pg_field, _pg_x:
+    CASE WHEN regexp_matches(_pg_field, '^(c|cent|centur.*|mil|mils|millenni.*)$') AND pg_op_type(_pg_x) <> 'INTERVAL'
+      THEN date_trunc(_pg_field, _pg_x - INTERVAL 1 YEAR) + INTERVAL 1 YEAR
+      ELSE date_trunc(_pg_field, _pg_x)
+    END, lower(field), pg_op_moment(x));
+
+CREATE MACRO pg_op_at_offset_as(tag STRUCT(matches BOOL), shift, x) AS timezone('UTC', x::TIMESTAMPTZ) + shift,
+  (tag, shift, x) AS timezone('UTC', x - shift);
+
+CREATE MACRO pg_op_at_offset(shift, x) AS
+  invoke(lambda _pg_shift, _pg_x: pg_op_at_offset_as(pg_op_tag_if(_pg_x, '^(DATE|TIMESTAMP WITH)'), _pg_shift, _pg_x), shift, x);
+
+-- DuckDB reads offsets and abbreviations differently. The rewriter converts those that are literals.
+CREATE MACRO pg_op_at_zone_as(tag STRUCT(matches BOOL), place, x) AS pg_op_at_offset(place, x),
+  (tag, place, x) AS
+    timezone(
+      CASE WHEN NOT regexp_matches(place, '(?i)^([a-z]+/.*|UTC|GMT)$')
+        THEN weir_error('0A000', 'time zone "' || place || '" must be a literal, or a name such as Europe/Oslo')
+        ELSE place END,
+      pg_op_moment(x));
+
+CREATE MACRO pg_op_at_zone(place, x) AS
+  invoke(lambda _pg_place, _pg_at: pg_op_at_zone_as(pg_op_tag_if(_pg_place, '^INTERVAL'), _pg_place, _pg_at), place, x);
+
+-- Rounds the seconds of a timestamp, time or interval to a multiple of the unit, in microseconds.
+CREATE MACRO pg_op_rounded_seconds(x, unit) AS
+  x + to_microseconds((microsecond(x) + sign(microsecond(x)) * (unit // 2)) // unit * unit - microsecond(x));
+
+CREATE MACRO pg_op_round_seconds(x, unit) AS
+  invoke(lambda _pg_x:
+    CASE WHEN pg_op_type(_pg_x) = 'TIME' AND hour(pg_op_rounded_seconds(_pg_x, unit)) < hour(_pg_x)
+      THEN cast_to_type('24:00:00', _pg_x) ELSE pg_op_rounded_seconds(_pg_x, unit) END, x);
+
+-- The end of a period of OVERLAPS is a point in time or a length.
+CREATE MACRO pg_op_period_end_as(tag STRUCT(matches BOOL), low, high) AS low + high, (tag, low, high) AS high;
+
+CREATE MACRO pg_op_period(low, high) AS
+  invoke(lambda _pg_low, _pg_high:
+    {low: least(_pg_low, _pg_high), high: CASE WHEN _pg_low IS NOT NULL AND _pg_high IS NOT NULL THEN greatest(_pg_low, _pg_high) END},
+    low, pg_op_period_end_as(pg_op_tag_if(high, '^INTERVAL'), low, high));
+
+CREATE MACRO pg_op_periods_overlap(p, q) AS
+  invoke(lambda _pg_low1, _pg_high1, _pg_low2, _pg_high2:
+    CASE
+      WHEN _pg_low1 > _pg_low2 THEN _pg_low1 < _pg_high2 OR (_pg_high1 IS NULL AND NULL)
+      WHEN _pg_low1 < _pg_low2 THEN _pg_low2 < _pg_high1 OR (_pg_high2 IS NULL AND NULL)
+      WHEN _pg_low1 = _pg_low2 AND _pg_high1 IS NOT NULL AND _pg_high2 IS NOT NULL THEN true
+    END, p.low, p.high, q.low, q.high);
+
+CREATE MACRO pg_op_overlaps(low1, high1, low2, high2) AS
+  invoke(lambda _pg_a, _pg_b, _pg_c, _pg_d: pg_op_periods_overlap(pg_op_period(_pg_a, _pg_b), pg_op_period(_pg_c, _pg_d)),
+    low1, high1, low2, high2);
+
+-- JSON. Unlike a path, a key of -> selects only from an object, and an index only from an array.
+CREATE MACRO pg_op_json_container(document, selector) AS
+  CASE WHEN (json_type(document) = 'OBJECT') = (pg_op_type(selector) = 'VARCHAR') THEN document END;
+
+CREATE MACRO pg_op_json(document, selector) AS
+  invoke(lambda _pg_document, _pg_selector: pg_json_path(pg_op_json_container(_pg_document, _pg_selector), [_pg_selector::VARCHAR]),
+    document::JSON, selector);
+
+CREATE MACRO pg_op_json_text(document, selector) AS
+  invoke(lambda _pg_document, _pg_selector: pg_json_path_text(pg_op_json_container(_pg_document, _pg_selector), [_pg_selector::VARCHAR]),
+    document::JSON, selector);

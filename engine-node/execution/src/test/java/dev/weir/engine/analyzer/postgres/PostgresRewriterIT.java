@@ -1,0 +1,155 @@
+package dev.weir.engine.analyzer.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.BundledResources;
+import dev.weir.engine.analyzer.postgres.TestingEngines.Result;
+import dev.weir.engine.execution.duckdb.ParameterTypes;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Compares rewritten queries on DuckDB with the originals on PostgreSQL. */
+class PostgresRewriterIT {
+  private static TestingEngines engines;
+
+  @BeforeAll
+  static void start() throws SQLException {
+    engines = new TestingEngines();
+  }
+
+  @AfterAll
+  static void stop() throws SQLException {
+    engines.close();
+  }
+
+  @Test
+  void shouldGivePostgresValuesNamesAndTypes() {
+    List<String> differences = new ArrayList<>();
+    for (String line : BundledResources.text(getClass(), "cases.sql").lines().toList()) {
+      String mode =
+          line.matches("(FAILS|REFUSED|UNTYPED) .*") ? line.substring(0, line.indexOf(' ')) : "";
+      String text = line.substring(mode.length()).strip();
+      if (text.isEmpty() || text.startsWith("--")) {
+        continue;
+      }
+      String sql =
+          text.matches("(SELECT|WITH|VALUES) .*")
+              ? text
+              : "SELECT " + text + " FROM t ORDER BY t.id";
+      Result expected = engines.onPostgres(sql);
+      Result actual = engines.onWeir(sql);
+      if (mode.isEmpty() || mode.equals("UNTYPED")) {
+        report(sql, actual.differences(expected, mode.isEmpty()), differences);
+      } else if (actual.error() == null || (expected.error() == null) == mode.equals("FAILS")) {
+        report(sql, List.of(actual + "; PostgreSQL: " + expected), differences);
+      }
+    }
+
+    assertThat(String.join("", differences)).isEmpty();
+  }
+
+  @Test
+  void shouldAgreeOnGeneratedQueries() {
+    compare(1, 30);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldAgreeOnManyGeneratedQueries() {
+    compare(Long.getLong("weir.seed", 2), 700);
+  }
+
+  @Test
+  void shouldLeavePredicatesAndPlainArithmeticToTheOptimizer() throws SQLException {
+    String sql =
+        engines.prepare(
+            "SELECT sum(price * (1 - price)), sum(qty / step) FROM t"
+                + " WHERE id = ANY (ARRAY[1, 2]) AND day1 < DATE '2025-01-01' AND label LIKE 'a%'");
+
+    assertThat(sql).contains("id IN (1, 2)", "day1 < CAST('2025-01-01' AS", "~~ 'a%'");
+    try (Statement statement = engines.duck().createStatement();
+        ResultSet plan = statement.executeQuery("EXPLAIN (FORMAT JSON) " + sql)) {
+      plan.next();
+      assertThat(plan.getString(2)).doesNotContain("invoke", "min(");
+    }
+  }
+
+  @Test
+  void shouldBindNestedOperatorsInLinearTime() {
+    String sql =
+        "SELECT "
+            + "(".repeat(40)
+            + "qty"
+            + " * step / step + id)".repeat(40)
+            + " FROM t ORDER BY id";
+
+    assertThat(engines.onWeir(sql)).isEqualTo(engines.onPostgres(sql));
+  }
+
+  @Test
+  void shouldRefuseARewriteThatGrowsExponentially() {
+    String sql = "SELECT " + "(SELECT avg(".repeat(20) + "qty" + ") FROM t)".repeat(20);
+
+    assertThatThrownBy(() -> engines.rewriter().rewriteQuery(sql))
+        .isInstanceOf(WeirException.class)
+        .hasMessageContaining("nested too deeply");
+  }
+
+  @Test
+  void shouldInferParametersAsPostgresDoes() throws SQLException {
+    String sql =
+        engines.prepare("SELECT qty / $1, $2::numeric FROM t WHERE id = $3 AND label LIKE $4");
+
+    assertThat(ParameterTypes.find(engines.duck(), sql, Map.of()))
+        .containsExactly("INTEGER", "DECIMAL(38,18)", "INTEGER", "VARCHAR");
+  }
+
+  @Test
+  void shouldRewriteThePartsOfCommands() {
+    PostgresRewriter rewriter = engines.rewriter();
+
+    assertThat(rewriter.rewriteExpression("7 / 2 -- half")).isEqualTo("((7 // 2))");
+    assertThat(rewriter.rewriteSource("VALUES (7 / 2, DEFAULT), ($1, 'It''s')"))
+        .isEqualTo("VALUES ((7 // 2), DEFAULT), ($1, 'It''s')");
+    assertThat(rewriter.rewriteQuery("EXPLAIN ANALYZE select 1"))
+        .isEqualTo("EXPLAIN ANALYZE SELECT 1 AS \"?column?\"");
+    assertThat(rewriter.rewriteQuery("SELECT FROM FROM")).isEqualTo("SELECT FROM FROM");
+    assertThat(List.of("numeric", "float[]", "FLOAT(24)", "numeric(5, 2)", "real"))
+        .map(PostgresRewriter::rewriteType)
+        .containsExactly("DECIMAL(38,18)", "DOUBLE[]", "FLOAT", "numeric(5, 2)", "real");
+  }
+
+  /** Skips a query that PostgreSQL fails on, because the engines evaluate in different orders. */
+  private static void compare(long seed, int count) {
+    RandomQueries queries = new RandomQueries(seed);
+    List<String> differences = new ArrayList<>();
+    int compared = 0;
+    for (int i = 0; i < count; i++) {
+      String sql = queries.next();
+      Result expected = engines.onPostgres(sql);
+      if (expected.error() == null) {
+        compared++;
+        report(sql, engines.onWeir(sql).differences(expected, true), differences);
+      }
+    }
+
+    assertThat(String.join("", differences)).as("seed " + seed).isEmpty();
+    assertThat(compared).isGreaterThan(count * 3 / 4);
+  }
+
+  private static void report(String sql, List<String> found, List<String> differences) {
+    if (!found.isEmpty()) {
+      differences.add("\n" + sql + "\n  " + String.join("\n  ", found));
+    }
+  }
+}

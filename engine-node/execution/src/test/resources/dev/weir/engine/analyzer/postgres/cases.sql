@@ -1,0 +1,109 @@
+-- One case a line: a query, or a select list over the table t. Values, names and types must equal PostgreSQL's.
+-- FAILS: both engines fail. REFUSED: only Weir fails. UNTYPED: the types may differ.
+
+-- Arithmetic
+qty / step, -qty / step, qty % step, (day2 - day1) / 7, views / 900 * 900, (qty / step)::int, qty / '2'
+price / 3, price / 100 - 10::numeric(16,2) / 100, views / rate, 1 / 3.0, price / rate / rate, price / qty * 100, price / score
+(price / 7) * (rate / 3) * (price / 11), price::numeric * rate::numeric, price * rate * price, price * 0.123456789 * 1000
+score / qty, weight / 3, weight * qty, weight + 1, weight + weight, weight * weight, weight - price, weight / weight
+1e3, 1e3 / 7, 1.5e-3, 99999999999999999999 / 7, 5. / 2, qty * 1e-2, 2 ^ step, 1.1 ^ 2, power(rate, 2), mod(price, 3), qty # 3, |/ 16, @ qty
+coalesce(price / 7, price::numeric(38,2)), CASE WHEN paid THEN rate / 7 ELSE floor(price / 3) END, greatest(rate / 7, round(rate::numeric, 1))
+FAILS qty / (step - step)
+FAILS price / 0
+FAILS score / 0
+FAILS views::numeric * 1000000 / 0.0
+FAILS price % 0
+FAILS 0 ^ -1
+CASE WHEN step = step THEN 0 ELSE qty / (step - step) END, NULL::numeric / 0, qty / NULL
+
+-- Rounding and numeric casts
+round(score), round(qty), round(price), round(qty) / 2, floor(price), ceil(score), trunc(qty), trunc(price, 1), round(price, -1), round(qty, 2)::text
+score::int, price::int, views::float, price::float, price::real, 1::float(24), 1::float(25), ' 12 '::int, rate::numeric, score::numeric
+round(rate::numeric, 5), round((score / 7)::numeric, 4), score::numeric(10,2), weight::numeric, '1.25'::numeric, 1e25::numeric, price::numeric(50,3)
+floor((score - 0.0) / 0.2) * 0.2, CAST(price AS double precision) / NULLIF(CAST(step AS double precision), 0), qty::pg_catalog.int8
+FAILS '2.5'::int
+FAILS 'maybe'::boolean
+'on'::boolean, ' F '::bool, qty::boolean, paid::int
+
+-- Text
+label::varchar(4), label::char(6), code::char(3), label::char, code::char(3) || '|', label::character varying, qty::varchar(1), char 'abc'
+score::text, (qty * 1.0)::float8::text, weight::text, 1e15::float8::text, 1e-5::float8::text, 'inf'::float8::text, .5::text
+tags::text, ARRAY[[1, 2], [3, NULL]]::text, ARRAY[true]::text, ARRAY['', 'null', 'a"b']::text, (gone - seen)::text, sent::text, paid::text
+label || qty, score || code, code || paid, 'x' || day1, tags || code, code || tags, tags || '{z}', tags || NULL, code || '{z}', md5(score::text)
+'\xdead'::bytea, code::bytea || '\x00', '\xdead'::bytea::text
+REFUSED (qty, code)::text
+REFUSED x'1f'
+REFUSED body::jsonb || '{"z": 1}'
+
+-- Patterns
+label LIKE '%west\_end%', label LIKE '%20\%%', label NOT LIKE '%t\_e%', label ILIKE 'TAKE%\%%', 'a%' LIKE code, label LIKE '%!_%' ESCAPE '!', 'a\' LIKE 'a\' ESCAPE ''
+label SIMILAR TO '%(store|off)%', label NOT SIMILAR TO 'e_st', label SIMILAR TO '%#%%' ESCAPE '#', label NOT SIMILAR TO '%#_%' ESCAPE '#'
+label LIKE ANY (ARRAY['e%', 'w%']), label NOT LIKE ALL ('{e%,w%}'), label ILIKE ANY (SELECT 't%'), label NOT ILIKE ANY (ARRAY['e%', NULL]), label !~ ANY (ARRAY['^e', 't'])
+label ~ 'store', label ~ '^(east|west)', label !~ 'store', label ~* 'TAKE', label !~* 'TAKE', E'a\nb' ~ 'a.b', label ~ '\mstore\M', label OPERATOR(pg_catalog.~) 'e'
+
+-- Dates and times
+date_trunc('month', seen), date_trunc('quarter', day1), date_trunc('week', seen + INTERVAL '1 day') + INTERVAL '-1 day', date_trunc('century', seen), date_trunc('day', sent), sent::date::timestamptz
+extract(dow FROM seen), extract(month FROM day1) / 2, extract(second FROM seen), extract(second FROM seen)::int, extract(milliseconds FROM seen), date_part('isodow', day1), date_part('second', seen), date_part('mon' || 'th', seen)
+extract(epoch FROM sent), floor(extract(epoch FROM sent) / 300) * 300, extract(epoch FROM sent) * 1000, extract(epoch FROM gone - seen), extract(day FROM gone - seen), extract(epoch FROM INTERVAL '13 months'), extract(year FROM age(gone, seen)) * 12
+day1 + qty, day1 + (day2 - day1), day2 - day1, sent - TIMESTAMPTZ '2025-01-01', gone - seen, seen::time - gone::time, (gone - seen) / 2, qty * INTERVAL '1 hour', (qty || ' days')::interval
+sent AT TIME ZONE 'Asia/Tokyo', seen AT TIME ZONE 'UTC' AT TIME ZONE 'Europe/Oslo', sent AT TIME ZONE 'UTC+3', sent AT TIME ZONE '+05:30', seen AT TIME ZONE 'PST', day1 AT TIME ZONE 'UTC', sent AT TIME ZONE INTERVAL '2 hours', timezone('Asia/' || 'Tokyo', sent)
+REFUSED sent AT TIME ZONE ('P' || 'ST')
+'2'::interval day, INTERVAL '1.5' HOUR, INTERVAL '1-2' YEAR TO MONTH, INTERVAL '3 4:05:06' DAY TO MINUTE, INTERVAL '1:30' MINUTE TO SECOND, INTERVAL '1.26' SECOND(1), CAST('2' AS interval), INTERVAL '1 day 2 hours' DAY
+INTERVAL 'P1Y2M3DT4H', INTERVAL '1.5 years', INTERVAL '1.5 weeks ago', INTERVAL '-1 day +02:00', INTERVAL '1h30m', INTERVAL '@ 1 mon -1 sec', INTERVAL '0.7 month'
+FAILS INTERVAL '1 fortnight'
+'01/02/03'::date, DATE '20250131', DATE 'March 5, 2021', '5-Mar-2021'::date, TIMESTAMP '1/8/1999 4:05 PM', TIMESTAMPTZ '2025-07-01 12:00 PST', TIMESTAMP '2025-07-01 12:00:00+03', 'today'::date - current_date
+seen::timestamp(0), seen::time(1), sent::timestamp(0) with time zone, seen::timestamp without time zone, current_timestamp(0) IS NULL, current_date::text = ''
+sent BETWEEN '2025-01-01T00:00:00Z' AND '2025-12-31T00:00:00.5Z', seen BETWEEN '2025-01-01T00:00:00Z' AND '2025-12-31T00:00:00Z'
+(day1, day2) OVERLAPS (DATE '2025-01-01', DATE '2025-04-15'), (day2, day1) OVERLAPS (day1, INTERVAL '1 day'), (day1, NULL::date) OVERLAPS ('1999-01-01', '2030-01-01')
+
+-- Arrays, rows and JSON
+'a' = ANY (tags), 'a' <> ALL (tags), qty = ANY ('{6,11}'), qty = ANY (ARRAY[6, NULL]), qty > ALL (ARRAY[1, 7]), qty = ANY ('{}'::int[]), tags @> ARRAY['a'], tags && '{k}', tags = '{k}'
+tags[1], tags[-1], tags[qty - 10], tags[-1:1], tags[:1], '{1,NULL}'::int[], '{{1},{2}}'::int[], ARRAY[score]::text[]
+(qty, step) = (11, 4), (qty, 1) <> (11, 1), (qty, step) < (11, 5), (qty, step) IN ((6, 6), (1, NULL)), (qty, step) IS NULL, (id, qty) IS NOT NULL, qty NOT BETWEEN SYMMETRIC 9 AND 0
+body::json ->> 'r', body::json -> 'p', body::json -> 'p' ->> 'q', body::json -> 's' -> -1, body::json -> 's' ->> '0', body::jsonb ->> 'r', body::json #>> '{p,q}', (body::json #> ARRAY['s', '0']::text[])::text
+SELECT id FROM t WHERE id > 0 AND body::json -> 'p' IS NOT NULL AND body::json ->> 'r' = 'x'
+
+-- Order of NULL
+SELECT id FROM t ORDER BY price DESC LIMIT 2
+SELECT id, row_number() OVER (ORDER BY seen DESC), first_value(id) OVER w, ntile(2) OVER w FROM t WINDOW w AS (ORDER BY qty DESC) ORDER BY id
+SELECT array_agg(id ORDER BY qty DESC), string_agg(id::text, ',' ORDER BY qty DESC NULLS LAST), ARRAY(SELECT id FROM t ORDER BY qty DESC) FROM t
+SELECT DISTINCT ON (paid) paid, id FROM t ORDER BY paid DESC, id DESC
+SELECT qty FROM t UNION SELECT step FROM t ORDER BY 1 DESC
+
+-- Aggregates
+SELECT sum(qty), sum(views), sum(price), sum(score), sum(weight), avg(qty), avg(price), avg(score), sum(qty) / count(*), sum(views) / count(*), sum(rate::decimal) FROM t
+SELECT sum(gone - seen), avg(gone - seen), sum(DISTINCT qty) FILTER (WHERE paid), avg(qty) FILTER (WHERE false), array_agg(DISTINCT code), count(DISTINCT label) + max(CASE WHEN label IS NULL THEN 1 ELSE 0 END) FROM t
+SELECT percentile_cont(0.3) WITHIN GROUP (ORDER BY price), percentile_cont(0.3) WITHIN GROUP (ORDER BY qty DESC), percentile_disc(0.5) WITHIN GROUP (ORDER BY qty), stddev_pop(score) FROM t
+UNTYPED SELECT var_pop(qty), round(stddev(price), 2) FROM t
+SELECT id, sum(sum(qty)) OVER (ORDER BY id ROWS UNBOUNDED PRECEDING), avg(sum(price)) OVER (), 100.0 * sum(qty) / sum(sum(qty)) OVER () FROM t GROUP BY id ORDER BY id
+SELECT paid, sum(qty), grouping(paid) FROM t GROUP BY ROLLUP (paid) HAVING sum(qty) / 2 <> 3 OR paid IS NULL ORDER BY 3, 1
+SELECT qty / 10 * 10, (qty / 10)::text, count(*) FROM t GROUP BY qty / 10 ORDER BY count DESC, qty / 10
+SELECT DISTINCT price / 2 FROM t ORDER BY price / 2
+SELECT 1, sum(views) FROM t UNION ALL SELECT 2, avg(rate) FROM t UNION ALL SELECT 3, max(price)::numeric(38,2) FROM t ORDER BY 1
+WITH RECURSIVE r(n, amount) AS (SELECT 1, 1.0 UNION ALL SELECT n + 1, amount * 1.05 FROM r WHERE n < 4) SELECT * FROM r
+
+-- Functions that return rows
+SELECT generate_series(1, 3), unnest(ARRAY['a', 'b'])
+SELECT count(*) FROM (SELECT generate_series(TIMESTAMP '2025-02-01', TIMESTAMP '2025-02-28', INTERVAL '1 day') AS d) q
+SELECT *, g / 2, DATE '2025-01-01' + g FROM generate_series(1, 3) g
+SELECT * FROM generate_series(DATE '2025-03-08', '2025-03-10', '1 day')
+SELECT * FROM generate_series(0, 1, 0.25) WITH ORDINALITY AS s(n, position)
+SELECT id, n FROM t, generate_series(1, step / 2) n ORDER BY 1, 2
+SELECT * FROM generate_series((SELECT min(id) FROM t), 2) AS s(n)
+SELECT id, n, (SELECT price * rate) FROM t, LATERAL (SELECT qty / step AS n) l ORDER BY 1
+SELECT tag FROM t, unnest(tags) AS tag ORDER BY 1
+FAILS SELECT generate_series(1, 3, 0)
+
+-- Names
+SELECT count(*), max(day1)::text, 1::int, 1 + 1, true, 'a', (SELECT 1 AS x), EXISTS (SELECT 1), CASE WHEN true THEN 1 END, coalesce(1, 2), nullif(1, 2), trim(' a'), ARRAY[1] FROM t
+SELECT id AS OrderId, qty AS "Qty", T.STEP FROM T ORDER BY ORDERID
+SELECT q."A", q.a, "A" + 1 AS "a" FROM (SELECT qty AS "a", step AS "A" FROM t WHERE id = 1) q
+SELECT "QTY" FROM (SELECT *, -qty AS "QTY" FROM t) q ORDER BY qty
+SELECT -qty AS "Qty" FROM t ORDER BY qty
+SELECT qty::text FROM t ORDER BY qty
+SELECT count, q.sum FROM (SELECT count(*), sum(qty) FROM t) q
+SELECT "_"."label" FROM (SELECT "$Table"."label" FROM "t" "$Table") "_" WHERE NOT "_"."label" IS NULL ORDER BY 1 LIMIT 1000001
+SELECT (SELECT qty::text), (SELECT qty / 2 FROM t u WHERE u.id = t.id) FROM t ORDER BY id
+VALUES (1, 'a'), (7 / 2, 'b') ORDER BY column1 DESC
+SELECT * FROM (VALUES (1, 2)) v(a)
+REFUSED SELECT * FROM (SELECT 1 AS a, 2 AS "A") q
