@@ -32,14 +32,25 @@ const ACTIONLINT_VERSION = '1.7.12';
 /** @param {string} command */
 const exists = (command) => spawnSync('sh', ['-c', `command -v ${command}`]).status === 0;
 
-/** Returns whether a program is present after trying to install it. @param {string[]} program */
-function install([command, purpose, packages]) {
-  if (!exists(command) && packages && process.getuid?.() === 0 && exists('apt-get')) {
-    console.error(`weir test: installing ${packages} for ${purpose}`);
-    const script = `apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends ${packages}`;
-    spawnSync('sh', ['-c', script], { stdio: 'ignore' });
-  }
-  return exists(command);
+/** @param {string[][]} programs */
+const missingOf = (programs) => programs.filter(([command]) => !exists(command));
+
+/** @param {string[]} args */
+function aptGet(...args) {
+  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
+  return spawnSync('apt-get', ['-y', '-qq', ...args], { env, stdio: 'ignore' }).status === 0;
+}
+
+/** Installs the missing programs that have Debian packages. @param {string[][]} programs */
+function install(programs) {
+  const groups = missingOf(programs).flatMap(([, , packages]) => (packages ? [packages.split(' ')] : []));
+  if (groups.length === 0 || process.getuid?.() !== 0 || !exists('apt-get')) return;
+  console.error(`weir test: installing ${groups.flat().join(' ')}`);
+  aptGet('update');
+  /** @param {string[]} packages */
+  const add = (packages) => aptGet('install', '--no-install-recommends', ...packages);
+  // One call is the fastest, but a single unavailable package fails all of it.
+  if (!add(groups.flat())) groups.forEach(add);
 }
 
 /** Returns whether actionlint is on the PATH after trying to install it. Debian has no package. */
@@ -66,10 +77,11 @@ function installActionlint() {
 export function installPrerequisites(tier) {
   const all = [...STANDARD, ...PODS, ...LONG];
   const needed = { standard: STANDARD, extended: [...STANDARD, ...PODS], long: all, all }[tier];
-  const missing = needed.filter((program) => !install(program));
+  install([...needed, BROWSER]);
+  const missing = missingOf(needed);
   if (!installActionlint()) missing.push(ACTIONLINT);
   // The headless shell uses fewer resources than the full browser, which is the fallback.
-  if (!install(BROWSER) && !exists('chromium')) {
+  if (!exists(BROWSER[0]) && !exists('chromium')) {
     missing.push(BROWSER);
     process.env.WEIR_SKIP_BROWSER = '1';
   }

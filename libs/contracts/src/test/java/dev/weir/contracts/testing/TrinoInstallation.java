@@ -46,6 +46,9 @@ public final class TrinoInstallation {
     try {
       run(
           work,
+          // Without the C2 compiler, which the project turns off, TLS decrypts only 12 MB a second.
+          "env",
+          "MAVEN_OPTS=-XX:TieredStopAtLevel=4 " + System.getenv().getOrDefault("MAVEN_OPTS", ""),
           root.resolve("mvnw").toString(),
           "--quiet",
           "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy",
