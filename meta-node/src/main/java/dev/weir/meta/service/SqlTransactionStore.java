@@ -3,6 +3,7 @@ package dev.weir.meta.service;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
+import dev.weir.contracts.meta.TransactionIds;
 import dev.weir.contracts.meta.v1.AddTransactionNoteRequest;
 import dev.weir.contracts.meta.v1.CommitTransactionRequest;
 import dev.weir.contracts.meta.v1.ListTransactionSnapshotsResponse;
@@ -22,7 +23,6 @@ import dev.weir.meta.state.v1.SqlTransactionRecord;
 import dev.weir.meta.state.v1.SqlTransactionRecord.Relation;
 import java.time.Clock;
 import java.util.List;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Begins, commits and rolls back SQL transactions. Thread-safe. */
@@ -49,8 +49,8 @@ public final class SqlTransactionStore {
 
   /** Opens a transaction and returns its ID. */
   String begin(Scope scope) {
-    String id = UUID.randomUUID().toString();
     long now = clock.millis();
+    String id = TransactionIds.create(now);
     log.read(
             view -> {
               String userId = scopes.userId(view, scope);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.iceberg.TableFolder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -133,6 +134,79 @@ class EverydayStatementsIT {
     assertThat(session.rows("FROM kept")).isEqualTo("[[40]]");
     session.run("DROP VIEW doubled CASCADE").fails("FROM kept", ErrorCode.TABLE_NOT_FOUND);
     assertThat(session.run("DISCARD TEMP").rows("SELECT count(*) FROM items")).isEqualTo("[[2]]");
+  }
+
+  @Test
+  void shouldChangeNestedFields() {
+    admin.run(
+        "CREATE TABLE people AS SELECT {'city': 'Oslo', 'zip': '1'} AS home, [{'a': 1}] AS pets",
+        "ALTER TABLE people DROP COLUMN home.zip",
+        "ALTER TABLE people ADD COLUMN Home.zip INT",
+        "ALTER TABLE people RENAME COLUMN home.city TO town",
+        "ALTER TABLE people ADD pets.element.b INT",
+        "ALTER TABLE people DROP IF EXISTS home.absent",
+        "INSERT INTO people VALUES ({'town': 'Rome', 'zip': 2}, [{'a': 3, 'b': 4}])");
+    assertThat(admin.rows("FROM people ORDER BY home.town"))
+        .isEqualTo("[[{town:Oslo,zip:null},[{a:1,b:null}]],[{town:Rome,zip:2},[{a:3,b:4}]]]");
+    admin.fails("ALTER TABLE people ADD home.TOWN INT", ErrorCode.ALREADY_EXISTS);
+    admin.fails("ALTER TABLE people ADD pets.c INT", ErrorCode.TYPE_MISMATCH);
+  }
+
+  @Test
+  void shouldConvertAColumnOrChangeNothing() {
+    admin.run(
+        "CREATE TABLE codes (n INT NOT NULL DEFAULT 9, id INT PRIMARY KEY, note VARCHAR)",
+        "INSERT INTO codes VALUES (10, 1, 'x'), (20, 2, '5')",
+        "ALTER TABLE codes ALTER n TYPE VARCHAR",
+        "INSERT INTO codes (id) VALUES (3)");
+    admin.fails("ALTER TABLE codes ALTER note TYPE INT", ErrorCode.VALUE_ERROR);
+    admin.fails("ALTER TABLE codes ALTER n TYPE INT USING NULL", ErrorCode.NULL_NOT_ALLOWED);
+    for (String change : new String[] {"id TYPE TEXT", "n TYPE INT USING max(id)"}) {
+      admin.fails("ALTER TABLE codes ALTER " + change, ErrorCode.STATEMENT_NOT_SUPPORTED);
+    }
+    String convert = "ALTER TABLE codes ALTER note TYPE INT USING length(btrim(n)) + id";
+    TestingSqlSession late = warehouse.admin().run("BEGIN", convert);
+    admin.run("DELETE FROM codes WHERE id = 2");
+    late.fails("COMMIT", ErrorCode.COMMIT_CONFLICT);
+    late.run("BEGIN", convert, "COMMIT");
+
+    assertThat(admin.rows("SELECT *, typeof(n) FROM codes ORDER BY id"))
+        .isEqualTo("[[10,1,3,VARCHAR],[9,3,4,VARCHAR]]");
+    admin.run("CREATE TABLE lone AS SELECT 1 AS n", "ALTER TABLE lone ALTER n TYPE DOUBLE");
+    assertThat(admin.rows("SELECT typeof(n), n::INT FROM lone")).isEqualTo("[[DOUBLE,1]]");
+  }
+
+  @Test
+  void shouldHaveOneTimePerTransaction() {
+    admin.run("CREATE TABLE stamps (id INT, seen TIMESTAMPTZ DEFAULT now())");
+    TestingSqlSession session = warehouse.admin().run("BEGIN");
+    String times = "SELECT now(), current_timestamp, localtimestamp, localtime, current_date";
+    String first = session.rows(times);
+    session.run("INSERT INTO stamps (id) VALUES (1)", "INSERT INTO stamps VALUES (2, now())");
+    String count = "SELECT count(*) FROM stamps WHERE seen = now()";
+
+    assertThat(session.rows(times)).isEqualTo(first);
+    assertThat(session.rows(count)).isEqualTo("[[2]]");
+    assertThat(session.run("COMMIT").rows(count)).isEqualTo("[[0]]");
+  }
+
+  @Test
+  void shouldEvaluateTheTimeInAt() {
+    String query = "SELECT count(*) FROM items AT (TIMESTAMP => now() %s INTERVAL 1 HOUR)";
+    assertThat(admin.rows(query.formatted("+"))).isEqualTo("[[2]]");
+    assertThat(admin.fails(query.formatted("-"), ErrorCode.VALUE_ERROR)).contains("no snapshot at");
+    admin.run("CREATE TABLE counted AS " + query.formatted("+"));
+    admin.fails("CREATE VIEW fixed AS " + query.formatted("+"), ErrorCode.VALUE_ERROR);
+    admin.fails("FROM items AT (TIMESTAMP => (SELECT now()))", ErrorCode.VALUE_ERROR);
+  }
+
+  @Test
+  void shouldDescribeThePivotOfAnEmptyTableAsItRuns() {
+    admin.run("CREATE TABLE vacant (a INT, b VARCHAR, c INT)");
+    String query = "PIVOT vacant ON b USING sum(c)";
+
+    assertThat(warehouse.sql().describe(TestingQueryRunner.request(query)).columns())
+        .isEqualTo(admin.submit(query).status().columns());
   }
 
   @Test

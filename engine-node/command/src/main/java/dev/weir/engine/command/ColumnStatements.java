@@ -13,6 +13,7 @@ import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.VerifiedCommits;
 import dev.weir.engine.write.ddl.ColumnBackfill;
+import dev.weir.engine.write.ddl.ColumnConversion;
 import dev.weir.engine.write.ddl.NotNullChange;
 import dev.weir.engine.write.file.TableWriter;
 import dev.weir.engine.write.table.CatalogProvider;
@@ -22,6 +23,7 @@ import dev.weir.engine.write.table.NearestName;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableDefinition;
 import dev.weir.engine.write.table.TypeWidening;
+import dev.weir.sql.SqlText;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.StreamOptions;
 import dev.weir.types.IcebergTypeMapping;
@@ -60,7 +62,8 @@ final class ColumnStatements {
       case ColumnCommand.AlterColumns alter -> alterColumns(alter, context);
       case ColumnCommand.RenameColumn rename -> renameColumn(rename, context);
       case ColumnCommand.SetDefault set -> setDefault(set, context);
-      case ColumnCommand.SetType set -> setType(set, context);
+      case ColumnCommand.ChangeField change -> changeField(change, context);
+      case ColumnCommand.SetType set -> setType(set, context, progress);
       case ColumnCommand.SetRequired set -> setRequired(set, context);
       case ColumnCommand.CommentColumn comment ->
           new CommentStatements(catalogs, access).column(comment, context);
@@ -134,7 +137,7 @@ final class ColumnStatements {
     }
     ColumnCommand.DropColumn drop = (ColumnCommand.DropColumn) change;
     if (!drop.ifExists() || findColumn(schema, drop.column()).isPresent()) {
-      stageDrop(transaction, requireDroppable(transaction.table(), drop.column()));
+      stageDrop(transaction, requireDroppable(transaction.table(), drop.column(), "drop"));
     }
   }
 
@@ -150,7 +153,7 @@ final class ColumnStatements {
     if (column.isEmpty() && drop.ifExists()) {
       return CommandOutput.status("column " + drop.column() + " does not exist");
     }
-    Types.NestedField field = requireDroppable(table, drop.column());
+    Types.NestedField field = requireDroppable(table, drop.column(), "drop");
     IcebergCatalogCalls.run(
         "drop the column " + field.name(),
         () -> {
@@ -161,7 +164,7 @@ final class ColumnStatements {
     return CommandOutput.status("column " + field.name() + " dropped");
   }
 
-  private static Types.NestedField requireDroppable(Table table, String column) {
+  private static Types.NestedField requireDroppable(Table table, String column, String action) {
     Types.NestedField field = requireColumn(table.schema(), column);
     boolean sorted =
         table.sortOrder().fields().stream().anyMatch(f -> f.sourceId() == field.fieldId())
@@ -169,7 +172,9 @@ final class ColumnStatements {
     if (table.schema().identifierFieldIds().contains(field.fieldId()) || sorted) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "cannot drop column "
+          "cannot "
+              + action
+              + " column "
               + field.name()
               + ": it is part of the primary key, the sort order or the partitioning",
           "Copy the table with a different key: CREATE TABLE … PRIMARY KEY (…) AS SELECT.");
@@ -177,13 +182,13 @@ final class ColumnStatements {
     if (expiresRows(table, field.name())) {
       throw new WeirException(
           ErrorCode.IN_USE,
-          "cannot drop column " + field.name() + ": the row retention depends on it",
+          "cannot " + action + " column " + field.name() + ": the row retention depends on it",
           "Run ALTER TABLE … SET (row_retention_days = 0) first.");
     }
     if (field.name().equalsIgnoreCase(table.properties().get(StreamOptions.VERSION_COLUMN))) {
       throw new WeirException(
           ErrorCode.IN_USE,
-          "cannot drop column " + field.name() + ": it is the table's version column",
+          "cannot " + action + " column " + field.name() + ": it is the table's version column",
           "Run ALTER TABLE … SET (version_column = '') first.");
     }
     return field;
@@ -239,9 +244,33 @@ final class ColumnStatements {
         "default of column " + field.name() + (expression == null ? " dropped" : " set"));
   }
 
-  private CommandOutput setType(ColumnCommand.SetType set, QueryContext context) {
+  private CommandOutput changeField(ColumnCommand.ChangeField change, QueryContext context) {
+    if (!(change.change() instanceof ColumnCommand.AddColumn)) {
+      access.find(change.table(), context).ifPresent(ColumnStatements::requireUnrestricted);
+    }
+    return FieldChange.apply(load(change.table(), context), change);
+  }
+
+  private CommandOutput convert(
+      ColumnCommand.SetType set, Table table, QueryContext context, Progress progress)
+      throws InterruptedException {
+    Relation relation = access.require(set.table(), RelationKind.TABLE, Privilege.UPDATE, context);
+    TableAccess.requirePrivilege(relation, Privilege.SELECT, context.caller());
+    requireUnrestricted(relation);
+    Types.NestedField field = requireDroppable(table, set.column(), "convert");
+    Type type = IcebergTypeMapping.declared(field.name(), set.type(), new AtomicInteger());
+    String value = set.using() == null ? SqlText.name(field.name()) : set.using();
+    ColumnConversion.of(table, field, type, value, context).run(writer, table, context, progress);
+    return CommandOutput.status("column " + field.name() + " is " + SqlTypeNames.of(type));
+  }
+
+  private CommandOutput setType(ColumnCommand.SetType set, QueryContext context, Progress progress)
+      throws InterruptedException {
     Table table = load(set.table(), context);
     Types.NestedField field = requireColumn(table.schema(), set.column());
+    if (set.using() != null || TypeWidening.needsCast(field, set.type())) {
+      return convert(set, table, context, progress);
+    }
     Map<Integer, Type.PrimitiveType> widened = TypeWidening.plan(field, set.type());
     Schema schema = table.schema();
     IcebergCatalogCalls.run(
@@ -302,7 +331,7 @@ final class ColumnStatements {
                     name, schema.columns().stream().map(Types.NestedField::name).toList()));
   }
 
-  private static Optional<Types.NestedField> findColumn(Schema schema, String name) {
+  static Optional<Types.NestedField> findColumn(Schema schema, String name) {
     String folded = name.toLowerCase(Locale.ROOT);
     Types.NestedField exact = schema.asStruct().field(name);
     return exact != null

@@ -90,17 +90,12 @@ class AlterColumnIT {
   }
 
   @Test
-  void shouldRejectEveryOtherTypeChange() throws Exception {
+  void shouldRejectLimitedAndNestedTypesWithoutUsing() throws Exception {
     db.run(
         "CREATE TABLE t (i INT, b BIGINT, d DECIMAL(6,2), v VARCHAR, m MAP(INT, INT), s STRUCT(a INT))");
     for (String change :
         List.of(
-            "b TYPE INT",
             "i TYPE SMALLINT",
-            "i TYPE DOUBLE",
-            "i TYPE VARCHAR",
-            "d TYPE DECIMAL(5,2)",
-            "d TYPE DECIMAL(9,3)",
             "v TYPE VARCHAR(3)",
             "m TYPE MAP(BIGINT, INT)",
             "s TYPE STRUCT(b BIGINT)",

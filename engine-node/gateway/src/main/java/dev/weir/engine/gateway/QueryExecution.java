@@ -28,6 +28,7 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.task.ClusterLimits;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class QueryExecution implements AutoCloseable {
   private final StatementCache statements;
   private final ModelExpander models;
+  private final TimeTravelExpressions times;
   private final DuckSessions sessions;
   private final Clusters clusters;
   private final CommandRunner commands;
@@ -70,6 +72,7 @@ final class QueryExecution implements AutoCloseable {
     this.sessions = sessions;
     this.clusters = clusters;
     this.commands = commands;
+    this.times = new TimeTravelExpressions(commands, sessions);
     this.cache =
         new ResultCache(
             clusters.definitions()::resultCacheBytesMax,
@@ -95,7 +98,7 @@ final class QueryExecution implements AutoCloseable {
     query.canceller().check();
     query.moveTo(QueryState.PLANNING);
     TrackedQuery unused =
-        models.apply(
+        expand(
             query.context(),
             query.limits().isTrino(),
             expanded -> {
@@ -103,6 +106,10 @@ final class QueryExecution implements AutoCloseable {
               executeExpanded(query, sink);
               return query;
             });
+  }
+
+  private <T> T expand(QueryContext context, boolean trino, Function<QueryContext, T> action) {
+    return models.apply(context, trino, expanded -> times.apply(expanded, trino, action));
   }
 
   private void executeExpanded(TrackedQuery query, @Nullable BatchSink sink) {
@@ -179,7 +186,7 @@ final class QueryExecution implements AutoCloseable {
 
   /** Describes a statement's result from table schemas alone, without reading data files. */
   StatementDescription describe(QueryContext context, ClusterLimits limits) {
-    return models.apply(context, limits.isTrino(), expanded -> describeExpanded(expanded, limits));
+    return expand(context, limits.isTrino(), expanded -> describeExpanded(expanded, limits));
   }
 
   private StatementDescription describeExpanded(QueryContext context, ClusterLimits limits) {
@@ -207,7 +214,7 @@ final class QueryExecution implements AutoCloseable {
 
   /** Returns the part of its cluster that a query would need; nothing for any other statement. */
   ClusterWarmer.Need needOf(QueryContext context, ClusterLimits limits) {
-    return models.apply(context, limits.isTrino(), expanded -> needOfExpanded(expanded, limits));
+    return expand(context, limits.isTrino(), expanded -> needOfExpanded(expanded, limits));
   }
 
   private ClusterWarmer.Need needOfExpanded(QueryContext context, ClusterLimits limits) {
@@ -220,7 +227,7 @@ final class QueryExecution implements AutoCloseable {
 
   /** Implements {@link SqlGateway#describeAfter}. */
   StatementDescription describeAfter(Removal removal, QueryContext context, ClusterLimits limits) {
-    return models.apply(
+    return expand(
         context, limits.isTrino(), expanded -> describeExpandedAfter(removal, expanded, limits));
   }
 

@@ -179,9 +179,11 @@ final class AlterParser {
     }
     if (!view && reader.accept("RENAME")) {
       reader.accept("COLUMN");
+      List<String> parent = parent(reader);
       String column = reader.name("the name of a column");
       reader.expect("TO");
-      return new ColumnCommand.RenameColumn(name, column, reader.name("the new name"));
+      return within(
+          name, parent, new ColumnCommand.RenameColumn(name, column, reader.name("the new name")));
     }
     if (!view && reader.accept("ADD")) {
       if (CreateParser.acceptKeyConstraint(reader)) {
@@ -193,14 +195,19 @@ final class AlterParser {
       }
       reader.accept("COLUMN");
       boolean ifNotExists = reader.accept("IF", "NOT", "EXISTS");
-      return new ColumnCommand.AddColumn(name, CreateParser.column(reader, null), ifNotExists);
+      List<String> parent = parent(reader);
+      return within(
+          name,
+          parent,
+          new ColumnCommand.AddColumn(name, CreateParser.column(reader, null), ifNotExists));
     }
     if (!view && reader.accept("DROP")) {
       reader.accept("COLUMN");
       boolean ifExists = reader.accept("IF", "EXISTS");
+      List<String> parent = parent(reader);
       String column = reader.name("the name of a column");
       rejectCascade(reader);
-      return new ColumnCommand.DropColumn(name, column, ifExists);
+      return within(name, parent, new ColumnCommand.DropColumn(name, column, ifExists));
     }
     if (!view && reader.accept("ALTER")) {
       reader.accept("COLUMN");
@@ -216,6 +223,21 @@ final class AlterParser {
         view
             ? "ALTER VIEW supports only RENAME TO."
             : "ALTER TABLE supports ADD, DROP, RENAME and ALTER COLUMN, CREATE and DROP TAG, SET and RENAME TO.");
+  }
+
+  /** Consumes the parts of a dotted name before its last part. */
+  private static List<String> parent(TokenCursor reader) {
+    List<String> parent = new ArrayList<>();
+    while (reader.peek(1).isSymbol('.')) {
+      parent.add(reader.name("the name of a column"));
+      reader.expect('.');
+    }
+    return List.copyOf(parent);
+  }
+
+  private static TableCommand within(
+      TableIdentifier table, List<String> parent, ColumnCommand change) {
+    return parent.isEmpty() ? change : new ColumnCommand.ChangeField(table, parent, change);
   }
 
   private static TableCommand alterColumn(
@@ -242,14 +264,11 @@ final class AlterParser {
           "TYPE, SET DEFAULT, DROP DEFAULT, SET NOT NULL, DROP NOT NULL or COMMENT");
     }
     TypeName type = reader.type();
-    if (reader.peek().isWord("USING")) {
-      throw CommandParser.notSupported(
-          reader,
-          reader.peek(),
-          "USING is not supported: a type change does not rewrite values",
-          "Omit USING to widen the type. To convert values, add a column, fill it with UPDATE, then drop the old column.");
-    }
-    return new ColumnCommand.SetType(table, column, type);
+    String using =
+        reader.accept("USING")
+            ? SqlSlice.readUntil(reader, "an expression", token -> token.isSymbol(',')).text()
+            : null;
+    return new ColumnCommand.SetType(table, column, type, using);
   }
 
   // Parses the target of RENAME TO. An unqualified new name stays in the namespace of the old name.

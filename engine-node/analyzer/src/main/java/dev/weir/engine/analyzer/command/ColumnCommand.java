@@ -74,11 +74,30 @@ public sealed interface ColumnCommand extends TableCommand.Family {
     }
   }
 
-  /** A parsed {@code ALTER TABLE … ALTER COLUMN … TYPE} statement. */
-  record SetType(TableIdentifier table, String column, TypeName type) implements ColumnCommand {
+  /**
+   * A parsed ADD, DROP or RENAME of a field inside a column.
+   *
+   * @param parent the path of the struct that has the field
+   * @param change an {@link AddColumn}, {@link DropColumn} or {@link RenameColumn} of the field
+   */
+  record ChangeField(TableIdentifier table, List<String> parent, ColumnCommand change)
+      implements ColumnCommand {
     @Override
     public Descriptor descriptor() {
-      return alter(table, Change.DEFINITION, Backlog.REQUIRED, Retry.IF_CHANGED);
+      return change.descriptor();
+    }
+  }
+
+  /**
+   * A parsed {@code ALTER TABLE … ALTER COLUMN … TYPE} statement.
+   *
+   * @param using the expression of the USING clause, not validated yet; null if absent
+   */
+  record SetType(TableIdentifier table, String column, TypeName type, @Nullable String using)
+      implements ColumnCommand {
+    @Override
+    public Descriptor descriptor() {
+      return alter(table, Change.COLUMNS, Backlog.REQUIRED, Retry.IF_CHANGED);
     }
   }
 

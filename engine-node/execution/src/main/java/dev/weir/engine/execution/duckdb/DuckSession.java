@@ -24,6 +24,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -57,6 +58,7 @@ public final class DuckSession implements SqlSession {
   private boolean closed;
   private boolean timeZoneChanged;
   private boolean userSet;
+  private boolean timeFixed;
   private boolean lackedMemory;
 
   DuckSession(
@@ -238,11 +240,24 @@ public final class DuckSession implements SqlSession {
     }
   }
 
-  /** Resets the user and the time zone, because the connection is reused. */
+  /** Sets the result of {@code now()}. Must be called before the statement is prepared. */
+  void useTime(Instant now) {
+    timeFixed = true;
+    try {
+      TransactionTime.set(connection, now);
+    } catch (SQLException e) {
+      throw DuckErrors.plain(e);
+    }
+  }
+
+  /** Resets the user, the time and the time zone, because the connection is reused. */
   private void resetSettings() {
     try {
       if (userSet) {
         SessionUser.reset(connection);
+      }
+      if (timeFixed) {
+        TransactionTime.reset(connection);
       }
       if (timeZoneChanged) {
         setTimeZone(ZoneOffset.UTC);

@@ -58,6 +58,10 @@ public final class SessionDescription {
   private static List<ResultColumn> columns(
       DuckSession session, PreparedStatement statement, List<String> types) throws SQLException {
     ResultSetMetaData meta = statement.getMetaData();
+    if (types.isEmpty() && session.hasDataDependentColumns() && isUnresolved(meta)) {
+      // A PIVOT of no rows has no value list, so DuckDB binds it only when it runs.
+      return columns(session, List.of());
+    }
     if (types.isEmpty() || !isUnresolved(meta)) {
       return columns(meta);
     }

@@ -2,6 +2,7 @@ package dev.weir.engine.execution.duckdb;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.TransactionIds;
 import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -144,6 +145,9 @@ final class SessionFactory {
     try {
       session.useTimeZone(context.request().timeZone());
       session.useUser(context.caller().principal());
+      if (context.caller().inTransaction()) {
+        TransactionIds.findStart(context.caller().transaction()).ifPresent(session::useTime);
+      }
       return session;
     } catch (WeirException e) {
       session.close();

@@ -19,6 +19,9 @@ import org.apache.iceberg.types.Types;
  * Stateless.
  */
 public final class ConstraintGuard {
+  /** The summary entry of a snapshot that converted a column. Its value is the new field ID. */
+  public static final String CONVERTED = "weir.converted.field-id";
+
   private ConstraintGuard() {}
 
   /**
@@ -47,10 +50,19 @@ public final class ConstraintGuard {
           && !hasNoNulls(file, column)) {
         throw changed("the column " + column.name() + " became NOT NULL");
       }
+      if (before == null && isConverted(base, column)) {
+        throw changed("the type of the column " + column.name() + " was changed");
+      }
       if (before == null && base.properties().containsKey(ColumnDefaults.property(column))) {
         throw changed("the column " + column.name() + " was added with a default");
       }
     }
+  }
+
+  private static boolean isConverted(TableMetadata table, Types.NestedField column) {
+    String id = Integer.toString(column.fieldId());
+    return table.snapshots().stream()
+        .anyMatch(each -> each.summary() != null && id.equals(each.summary().get(CONVERTED)));
   }
 
   /** Returns whether the file's statistics show that every row has a value in the column. */

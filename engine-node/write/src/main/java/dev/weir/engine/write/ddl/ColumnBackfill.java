@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.iceberg.OverwriteFiles;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
@@ -44,9 +45,9 @@ import org.apache.iceberg.util.DataFileSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds a column and gives every existing row its default, in one commit. The data files are
- * rewritten, because format version 2 has no default that other engines would apply to old files.
- * Single-use.
+ * Adds a column and gives every existing row its default or a converted value, in one commit. The
+ * data files are rewritten, because format version 2 has no default that other engines would apply
+ * to old files. Single-use.
  */
 public final class ColumnBackfill {
   /** Maximum number of data files that are read together. */
@@ -60,6 +61,7 @@ public final class ColumnBackfill {
   private final WriteScope scope;
   private final String name;
   private final @Nullable String defaultSql;
+  private final @Nullable ColumnConversion conversion;
 
   /** Begins a transaction in which the table has the column. */
   private final Function<Table, Transaction> withColumn;
@@ -73,7 +75,9 @@ public final class ColumnBackfill {
       WriteScope scope,
       String name,
       @Nullable String defaultSql,
+      @Nullable ColumnConversion conversion,
       Function<Table, Transaction> withColumn) {
+    this.conversion = conversion;
     this.scope = scope;
     this.name = name;
     this.defaultSql = defaultSql;
@@ -90,7 +94,8 @@ public final class ColumnBackfill {
     Types.NestedField column =
         scope.table().schema().findField(Integer.parseInt(staged.summary().get(FIELD_ID)));
     if (column != null) {
-      new ColumnBackfill(scope, column.name(), staged.summary().get(VALUE), Table::newTransaction)
+      new ColumnBackfill(
+              scope, column.name(), staged.summary().get(VALUE), null, Table::newTransaction)
           .run();
     }
   }
@@ -113,10 +118,31 @@ public final class ColumnBackfill {
       WriteScope scope =
           new WriteScope(writer, table, context, work, new CancellableSqlRunner(context, progress));
       new ColumnBackfill(
-              scope, column.name(), column.defaultSql(), base -> withColumn(base, column, type))
+              scope,
+              column.name(),
+              column.defaultSql(),
+              null,
+              base -> withColumn(base, column, type))
           .run();
     } catch (RuntimeException failure) {
       throw CommitFailures.of(failure, "add the column " + column.name());
+    }
+  }
+
+  static void convert(
+      TableWriter writer,
+      Table table,
+      ColumnConversion conversion,
+      QueryContext context,
+      Progress progress)
+      throws InterruptedException {
+    String name = conversion.old().name();
+    try (StagedWork work = writer.begin(context)) {
+      WriteScope scope =
+          new WriteScope(writer, table, context, work, new CancellableSqlRunner(context, progress));
+      new ColumnBackfill(scope, name, null, conversion, conversion::begin).run();
+    } catch (RuntimeException failure) {
+      throw CommitFailures.of(failure, "convert the column " + name);
     }
   }
 
@@ -175,9 +201,11 @@ public final class ColumnBackfill {
           DataFileSet.of(changes.removed().stream().map(LiveFile::file).toList()),
           StoredFiles.obsoleteDeletes(pinned, current, changes.removed()));
     }
-    if (scope.context().caller().inTransaction()) {
-      overwrite.set(
-          FIELD_ID, Integer.toString(change.table().schema().asStruct().field(name).fieldId()));
+    String fieldId = Integer.toString(change.table().schema().asStruct().field(name).fieldId());
+    if (conversion != null) {
+      overwrite.set(ConstraintGuard.CONVERTED, fieldId);
+    } else if (scope.context().caller().inTransaction()) {
+      overwrite.set(FIELD_ID, fieldId);
       if (defaultSql != null) {
         overwrite.set(VALUE, defaultSql);
       }
@@ -200,8 +228,11 @@ public final class ColumnBackfill {
     TableLayout layout = TableLayout.of(altered).withRowLineage(table);
     Types.NestedField added = altered.schema().asStruct().field(name);
     String value =
-        defaultSql == null ? "NULL" : DefaultExpressions.sql(name, added.type(), defaultSql);
+        conversion != null
+            ? conversion.value()
+            : defaultSql == null ? "NULL" : DefaultExpressions.sql(name, added.type(), defaultSql);
     if (defaultSql == null
+        && conversion == null
         && remaining.values().stream().anyMatch(file -> file.deletes().isEmpty())) {
       throw noValue();
     }
@@ -230,7 +261,11 @@ public final class ColumnBackfill {
       throws InterruptedException {
     List<Types.NestedField> stored =
         layout.schema().columns().stream()
-            .filter(field -> field.fieldId() != added.fieldId())
+            .flatMap(
+                field ->
+                    field.fieldId() != added.fieldId()
+                        ? Stream.of(field)
+                        : Stream.ofNullable(conversion).map(ColumnConversion::old))
             .toList();
     String select =
         layout.schema().columns().stream()
@@ -262,6 +297,12 @@ public final class ColumnBackfill {
   }
 
   private WeirException noValue() {
+    if (conversion != null) {
+      return new WeirException(
+          ErrorCode.NULL_NOT_ALLOWED,
+          "the conversion yields NULL, but the column " + name + " is NOT NULL",
+          "Change the USING clause, or run ALTER COLUMN … DROP NOT NULL first.");
+    }
     return new WeirException(
         ErrorCode.NULL_NOT_ALLOWED,
         "the new column " + name + " cannot be NOT NULL: existing rows have no value for it",

@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.refresh.RowHistory;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.CommitPriority;
+import dev.weir.engine.write.commit.ConstraintGuard;
 import dev.weir.engine.write.commit.LoadHistory;
 import dev.weir.engine.write.commit.LoadRecord;
 import dev.weir.engine.write.commit.StagedAlterations;
@@ -118,6 +119,9 @@ public final class TransactionRebase {
         ThinnedHistory.ancestors(staged).stream()
             .takeWhile(snapshot -> snapshot.snapshotId() != RowHistory.idOf(base.currentSnapshot()))
             .toList();
+    if (own.stream().anyMatch(each -> each.summary().containsKey(ConstraintGuard.CONVERTED))) {
+      throw new RowConflictException("changed the table while the transaction converted a column");
+    }
     List<Snapshot> backfills = own.reversed().stream().filter(ColumnBackfill::created).toList();
     List<Snapshot> writes =
         own.stream().filter(snapshot -> snapshot.summary().containsKey(WriteId.ROWS)).toList();

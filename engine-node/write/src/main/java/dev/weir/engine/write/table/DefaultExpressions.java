@@ -9,13 +9,17 @@ import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.engine.execution.duckdb.FunctionInstaller;
+import dev.weir.sql.SqlText;
 import dev.weir.sql.TokenSpan;
 import dev.weir.sql.UserFunctions;
 import dev.weir.types.SqlTypeNames;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
 
 /**
@@ -66,6 +70,43 @@ public final class DefaultExpressions {
     var unused = sql(column, type, expression);
   }
 
+  /**
+   * Validates the expression that converts a column, and returns it as SQL that can be embedded. It
+   * has the limits of a default, but can read the columns of its row.
+   */
+  public static String conversion(List<Types.NestedField> columns, Type type, String expression) {
+    String row =
+        columns.stream()
+            .map(column -> SqlText.name(column.name()) + " " + SqlTypeNames.of(column.type()))
+            .collect(Collectors.joining(", "));
+    try (SandboxedDuckDb duck = SandboxedDuckDb.start();
+        Statement statement = duck.connection().createStatement()) {
+      requireSingleExpression(expression);
+      ParsedStatement parsed = duck.parse("SELECT " + enclosed(expression));
+      requireSelfContained(parsed.root(), true);
+      String sql = parsed.selectedSql();
+      var unused =
+          new FunctionInstaller(duck.connection().unwrap(DuckDBConnection.class)).installFor(sql);
+      statement.execute("CREATE TABLE probe (" + row + ")");
+      // A WHERE clause rejects aggregates, window functions and UNNEST.
+      statement.execute(
+          "FROM probe WHERE CAST(" + sql + " AS " + SqlTypeNames.of(type) + ") IS NULL");
+      return sql;
+    } catch (SQLException failure) {
+      throw invalidConversion(rejected(failure));
+    } catch (WeirException failure) {
+      throw invalidConversion(failure);
+    }
+  }
+
+  private static WeirException invalidConversion(WeirException cause) {
+    return new WeirException(
+        cause.code(),
+        "the conversion is invalid: " + cause.getMessage(),
+        "USING takes an expression of constants, built-in functions and the columns of one row.",
+        cause);
+  }
+
   // The line break ends a trailing comment, which would otherwise include the parenthesis.
   private static String enclosed(String expression) {
     return "(" + expression + (expression.contains("--") ? "\n)" : ")");
@@ -76,7 +117,7 @@ public final class DefaultExpressions {
     try (SandboxedDuckDb duck = SandboxedDuckDb.start();
         Statement statement = duck.connection().createStatement()) {
       ParsedStatement parsed = duck.parse("SELECT " + enclosed(typed.expression()));
-      requireSelfContained(parsed.root());
+      requireSelfContained(parsed.root(), false);
       String sql = parsed.selectedSql();
       var unused =
           new FunctionInstaller(duck.connection().unwrap(DuckDBConnection.class)).installFor(sql);
@@ -102,7 +143,7 @@ public final class DefaultExpressions {
     }
   }
 
-  private static void requireSelfContained(Query query) {
+  private static void requireSelfContained(Query query, boolean allowsColumns) {
     for (Expr expression : query.findAll(Expr.class)) {
       switch (expression) {
         case Expr.Subquery _ -> throw notAllowed("a subquery");
@@ -111,7 +152,7 @@ public final class DefaultExpressions {
         case Expr.Column column -> {
           // current_date and similar functions parse as column references.
           String name = String.join(".", column.path());
-          if (!FunctionPolicy.standard().isVolatile(name)) {
+          if (!allowsColumns && !FunctionPolicy.standard().isVolatile(name)) {
             throw notAllowed("a reference to " + name);
           }
         }

@@ -41,11 +41,19 @@ public final class TypeWidening {
               + SqlTypeNames.of(column.type())
               + " to "
               + declared.name()
-              + ": a type can only be widened",
-          "Allowed are INTEGER to BIGINT, FLOAT to DOUBLE, and a larger DECIMAL precision with the same scale. For any other"
-              + " change, add a column, fill it with UPDATE, then drop the old column.");
+              + " without USING",
+          "Specify the conversion with USING, or add a column, fill it with UPDATE, then drop the old column.");
     }
     return changes;
+  }
+
+  /** Returns whether a change between two scalar types needs a rewrite that casts the values. */
+  public static boolean needsCast(Types.NestedField column, TypeName declared) {
+    Type target = IcebergTypeMapping.declared(column.name(), declared, new AtomicInteger());
+    return column.type().isPrimitiveType()
+        && target.isPrimitiveType()
+        && !isLimited(declared)
+        && !TypeUtil.isPromotionAllowed(column.type(), target.asPrimitiveType());
   }
 
   /** Returns whether the type has limits that a table would not enforce. */
