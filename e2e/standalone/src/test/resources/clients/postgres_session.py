@@ -1,4 +1,4 @@
-"""Uses Weir through psycopg, asyncpg, SQLAlchemy with pandas, and ODBC. The argument selects the client."""
+"""Uses Weir through psycopg, asyncpg, SQLAlchemy with pandas, ODBC, ADBC or Ibis. The argument selects the client."""
 
 import asyncio
 import os
@@ -105,11 +105,60 @@ def use_odbc() -> None:
     expect([tuple(row) for row in rows], [("Ada", Decimal("12.50"))])
 
 
+def use_adbc() -> None:
+    import pyarrow
+    from adbc_driver_postgresql import dbapi
+
+    with dbapi.connect(f"postgresql://token:{TOKEN}@127.0.0.1:{PORT}/weir") as connection, connection.cursor() as cursor:
+        catalogs = connection.adbc_get_objects(catalog_filter="weir", db_schema_filter="shop").read_all().to_pylist()
+        tables = {table["table_name"]: table for table in catalogs[0]["catalog_db_schemas"][0]["db_schema_tables"]}
+        expect({name: table["table_type"] for name, table in tables.items()}, {"orders": "table", "totals": "view"})
+        expect(sorted(column["column_name"] for column in tables["orders"]["table_columns"]), sorted(COLUMNS))
+        expect(sorted(tables["orders"]["table_constraints"][0]["constraint_column_names"]), ["id", "line"])
+        expect(connection.adbc_get_table_schema("orders", db_schema_filter="shop").names, COLUMNS)
+
+        # The driver returns numeric values as strings.
+        first = (*FIRST_ROW[:3], "12.50", *FIRST_ROW[4:])
+        cursor.execute("SELECT * FROM shop.orders ORDER BY id")
+        expect(cursor.fetchall()[0], first)
+        cursor.execute("SELECT * FROM shop.orders WHERE id = $1", [1])
+        expect(cursor.fetchall(), [first])
+
+        visits = pyarrow.table({"city": ["Oslo", None], "share": [0.25, 0.75], "seen": [FIRST_ROW[4], None], "days": [[1, 2], []]})
+        for mode in ("create", "replace", "append", "create_append"):
+            cursor.adbc_ingest("visits", visits, mode=mode, db_schema_name="shop")
+        cursor.adbc_ingest("recent", visits, temporary=True)
+        connection.commit()
+        cursor.execute("SELECT city, share, seen, days FROM shop.visits UNION ALL SELECT city, share, seen, days FROM recent ORDER BY 2")
+        expect(cursor.fetch_arrow_table().to_pylist(), [row for row in visits.to_pylist() for _ in range(4)])
+        cursor.execute("DROP TABLE shop.visits, recent")
+        connection.commit()
+
+
+def use_ibis() -> None:
+    import ibis
+
+    connection = ibis.postgres.connect(host="127.0.0.1", port=PORT, database="weir", user="token", password=TOKEN)
+    expect(connection.list_tables(database="shop"), ["orders", "totals"])
+    orders = connection.table("orders", database="shop")
+    expect(list(orders.columns), COLUMNS)
+    expect(tuple(orders.filter(orders.id == 1).to_pyarrow().to_pylist()[0].values()), FIRST_ROW)
+    expect([batch.num_rows for batch in orders.to_pyarrow_batches(chunk_size=1)], [1, 1])
+    expect(orders.amount.sum().execute(), Decimal("111.50"))
+
+    visits = connection.create_table("visits", ibis.memtable({"id": [1, 1, 2], "city": ["Oslo", "Bern", "Rome"]}), database="shop")
+    joined = visits.join(orders, "id").group_by("customer").agg(cities=ibis._.count()).order_by("customer")
+    expect(joined.execute().to_dict("list"), {"customer": ["Ada", "Grace"], "cities": [2, 1]})
+    connection.drop_table("visits", database="shop")
+
+
 CLIENTS = {
     "psycopg": use_psycopg,
     "asyncpg": lambda: asyncio.run(use_asyncpg()),
     "sqlalchemy": use_sqlalchemy,
     "odbc": use_odbc,
+    "adbc": use_adbc,
+    "ibis": use_ibis,
 }
 CLIENTS[sys.argv[1]]()
 print("all steps passed")

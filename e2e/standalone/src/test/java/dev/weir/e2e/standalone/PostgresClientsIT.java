@@ -146,6 +146,35 @@ class PostgresClientsIT {
     assertThat(clients.python(PYTHON, resource("postgres_session.py"), client)).endsWith(PASSED);
   }
 
+  @ParameterizedTest
+  @Tag("long") // installs Ibis
+  @CsvSource({"adbc, ADBC PostgreSQL driver", "ibis, Ibis"})
+  void shouldServeArrowClients(String client, String heading) throws Exception {
+    String requirements = "arrow-requirements.txt";
+    assertThat(clients.python(requirements, clients.recipe(heading))).contains("ORD", "166341");
+    assertThat(clients.python(requirements, resource("postgres_session.py"), client))
+        .endsWith(PASSED);
+  }
+
+  @Test
+  @Tag("long") // starts PostgreSQL
+  void shouldServePostgresFdw() throws Exception {
+    requirePsql();
+    try (TestingPostgresDatabase local = TestingPostgresDatabase.create()) {
+      assertThat(
+              inPostgres(
+                  local,
+                  clients.recipe("postgres_fdw").replace("TOKEN", weir.token()),
+                  "IMPORT FOREIGN SCHEMA shop FROM SERVER weir INTO public",
+                  "SELECT customer, amount, sizes FROM orders WHERE id = 1 AND customer LIKE 'A%'",
+                  "SELECT total FROM totals JOIN orders USING (customer) WHERE id = 2",
+                  "SELECT (SELECT customer FROM orders WHERE id = n) FROM generate_series(1, 2) n",
+                  "SELECT count(*) AS fetched FROM (SELECT id FROM flights LIMIT 250) AS some_rows"))
+          .contains("ORD|166341", "Ada|12.50|{38,40}", "total\n99.00", "customer\nAda\nGrace")
+          .contains("fetched\n250");
+    }
+  }
+
   @Test
   void shouldServeNodePostgres() throws Exception {
     String catalog =
