@@ -56,6 +56,9 @@ final class TypeParser {
           case "ENUM" -> enumeration(start);
           default -> scalar(start, word);
         };
+    if (!lenient && !tokens.peek(1).isSymbol('[') && tokens.accept("ARRAY")) {
+      type = new TypeName(type.name() + "[]", "LIST", List.of(), List.of(new Member("", type)));
+    }
     while (tokens.accept('[')) {
       List<Integer> length = tokens.peek().kind() == Kind.NUMBER ? List.of(integer()) : List.of();
       tokens.expect(']');

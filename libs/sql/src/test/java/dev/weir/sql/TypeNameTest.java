@@ -27,6 +27,11 @@ class TypeNameTest {
   }
 
   @Test
+  void shouldReadTheStandardSpellingOfAList() {
+    assertThat(TypeName.parse("DECIMAL(9,2) array")).isEqualTo(TypeName.parse("DECIMAL(9,2)[]"));
+  }
+
+  @Test
   void shouldFindTheEndOfATypeInAStatement() {
     String sql = "at timestamp(3) /* UTC */ with  time zone NOT NULL";
 
