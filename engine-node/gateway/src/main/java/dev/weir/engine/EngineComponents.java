@@ -1,5 +1,7 @@
 package dev.weir.engine;
 
+import dev.weir.engine.analyzer.postgres.PostgresRewriter;
+import dev.weir.engine.analyzer.postgres.StatementTranslator;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.engine.v1.FileRange;
 import dev.weir.contracts.error.WeirException;
@@ -201,6 +203,10 @@ final class EngineComponents implements AutoCloseable {
   /** Creates a runner that executes queries on this node. The caller must close it. */
   LocalRunner newRunner() {
     return new LocalRunner(sessions, bytesRead, allocator, config.sqlEngine().threads());
+  }
+
+  StatementTranslator newTranslator() {
+    return new StatementTranslator(new PostgresRewriter(duck));
   }
 
   StatementParser parser() {

@@ -156,6 +156,7 @@ public final class EngineNode implements AutoCloseable {
         new SqlGateway(
             config,
             components.parser(),
+            components.newTranslator(),
             dependencies.models(),
             components.sessions(),
             clusters,

@@ -110,6 +110,9 @@ class EveryStatementIT {
     try (Connection connection = connect(protocol)) {
       TestingProtocol session = open(connection);
       for (Example example : examples(name)) {
+        if (example.has("S") && protocol.equals("pg")) {
+          continue;
+        }
         boolean refused = inTransaction && example.has("X");
         if (inTransaction) {
           // Under READ COMMITTED, the warehouse's transaction would begin only with a write.

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests how Flight SQL clients select a cluster. Cluster {@code small} is recognized by its limit
+ * Tests how Flight SQL clients select a cluster, namespace and dialect. Cluster {@code small} is recognized by its limit
  * of 10 rows.
  */
 @Timeout(120)
@@ -155,6 +155,50 @@ class ClusterSelectionIT {
   }
 
   @Test
+  void shouldTakeTheDialectFromTheJdbcUrlOrAStatement() throws SQLException {
+    String sql = "SELECT * FROM range(4) t(i) WHERE i / 2 = 1";
+    try (Connection connection = connect("&dialect=postgresql");
+        Connection unknown = connect("&dialect=oracle");
+        Statement statement = connection.createStatement()) {
+      assertThat(count(statement.executeQuery(sql))).isEqualTo(2);
+      statement.execute("SET dialect = 'duckdb'");
+      assertThat(count(statement.executeQuery(sql))).isOne();
+
+      statement.execute("SET dialect TO postgresql");
+      statement.execute("CREATE TABLE public.halves (a INT, b INT)");
+      try (PreparedStatement insert =
+          connection.prepareStatement("INSERT INTO halves VALUES (?::int / 2, ?)")) {
+        for (int value : new int[] {7, 9}) {
+          insert.setInt(1, value);
+          insert.setInt(2, value / 2);
+          insert.executeUpdate();
+        }
+      }
+      assertThat(count(statement.executeQuery("FROM halves WHERE a = b"))).isEqualTo(2);
+      assertThatThrownBy(() -> unknown.createStatement().executeQuery(sql))
+          .hasStackTraceContaining("names no SQL dialect");
+    }
+  }
+
+  @Test
+  void shouldTakeTheDialectFromASessionOption() throws Exception {
+    try (BufferAllocator allocator = new RootAllocator();
+        FlightSqlClient client =
+            new FlightSqlClient(
+                builder(allocator).intercept(new ClientCookieMiddleware.Factory()).build())) {
+      assertThat(client.setSessionOptions(option("dialect", "oracle"), token()).hasErrors()).isTrue();
+      assertThat(client.setSessionOptions(option("dialect", "postgresql"), token()).hasErrors()).isFalse();
+
+      assertThat(client.getExecuteSchema("SELECT count(*)", token()).getSchema().getFields())
+          .singleElement()
+          .satisfies(field -> assertThat(field.getName()).isEqualTo("count"));
+      assertThat(
+              client.getSessionOptions(new GetSessionOptionsRequest(), token()).getSessionOptions())
+          .containsKey("dialect");
+    }
+  }
+
+  @Test
   void shouldTakeTheClusterFromASessionOption() throws Exception {
     try (BufferAllocator allocator = new RootAllocator();
         FlightSqlClient client =
@@ -163,10 +207,10 @@ class ClusterSelectionIT {
       assertThat(
               client.getSessionOptions(new GetSessionOptionsRequest(), token()).getSessionOptions())
           .doesNotContainKey("cluster");
-      assertThatThrownBy(() -> client.setSessionOptions(option("nope"), token()))
+      assertThatThrownBy(() -> client.setSessionOptions(option("cluster", "nope"), token()))
           .hasMessageContaining("main, small");
 
-      assertThat(client.setSessionOptions(option("small"), token()).hasErrors()).isFalse();
+      assertThat(client.setSessionOptions(option("cluster", "small"), token()).hasErrors()).isFalse();
 
       assertThat(
               client.getSessionOptions(new GetSessionOptionsRequest(), token()).getSessionOptions())
@@ -192,9 +236,9 @@ class ClusterSelectionIT {
     return FlightClient.builder(allocator, Location.forGrpcInsecure("127.0.0.1", flight.port()));
   }
 
-  private static SetSessionOptionsRequest option(String name) {
+  private static SetSessionOptionsRequest option(String name, String value) {
     return new SetSessionOptionsRequest(
-        Map.of("cluster", SessionOptionValueFactory.makeSessionOptionValue(name)));
+        Map.of(name, SessionOptionValueFactory.makeSessionOptionValue(value)));
   }
 
   private static CallOption token() {

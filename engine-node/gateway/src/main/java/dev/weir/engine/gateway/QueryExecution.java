@@ -1,5 +1,6 @@
 package dev.weir.engine.gateway;
 
+import java.util.function.Function;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -28,7 +29,6 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.task.ClusterLimits;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Function;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueryExecution implements AutoCloseable {
   private final StatementCache statements;
+  private final DialectTranslator dialects;
   private final ModelExpander models;
   private final TimeTravelExpressions times;
   private final DuckSessions sessions;
@@ -59,6 +60,7 @@ final class QueryExecution implements AutoCloseable {
   QueryExecution(
       EngineConfig config,
       StatementCache statements,
+      DialectTranslator dialects,
       ModelExpander models,
       DuckSessions sessions,
       Clusters clusters,
@@ -68,6 +70,7 @@ final class QueryExecution implements AutoCloseable {
       BufferAllocator allocator,
       ScheduledExecutorService deadlines) {
     this.statements = statements;
+    this.dialects = dialects;
     this.models = models;
     this.sessions = sessions;
     this.clusters = clusters;
@@ -98,7 +101,7 @@ final class QueryExecution implements AutoCloseable {
     query.canceller().check();
     query.moveTo(QueryState.PLANNING);
     TrackedQuery unused =
-        expand(
+        rewrite(
             query.context(),
             query.limits().isTrino(),
             expanded -> {
@@ -106,6 +109,15 @@ final class QueryExecution implements AutoCloseable {
               executeExpanded(query, sink);
               return query;
             });
+  }
+
+  /** Applies an action to the statement in its cluster's dialect, with its models expanded. */
+  private <T> T rewrite(QueryContext context, boolean trino, Function<QueryContext, T> action) {
+    return dialects.apply(context.request(), trino, request -> expand(context.withRequest(request), trino, action));
+  }
+
+  private <T> T translate(QueryRequest request, Function<QueryRequest, T> action) {
+    return dialects.apply(request, clusters.definitions().isTrino(request.cluster()), action);
   }
 
   private <T> T expand(QueryContext context, boolean trino, Function<QueryContext, T> action) {
@@ -155,6 +167,10 @@ final class QueryExecution implements AutoCloseable {
 
   /** Implements {@link EngineGateway#descriptor}. */
   Descriptor descriptor(QueryRequest request) {
+    return translate(request, this::descriptorOfTranslated);
+  }
+
+  private Descriptor descriptorOfTranslated(QueryRequest request) {
     if (models.isQueryOnModel(request.sql())) {
       return Descriptor.QUERY;
     }
@@ -166,6 +182,10 @@ final class QueryExecution implements AutoCloseable {
 
   /** Implements {@link EngineGateway#supportsBatch}. */
   boolean supportsBatch(QueryRequest request) {
+    return translate(request, this::supportsTranslatedBatch);
+  }
+
+  private boolean supportsTranslatedBatch(QueryRequest request) {
     return !models.isQueryOnModel(request.sql())
         && parse(request) instanceof StatementCache.CommandStatement commandStatement
         && commands.supportsBatch(commandStatement.command());
@@ -173,6 +193,11 @@ final class QueryExecution implements AutoCloseable {
 
   /** Implements {@link EngineGateway#findInsertTarget}. */
   Optional<InsertTarget> findInsertTarget(QueryContext context) {
+    return translate(
+        context.request(), request -> findTranslatedInsertTarget(context.withRequest(request)));
+  }
+
+  private Optional<InsertTarget> findTranslatedInsertTarget(QueryContext context) {
     if (!(parse(context.request())
         instanceof StatementCache.CommandStatement(DataCommand.Insert insert))) {
       return Optional.empty();
@@ -186,7 +211,7 @@ final class QueryExecution implements AutoCloseable {
 
   /** Describes a statement's result from table schemas alone, without reading data files. */
   StatementDescription describe(QueryContext context, ClusterLimits limits) {
-    return expand(context, limits.isTrino(), expanded -> describeExpanded(expanded, limits));
+    return rewrite(context, limits.isTrino(), expanded -> describeExpanded(expanded, limits));
   }
 
   private StatementDescription describeExpanded(QueryContext context, ClusterLimits limits) {
@@ -214,7 +239,7 @@ final class QueryExecution implements AutoCloseable {
 
   /** Returns the part of its cluster that a query would need; nothing for any other statement. */
   ClusterWarmer.Need needOf(QueryContext context, ClusterLimits limits) {
-    return expand(context, limits.isTrino(), expanded -> needOfExpanded(expanded, limits));
+    return rewrite(context, limits.isTrino(), expanded -> needOfExpanded(expanded, limits));
   }
 
   private ClusterWarmer.Need needOfExpanded(QueryContext context, ClusterLimits limits) {
@@ -227,7 +252,7 @@ final class QueryExecution implements AutoCloseable {
 
   /** Implements {@link SqlGateway#describeAfter}. */
   StatementDescription describeAfter(Removal removal, QueryContext context, ClusterLimits limits) {
-    return expand(
+    return rewrite(
         context, limits.isTrino(), expanded -> describeExpandedAfter(removal, expanded, limits));
   }
 

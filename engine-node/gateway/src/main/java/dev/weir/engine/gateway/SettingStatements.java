@@ -1,5 +1,6 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Origin;
@@ -26,6 +27,7 @@ record SettingStatements(
       throws InterruptedException {
     return switch (command) {
       case SettingCommand.UseNamespace use -> useNamespace(use.namespace(), context, progress);
+      case SettingCommand.SetDialect set -> setDialect(set.dialect(), context);
       case SettingCommand.UseCluster use -> useCluster(use, context);
       case SettingCommand.MaxThreads set -> {
         // The value is stored for the principal, not for the viewer's session.
@@ -79,5 +81,15 @@ record SettingStatements(
                     ErrorCode.NAMESPACE_NOT_FOUND,
                     "the namespace " + name + " does not exist",
                     "SHOW NAMESPACES lists the namespaces that you can use."));
+  }
+
+  private static CommandOutput setDialect(SqlDialect dialect, QueryContext context) {
+    if (context.origin().kind() != Origin.Kind.FLIGHT_SQL) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "only the session of a PostgreSQL or Flight SQL client has a dialect",
+          "For PostgreSQL's dialect, connect psql to the database postgres.");
+    }
+    return CommandOutput.status("dialect = " + dialect.settingValue());
   }
 }

@@ -1,5 +1,6 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.engine.analyzer.postgres.StatementTranslator;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -60,6 +61,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   /**
    * Starts a node's gateway.
    *
+   * @param translator translates the statements in PostgreSQL's dialect
    * @param sessions resolves table and view names
    * @param clusters run the queries; closed with the gateway
    * @param commands runs statements that are not queries
@@ -72,6 +74,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   public SqlGateway(
       EngineConfig config,
       StatementParser parser,
+      StatementTranslator translator,
       ModelCatalog models,
       DuckSessions sessions,
       Clusters clusters,
@@ -94,6 +97,8 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
         new QueryExecution(
             config,
             statements,
+            new DialectTranslator(
+                translator, config.statement().bytesMax(), config.caches().statementBytesMax()),
             new ModelExpander(models, parser, commands, sessions, config.statement().bytesMax()),
             sessions,
             clusters,

@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.script.StatementSource;
@@ -205,18 +206,21 @@ public final class CommandParser {
               + "header statement_timeout.");
     }
     if (reader.accept("cluster")) {
-      if (!reader.accept('=')) {
-        reader.expect("TO");
-      }
+      expectAssignment(reader);
       return cluster(reader);
+    }
+    if (reader.accept(SqlDialect.SETTING)) {
+      expectAssignment(reader);
+      Token name = reader.next();
+      return new SettingCommand.SetDialect(
+          SqlDialect.find(name.value())
+              .orElseThrow(() -> name.unexpected("'duckdb' or 'postgresql'")));
     }
     if (!reader.accept("max_threads")) {
       throw notSupported(
           reader, first, "SET " + reader.peek().value() + " is not supported", NO_SETTINGS);
     }
-    if (!reader.accept('=')) {
-      reader.expect("TO");
-    }
+    expectAssignment(reader);
     Token value = reader.next();
     if (!value.value().matches("[0-9]{1,4}")
         || Integer.parseInt(value.value()) < 1
@@ -227,6 +231,12 @@ public final class CommandParser {
           "Example: SET max_threads = 16");
     }
     return new SettingCommand.MaxThreads(Integer.parseInt(value.value()));
+  }
+
+  private static void expectAssignment(TokenCursor reader) {
+    if (!reader.accept('=')) {
+      reader.expect("TO");
+    }
   }
 
   static WeirException notSupported(

@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.StatementEffect;
 import dev.weir.engine.analyzer.command.Descriptor.InTransaction;
@@ -57,6 +58,18 @@ public sealed interface SettingCommand extends Command {
           StatementEffect.SETTING,
           InTransaction.ALLOWED,
           Target.NONE);
+    }
+  }
+
+  /** {@code SET dialect = name}: selects the dialect of the session's later statements. */
+  record SetDialect(SqlDialect dialect) implements SettingCommand {
+    /** The statement's kind, by which a protocol recognizes it. */
+    public static final String KIND = "SET DIALECT";
+
+    @Override
+    public Descriptor descriptor() {
+      return Descriptor.session(
+          KIND, ResultShape.STATUS, StatementEffect.SETTING, InTransaction.ALLOWED, Target.NONE);
     }
   }
 }

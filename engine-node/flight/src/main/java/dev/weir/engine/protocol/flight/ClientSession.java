@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.flight;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -16,11 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the ComputeCluster that runs the queries; empty for the default
  * @param id the session ID, which scopes temporary tables; empty if the client has no session
  * @param transaction the ID of the warehouse's transaction; empty outside a transaction
+ * @param dialect the dialect of the statements
  */
 record ClientSession(
-    String namespace, long timeoutMillis, String cluster, String id, String transaction) {
+    String namespace, long timeoutMillis, String cluster, String id, String transaction, SqlDialect dialect) {
   ClientSession withTransaction(String transactionId) {
-    return new ClientSession(namespace, timeoutMillis, cluster, id, transactionId);
+    return new ClientSession(namespace, timeoutMillis, cluster, id, transactionId, dialect);
   }
 
   /**
@@ -29,7 +31,7 @@ record ClientSession(
    */
   ClientSession continuedIn(ClientSession current) {
     return new ClientSession(
-        namespace, timeoutMillis, current.cluster, current.id, current.transaction);
+        namespace, timeoutMillis, current.cluster, current.id, current.transaction, dialect);
   }
 
   /** Returns the caller in this session and transaction. */
@@ -37,6 +39,24 @@ record ClientSession(
     return caller
         .withSession(id.isEmpty() ? null : id)
         .withTransaction(transaction.isEmpty() ? null : transaction);
+  }
+
+  /**
+   * Parses the name of a dialect. Returns DuckDB's for null or blank text.
+   *
+   * @throws WeirException BAD_REQUEST if there is no such dialect
+   */
+  static SqlDialect parseDialect(@Nullable String text) {
+    if (text == null || text.isBlank()) {
+      return SqlDialect.DUCKDB;
+    }
+    return SqlDialect.find(text.strip())
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.BAD_REQUEST,
+                    "The header 'dialect' names no SQL dialect: " + text,
+                    "Use duckdb or postgresql."));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.flight;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.nio.charset.StandardCharsets;
@@ -16,9 +17,9 @@ import org.apache.arrow.flight.RequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session of a client: its ID, transaction, default schema, statement timeout and cluster. So
+ * The session of a client: its ID, transaction, default schema, statement timeout, cluster and dialect. So
  * that any gateway can serve the client, the client sends the settings with each call, in cookies
- * or in the headers {@code schema}, {@code statement_timeout} and {@code cluster}. The JDBC driver
+ * or in the headers {@code schema}, {@code statement_timeout}, {@code cluster} and {@code dialect}. The JDBC driver
  * sets these headers from the URL's properties. A cookie overrides the corresponding header. A
  * client without cookies has the session ID of its {@link ClientConnection}.
  */
@@ -42,6 +43,7 @@ final class SessionMiddleware implements FlightServerMiddleware {
    */
   private static final String CLUSTER_PREFIX = "c";
 
+  private static final String DIALECT_COOKIE = "weir_dialect";
   private static final String SESSION_COOKIE = "weir_session";
   private static final String TRANSACTION_COOKIE = "weir_transaction";
 
@@ -66,6 +68,9 @@ final class SessionMiddleware implements FlightServerMiddleware {
   private final boolean storesCookies;
   private volatile String clusterOfCookie;
   private volatile boolean clusterChanged;
+  private final @Nullable String dialectOfHeader;
+  private volatile String dialectOfCookie;
+  private volatile boolean dialectChanged;
   private @Nullable String schema;
   private @Nullable String cookieToSend;
 
@@ -77,6 +82,8 @@ final class SessionMiddleware implements FlightServerMiddleware {
     String cluster = cookie(incoming, CLUSTER_COOKIE);
     this.storesCookies = cluster.startsWith(CLUSTER_PREFIX);
     this.clusterOfCookie = storesCookies ? decode(cluster.substring(CLUSTER_PREFIX.length())) : "";
+    this.dialectOfHeader = incoming.get(SqlDialect.SETTING);
+    this.dialectOfCookie = cookie(incoming, DIALECT_COOKIE);
     this.proxied = PROXY_HEADERS.stream().anyMatch(incoming::containsKey);
     this.adbc = String.valueOf(incoming.get("user-agent")).startsWith("ADBC");
     String session = cookie(incoming, SESSION_COOKIE);
@@ -148,7 +155,24 @@ final class SessionMiddleware implements FlightServerMiddleware {
         ClientSession.millis(timeout),
         cluster(),
         sessionId,
-        transaction);
+        transaction,
+        dialect());
+  }
+
+  SqlDialect dialect() {
+    return ClientSession.parseDialect(
+        dialectOfCookie.isEmpty() ? dialectOfHeader : dialectOfCookie);
+  }
+
+  /**
+   * Selects the dialect of later calls. Only effective before the response headers are sent.
+   *
+   * @param dialect null to fall back to the header's dialect, or else DuckDB's
+   */
+  void setDialect(@Nullable SqlDialect dialect) {
+    String value = dialect == null ? "" : dialect.settingValue();
+    dialectChanged |= !value.equals(dialectOfCookie);
+    dialectOfCookie = value;
   }
 
   /** Returns the selected cluster, or an empty string for the default cluster. */
@@ -177,7 +201,7 @@ final class SessionMiddleware implements FlightServerMiddleware {
     if (!storesCookies) {
       throw cookiesRequired(
           "A setting of the session",
-          "Send the header 'cluster' or 'schema' instead, or enable cookies");
+          "Send the header 'cluster', 'schema' or 'dialect' instead, or enable cookies");
     }
   }
 
@@ -205,6 +229,10 @@ final class SessionMiddleware implements FlightServerMiddleware {
     }
     if (transactionChanged) {
       outgoing.insert("set-cookie", TRANSACTION_COOKIE + "=" + TRANSACTION_PREFIX + transaction);
+    }
+    if (dialectChanged) {
+      String value = dialectOfCookie.isEmpty() ? "; Max-Age=0" : dialectOfCookie;
+      outgoing.insert("set-cookie", DIALECT_COOKIE + "=" + value);
     }
     if (clusterChanged || !storesCookies) {
       outgoing.insert(

@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.flight;
 
+import dev.weir.contracts.query.SqlDialect;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -288,6 +289,12 @@ final class SqlProducer extends MetadataProducer {
     if (!cluster.isEmpty()) {
       options.put(OPTION_CLUSTER, SessionOptionValueFactory.makeSessionOptionValue(cluster));
     }
+    SqlDialect dialect = SessionMiddleware.of(context).dialect();
+    if (dialect != SqlDialect.DUCKDB) {
+      options.put(
+          SqlDialect.SETTING,
+          SessionOptionValueFactory.makeSessionOptionValue(dialect.settingValue()));
+    }
     listener.onNext(new GetSessionOptionsResult(options));
     listener.onCompleted();
   }
@@ -300,6 +307,7 @@ final class SqlProducer extends MetadataProducer {
     sessions.close(caller(context), SessionMiddleware.of(context));
     SessionMiddleware.of(context).setSchema(null);
     SessionMiddleware.of(context).setCluster("");
+    SessionMiddleware.of(context).setDialect(null);
     listener.onNext(new CloseSessionResult(CloseSessionResult.Status.CLOSED));
     listener.onCompleted();
   }
@@ -341,9 +349,20 @@ final class SqlProducer extends MetadataProducer {
         }
         yield null;
       }
+      case SqlDialect.SETTING -> setDialect(session, value.isEmpty() ? "" : String.valueOf(text));
       case OPTION_CATALOG ->
           FlightMetadataCalls.CATALOG.equals(text) ? null : ErrorValue.INVALID_VALUE;
       default -> ErrorValue.INVALID_NAME;
     };
+  }
+
+  private static @Nullable ErrorValue setDialect(SessionMiddleware session, String name) {
+    SqlDialect dialect = SqlDialect.find(name).orElse(null);
+    if (dialect == null && !name.isEmpty()) {
+      return ErrorValue.INVALID_VALUE;
+    }
+    session.requireCookies();
+    session.setDialect(dialect);
+    return null;
   }
 }

@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 final class StatementCalls {
   /** The statements whose setting is stored in the client's cookies. */
   private static final Set<String> SESSION_KINDS =
-      Set.of(QueryStatus.USE_CLUSTER_KIND, QueryStatus.USE_NAMESPACE_KIND);
+      Set.of(QueryStatus.USE_CLUSTER_KIND, QueryStatus.USE_NAMESPACE_KIND, SettingCommand.SetDialect.KIND);
 
   private final FlightConfig config;
   private final EngineGateway gateway;
@@ -252,6 +252,7 @@ final class StatementCalls {
     QueryStatus unused = runInCall(request.get(), result);
     switch (CommandParser.parse(sql).orElseThrow()) {
       case SettingCommand.UseCluster use -> client.setCluster(use.cluster());
+      case SettingCommand.SetDialect set -> client.setDialect(set.dialect());
       case SettingCommand.UseNamespace _ -> client.setSchema(result.value());
       default -> throw new IllegalStateException("not a session setting: " + parsed.kind());
     }
@@ -448,6 +449,7 @@ final class StatementCalls {
         .withParameters(parameters)
         .withDefaultNamespace(session.namespace().isEmpty() ? null : session.namespace())
         .withCluster(session.cluster().isEmpty() ? null : session.cluster())
+        .withDialect(session.dialect())
         .withTimeoutMillis(session.timeoutMillis());
   }
 }

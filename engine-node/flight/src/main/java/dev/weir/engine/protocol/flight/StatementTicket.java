@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.flight;
 
+import dev.weir.contracts.query.SqlDialect;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -51,7 +52,7 @@ record StatementTicket(String id, String sql, ClientSession session, byte[] para
       }
       out.writeLong(session.timeoutMillis());
       for (byte[] part :
-          new byte[][] {utf8(session.cluster()), utf8(session.id()), utf8(session.transaction())}) {
+          new byte[][] {utf8(session.cluster()), utf8(session.id()), utf8(session.transaction()), utf8(session.dialect().settingValue())}) {
         out.writeInt(part.length);
         out.write(part);
       }
@@ -76,10 +77,11 @@ record StatementTicket(String id, String sql, ClientSession session, byte[] para
       String cluster = in.available() == 0 ? "" : text(readField(in));
       String session = in.available() == 0 ? "" : text(readField(in));
       String transaction = in.available() == 0 ? "" : text(readField(in));
+      SqlDialect dialect = ClientSession.parseDialect(in.available() == 0 ? "" : text(readField(in)));
       return new StatementTicket(
           id,
           sql,
-          new ClientSession(namespace, timeoutMillis, cluster, session, transaction),
+          new ClientSession(namespace, timeoutMillis, cluster, session, transaction, dialect),
           parameters);
     } catch (IOException malformed) {
       throw malformed(malformed);

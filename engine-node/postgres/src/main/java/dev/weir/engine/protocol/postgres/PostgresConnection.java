@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.task.PeriodicTask;
@@ -209,11 +210,12 @@ final class PostgresConnection extends ChannelInboundHandlerAdapter {
       }
       Supplier<Caller> authentication = () -> server.authenticator().authenticate(token);
       Caller user = authentication.get();
-      if (!request.database().equals(PgSession.DATABASE)) {
+      if (!request.database().equals(PgSession.DATABASE)
+          && !request.database().equals(SqlDialect.POSTGRES_DATABASE)) {
         throw new PgException(
             SqlState.INVALID_CATALOG_NAME,
             "database \"" + request.database() + "\" does not exist",
-            "Connect to the database " + PgSession.DATABASE + ".");
+            "Connect to the database weir for DuckDB's dialect, or postgres for PostgreSQL's.");
       }
       key = server.connections().admit(this, user);
       MessageHandler session =

@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
 import java.util.LinkedHashMap;
@@ -13,7 +14,8 @@ import java.util.regex.Pattern;
  * The content of a client's start-up message. Its user name is not used, because the token
  * identifies the user.
  *
- * @param settings the initial values of settings, including those in {@code options}
+ * @param settings the initial values of settings, including those in {@code options} and those
+ *     that the database implies
  * @param extensions the protocol extensions that the client requests, none of which is supported
  */
 record StartupRequest(String database, Map<String, String> settings, List<String> extensions) {
@@ -40,9 +42,15 @@ record StartupRequest(String database, Map<String, String> settings, List<String
     List<String> extensions =
         given.keySet().stream().filter(name -> name.startsWith("_pq_.")).toList();
     extensions.forEach(given::remove);
-    Map<String, String> settings = options(Objects.requireNonNullElse(given.remove("options"), ""));
+    String name = database.isEmpty() ? user : database;
+    Map<String, String> settings = new LinkedHashMap<>();
+    if (name.equals(SqlDialect.POSTGRES_DATABASE)) {
+      settings.put(SqlDialect.SETTING, SqlDialect.POSTGRESQL.settingValue());
+      settings.put("search_path", "\"$user\", public");
+    }
+    settings.putAll(options(Objects.requireNonNullElse(given.remove("options"), "")));
     settings.putAll(given);
-    return new StartupRequest(database.isEmpty() ? user : database, settings, extensions);
+    return new StartupRequest(name, settings, extensions);
   }
 
   private static Map<String, String> options(String text) {

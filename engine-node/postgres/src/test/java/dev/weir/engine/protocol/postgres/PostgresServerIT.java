@@ -438,7 +438,7 @@ class PostgresServerIT {
   @Test
   void shouldCheckTheTokenAtSignInAndForEveryStatement() throws IOException {
     try (TestingPgClient wrong = new TestingPgClient(server.port()).startup("any", "weir");
-        TestingPgClient elsewhere = new TestingPgClient(server.port()).startup("any", "postgres");
+        TestingPgClient elsewhere = new TestingPgClient(server.port()).startup("any", "other");
         TestingPgClient bob = TestingPgClient.signIn(server.port(), BOB)) {
       assertThat(wrong.send('p', "wrong").untilReady()).containsExactly("R", "E 28P01", "closed");
       assertThat(elsewhere.send('p', ADA).untilReady()).containsExactly("R", "E 3D000", "closed");

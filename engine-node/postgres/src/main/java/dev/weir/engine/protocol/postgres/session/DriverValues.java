@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.session;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.protocol.postgres.session.TypeUses.TypeUse;
 import dev.weir.engine.protocol.postgres.type.PgValue;
 import dev.weir.engine.protocol.postgres.type.ValueDecoder;
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Preserves the values that PostgreSQL drivers write into a statement, such as {@code
  * '\xdead'::bytea} or {@code $1::FLOAT}. DuckDB accepts the same text, but reads other bytes or
- * rounds the number. Any other expression stays in DuckDB's dialect, and causes a warning if its
- * type is narrower than in PostgreSQL.
+ * rounds the number. In DuckDB's dialect, any other expression causes a warning if its type is
+ * narrower than in PostgreSQL. In PostgreSQL's dialect, the gateway widens those types.
  */
 final class DriverValues {
   private static final Pattern CANDIDATE =
@@ -54,10 +55,12 @@ final class DriverValues {
   private final String sql;
   private final List<@Nullable Object> parameters;
   private final ValueDecoder decoder;
+  private final boolean narrowTypes;
   private final List<EditedText.Edit> edits = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
 
-  private DriverValues(String sql, List<@Nullable Object> parameters, ZoneId zone) {
+  private DriverValues(String sql, List<@Nullable Object> parameters, ZoneId zone, SqlDialect dialect) {
+    this.narrowTypes = dialect == SqlDialect.DUCKDB;
     this.sql = sql;
     this.parameters = parameters;
     this.decoder = new ValueDecoder(zone);
@@ -69,11 +72,11 @@ final class DriverValues {
    * @param parameters empty if the statement is only described
    * @throws PgException if a value is malformed, or has more digits than a DECIMAL holds
    */
-  static Translation translate(String sql, List<@Nullable Object> parameters, ZoneId zone) {
+  static Translation translate(String sql, List<@Nullable Object> parameters, ZoneId zone, SqlDialect dialect) {
     if (!CANDIDATE.matcher(sql).find()) {
       return new Translation(sql, Set.of());
     }
-    DriverValues values = new DriverValues(DateLiterals.translate(sql), parameters, zone);
+    DriverValues values = new DriverValues(DateLiterals.translate(sql), parameters, zone, dialect);
     try {
       TypeUses.scan(values.sql, values::translate);
     } catch (SqlSyntaxException malformedToken) {
@@ -99,10 +102,10 @@ final class DriverValues {
     } else if (literal && !use.array() && type == PgType.BYTEA) {
       byte[] bytes = (byte[]) Objects.requireNonNull(decode(value.value(), type).value());
       replace(value, "unhex('" + HexFormat.of().formatHex(bytes) + "')");
-    } else if (type == PgType.NUMERIC && !use.sized()) {
+    } else if (narrowTypes && type == PgType.NUMERIC && !use.sized()) {
       numeric(use);
     }
-    if (use.name().isWord("FLOAT") && !use.sized()) {
+    if (narrowTypes && use.name().isWord("FLOAT") && !use.sized()) {
       // No driver casts a bare number, so that expression is the user's own.
       if (value == null || value.kind() == Token.Kind.NUMBER) {
         warnings.add(FLOAT_WARNING);

@@ -100,7 +100,10 @@ public final class SessionState implements PgSession {
   @Override
   public String namespace() {
     List<String> path = SettingValues.namespaces(settings.get(Setting.SEARCH_PATH));
-    return path.isEmpty() ? "default" : dialect().namespaceOf(path.getFirst());
+    // The initial search_path of this database must stay valid when its dialect is changed.
+    SqlDialect names =
+        database.equals(SqlDialect.POSTGRES_DATABASE) ? SqlDialect.POSTGRESQL : dialect();
+    return path.isEmpty() ? "default" : names.namespaceOf(path.getFirst());
   }
 
   @Override

@@ -64,7 +64,7 @@ record Setting(
               oneOf(DEFAULT + ISOLATION, "read committed", LEVELS),
               oneOf(ISOLATION, null, LEVELS),
               new Setting(SEARCH_PATH, "\"default\"", false, value -> value, ANY),
-              oneOf(SqlDialect.SETTING, "duckdb", "duckdb"),
+              oneOf(SqlDialect.SETTING, "duckdb", "duckdb|postgresql"),
               new Setting(CLUSTER, "", false, value -> value, ANY),
               new Setting(STATEMENT_TIMEOUT, "0", false, SettingValues::duration, DURATION),
               oneOf(MESSAGES, "notice", SEVERITIES),

@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.session;
 
+import dev.weir.contracts.query.SqlDialect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -84,6 +85,6 @@ class DriverValuesTest {
   }
 
   private static Translation translate(String sql) {
-    return DriverValues.translate(sql, List.of("0.00001"), ZoneOffset.UTC);
+    return DriverValues.translate(sql, List.of("0.00001"), ZoneOffset.UTC, SqlDialect.DUCKDB);
   }
 }

@@ -1,0 +1,194 @@
+package dev.weir.engine.analyzer.postgres;
+
+import dev.weir.contracts.meta.Scopes;
+import java.util.stream.Collectors;
+import dev.weir.sql.SqlText;
+import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.analyzer.command.CommandParser;
+import dev.weir.engine.analyzer.command.ConnectionCommand;
+import dev.weir.engine.analyzer.command.StreamCommand;
+import dev.weir.engine.analyzer.parse.Dialect;
+import dev.weir.sql.EditedText;
+import dev.weir.sql.EditedText.Edit;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.StatementPart;
+import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
+import dev.weir.sql.TranslatedSql;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Translates a statement from PostgreSQL's dialect to DuckDB's. A query goes to {@link
+ * PostgresRewriter} as a whole. In a command, each part that {@link CommandParser} reports is
+ * translated in place, so a new statement needs no code here. Thread-safe.
+ */
+public final class StatementTranslator {
+  private final PostgresRewriter rewriter;
+
+  public StatementTranslator(PostgresRewriter rewriter) {
+    this.rewriter = rewriter;
+  }
+
+  /**
+   * Translates a statement. The result must not be translated again.
+   *
+   * @throws WeirException if a command is malformed, or a construct cannot be given PostgreSQL's
+   *     meaning. A malformed query is returned for the parser to report.
+   */
+  public TranslatedStatement translate(String sql) {
+    List<StatementPart> parts = new ArrayList<>();
+    Optional<Command> command = CommandParser.parse(sql, parts::add);
+    if (command.isEmpty()) {
+      return translateQuery(sql);
+    }
+    if (command.get() instanceof TableCommand.CreateTableAs create
+        && !sql.startsWith(create.query().text(), create.query().offset())) {
+      return replaced(sql, translate(selectIntoAsCreate(sql)).sql());
+    }
+    boolean definesExternalSystem =
+        command.get() instanceof ConnectionCommand || command.get() instanceof StreamCommand;
+    return new TranslatedStatement(
+        sql,
+        definesExternalSystem
+            ? EditedText.of(sql, List.of())
+            : translateCommand(sql, command.get(), parts),
+        command.get().descriptor().execution().queryOnTrino());
+  }
+
+  private TranslatedStatement translateQuery(String sql) {
+    TranslatedStatement named = new TranslatedStatement(sql, EditedText.of(sql, names(sql)), true);
+    String rewritten;
+    try {
+      rewritten = rewriter.rewriteQuery(named.sql());
+    } catch (WeirException refusal) {
+      throw named.explain(refusal);
+    }
+    return rewritten.equals(named.sql()) ? named : replaced(sql, rewritten);
+  }
+
+  private static TranslatedStatement replaced(String sql, String translated) {
+    Edit whole = new Edit(0, sql.length(), translated);
+    return new TranslatedStatement(sql, EditedText.of(sql, List.of(whole)), true);
+  }
+
+  /** The query of {@code SELECT … INTO} surrounds the name, so it cannot be replaced in place. */
+  private static String selectIntoAsCreate(String sql) {
+    var create = (TableCommand.CreateTableAs) CommandParser.parse(fold(sql)).orElseThrow();
+    List<String> namespace = List.of(create.table().namespace().levels());
+    boolean temporary = Scopes.isTemporary(namespace);
+    String name =
+        Stream.concat(temporary ? Stream.empty() : namespace.stream(), Stream.of(create.table().name()))
+            .map(SqlText::name)
+            .collect(Collectors.joining("."));
+    return "CREATE " + (temporary ? "TEMP " : "") + "TABLE " + name + " AS " + create.query().text();
+  }
+
+  private EditedText translateCommand(String sql, Command command, List<StatementPart> parts) {
+    String folded = fold(sql);
+    FragmentRewriter fragments = new FragmentRewriter(rewriter, command);
+    Deque<Edit> pending =
+        new ArrayDeque<>(
+            Stream.concat(names(folded).stream(), numberParameters(folded).stream())
+                .sorted(Comparator.comparingInt(Edit::start))
+                .toList());
+    List<Edit> edits = new ArrayList<>();
+    for (StatementPart part : parts) {
+      edits.addAll(takeBefore(part.start(), pending));
+      List<Edit> inside = takeBefore(part.end(), pending);
+      String text = apply(inside, folded, part);
+      String translated =
+          switch (part.kind()) {
+            case TYPE -> PostgresRewriter.rewriteType(text);
+            case NAMESPACE -> inside.isEmpty() ? mapNamespace(text) : text;
+            case FRAGMENT ->
+                translateFragment(sql.substring(part.start(), part.end()), text, part, fragments);
+          };
+      // Small edits retain the positions of a syntax error, after which the text is unchanged.
+      edits.addAll(
+          translated.equals(text)
+              ? inside
+              : List.of(new Edit(part.start(), part.end(), " " + translated + " ")));
+    }
+    edits.addAll(pending);
+    return EditedText.of(folded, edits);
+  }
+
+  private static String translateFragment(
+      String written, String text, StatementPart part, FragmentRewriter fragments) {
+    if (!fragments.isStored()) {
+      return fragments.rewrite(text, part.start());
+    }
+    // SHOW CREATE prints the stored form, which must mean the same when it is run again.
+    String source = TranslatedSql.written(written);
+    if (!source.equals(written)) {
+      String named = EditedText.of(fold(source), names(source)).text();
+      if (TranslatedSql.of(source, fragments.rewrite(named, part.start())).equals(written)) {
+        return written;
+      }
+    }
+    String rewritten = fragments.rewrite(text, part.start());
+    return rewritten.equals(text) ? text : TranslatedSql.of(written, rewritten);
+  }
+
+  private static String mapNamespace(String name) {
+    Edit edit = CatalogNames.mapNamespace(new SqlLexer(name).next());
+    return edit == null ? name : EditedText.of(name, List.of(edit)).text();
+  }
+
+  private static List<Edit> names(String sql) {
+    return Dialect.mentions(sql, "public") || Dialect.mentions(sql, "postgres")
+        ? CatalogNames.map(TokenSpan.of(sql))
+        : List.of();
+  }
+
+  /** A rewrite can repeat or reorder its operands, so each {@code ?} needs its number first. */
+  private static List<Edit> numberParameters(String sql) {
+    List<Edit> edits = new ArrayList<>();
+    if (sql.indexOf('?') >= 0) {
+      SqlLexer.stream(sql)
+          .filter(token -> token.kind() == Token.Kind.PARAMETER && token.length() == 1)
+          .forEach(token -> edits.add(new Edit(token, "$" + (edits.size() + 1))));
+    }
+    return edits;
+  }
+
+  /** Folds the ASCII letters of unquoted words, as PostgreSQL does. No offset changes. */
+  private static String fold(String sql) {
+    char[] characters = sql.toCharArray();
+    SqlLexer lexer = new SqlLexer(sql);
+    for (Token token = lexer.next(); token.kind() != Token.Kind.END; token = lexer.next()) {
+      for (int i = token.start(); token.kind() == Token.Kind.WORD && i < token.end(); i++) {
+        if (characters[i] >= 'A' && characters[i] <= 'Z') {
+          characters[i] = Character.toLowerCase(characters[i]);
+        }
+      }
+    }
+    return new String(characters);
+  }
+
+  private static List<Edit> takeBefore(int offset, Deque<Edit> edits) {
+    List<Edit> taken = new ArrayList<>();
+    while (!edits.isEmpty() && edits.getFirst().start() < offset) {
+      taken.add(edits.removeFirst());
+    }
+    return taken;
+  }
+
+  private static String apply(List<Edit> edits, String sql, StatementPart part) {
+    int start = part.start();
+    return EditedText.of(
+            sql.substring(start, part.end()),
+            edits.stream()
+                .map(edit -> new Edit(edit.start() - start, edit.end() - start, edit.replacement()))
+                .toList())
+        .text();
+  }
+}

@@ -1,0 +1,81 @@
+package dev.weir.engine.gateway;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.SqlDialect;
+import dev.weir.engine.analyzer.postgres.StatementTranslator;
+import dev.weir.engine.analyzer.postgres.TranslatedStatement;
+import java.util.function.Function;
+
+/**
+ * Translates a request in PostgreSQL's dialect to DuckDB's. Every later step, including the result
+ * cache and the compute node, sees only the translation. Thread-safe.
+ */
+final class DialectTranslator {
+  /** The user's text, its translation and the edits between them, in UTF-16. */
+  private static final int BYTES_PER_CHAR = 4;
+
+  private final LoadingCache<String, TranslatedStatement> translations;
+  private final int charsMax;
+
+  DialectTranslator(StatementTranslator translator, int charsMax, long cacheBytesMax) {
+    this.charsMax = charsMax;
+    this.translations =
+        Caffeine.newBuilder()
+            .maximumWeight(cacheBytesMax / BYTES_PER_CHAR)
+            .<String, TranslatedStatement>weigher(
+                (sql, translated) -> sql.length() + translated.sql().length())
+            .build(translator::translate);
+  }
+
+  /**
+   * Applies an action to the request in the dialect of its cluster, and locates its failure in the
+   * user's text.
+   *
+   * @throws WeirException also if the statement cannot be given PostgreSQL's meaning
+   */
+  <T> T apply(QueryRequest request, boolean trino, Function<QueryRequest, T> action) {
+    if (isNative(request, trino)) {
+      return action.apply(request);
+    }
+    TranslatedStatement statement = load(request, trino);
+    try {
+      return action.apply(translated(request, statement));
+    } catch (WeirException failure) {
+      throw statement.explain(failure);
+    }
+  }
+
+  private static boolean isNative(QueryRequest request, boolean trino) {
+    return request.dialect() == SqlDialect.DUCKDB
+        || (trino && HealthCheck.matchesOnTrino(request.sql()));
+  }
+
+  private static QueryRequest translated(QueryRequest request, TranslatedStatement statement) {
+    String namespace = request.defaultNamespace();
+    return request
+        .withSql(statement.sql())
+        .withDialect(SqlDialect.DUCKDB)
+        .withDefaultNamespace(namespace == null ? null : request.dialect().namespaceOf(namespace));
+  }
+
+  private TranslatedStatement load(QueryRequest request, boolean trino) {
+    TranslatedStatement statement = translations.get(request.sql());
+    if (trino && statement.evaluatesQuery()) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "a Trino cluster cannot run a query in PostgreSQL's dialect",
+          "Choose a DuckDB cluster, or connect to the database weir and write Trino's SQL.");
+    }
+    if (statement.sql().length() > charsMax) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_TOO_LARGE,
+          "translated to DuckDB's dialect, the statement is longer than " + charsMax + " bytes",
+          "Split the statement, or move parts of it into views.");
+    }
+    return statement;
+  }
+}

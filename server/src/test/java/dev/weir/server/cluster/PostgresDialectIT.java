@@ -1,0 +1,332 @@
+package dev.weir.server.cluster;
+
+import static dev.weir.server.testing.TestingQueryRunner.ADMIN;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.weir.contracts.config.PostgresConfig;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.meta.v1.TrinoCluster;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.testing.TestingPostgresDatabase;
+import dev.weir.engine.ComputeNode;
+import dev.weir.engine.EngineNode;
+import dev.weir.engine.protocol.postgres.PostgresServer;
+import io.prometheus.client.CollectorRegistry;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyManager;
+import org.postgresql.util.PSQLException;
+
+/**
+ * Tests PostgreSQL's dialect in commands and stored SQL, with a real meta node and a compute node.
+ * The tests of {@code PostgresRewriter} cover the expressions themselves.
+ */
+@Timeout(120)
+class PostgresDialectIT {
+  private static final Caller BOB = new Caller("default", "bob", "Bob", List.of("clerk"), false);
+
+  /** One statement per line, which must have the same result in PostgreSQL. */
+  private static final String SCRIPT =
+      """
+      CREATE TABLE public.Items (Id int PRIMARY KEY, "Qty" int DEFAULT 7 / 2, price numeric, weight float, label text)
+      INSERT INTO items (id, price, weight, label) VALUES (1, 0.000415, 62.3888186, 'a_b'), (2, 30, 62.3888187, 'axb')
+      INSERT INTO public.items VALUES (7 / 2, DEFAULT, 1.5, 1::float / 3, NULL), (4, 9 / 2, NULL, -1, 'it''s')
+      INSERT INTO items (id, "Qty") VALUES (4, 0), (5, 11 / 2) ON CONFLICT (id) DO NOTHING
+      INSERT INTO items AS i (id, "Qty") VALUES (4, 9) ON CONFLICT (id) DO UPDATE SET "Qty" = excluded."Qty" / 2 + i.id, label = excluded.label WHERE i.id / 3 = 1
+      WITH top AS (SELECT id FROM items ORDER BY label DESC, id LIMIT 1) INSERT INTO items (id) SELECT id * 10 + id / 2 FROM top
+      SELECT * FROM items ORDER BY id
+      UPDATE items SET "Qty" = "Qty" / 2, (label, weight) = (label || 7 / 2, DEFAULT) WHERE label LIKE 'a\\_%'
+      UPDATE items i SET "Qty" = s.half FROM (SELECT 9 / 2 AS half) s JOIN public.items o ON o.id = 5 / 2, items p WHERE i.id = o.id AND p.id = 1
+      MERGE INTO public.items t USING (VALUES (1, 9 / 2), (9, 5)) AS s (k, v) ON t.id = s.k WHEN MATCHED AND s.v / 3 = 1 THEN UPDATE SET price = s.v / 3 WHEN NOT MATCHED THEN INSERT (id, "Qty") VALUES (s.k, s.v / 2)
+      DELETE FROM items USING (SELECT 7 / 2 AS k) d WHERE items.id / 1 = d.k
+      ALTER TABLE public.items ADD COLUMN Ratio float DEFAULT 5 / 2
+      ALTER TABLE items ALTER COLUMN label SET DEFAULT 'n' || 9 / 2
+      INSERT INTO items (id) VALUES (40)
+      SELECT public.items.id, items.* FROM public.items ORDER BY 1
+      CREATE TABLE Halves AS (SELECT id / 2 AS Half, count(*), sum(price) / 100 AS cents FROM items GROUP BY 1)
+      SELECT * FROM halves ORDER BY cents DESC, half
+      CREATE VIEW public.Thirds (Third, n) AS SELECT id / 3, count(*) FROM items GROUP BY 1
+      SELECT * FROM thirds ORDER BY 1
+      """;
+
+  @TempDir static Path folder;
+  private static TestingCluster cluster;
+  private static ComputeNode compute;
+  private static PostgresServer server;
+  private static Connection postgres;
+  private static Connection weir;
+
+  @BeforeAll
+  static void start() throws Exception {
+    cluster = new TestingCluster(folder);
+    cluster.store(
+        WarehouseSettings.newBuilder()
+            .setDefaultCluster("main")
+            .addClusters(TestingCluster.definition("main"))
+            .addClusters(
+                TestingCluster.definition("big").setTrino(TrinoCluster.getDefaultInstance()))
+            .build());
+    EngineNode node = cluster.gateway().engine();
+    compute = cluster.computeOf("main", "one");
+    server =
+        PostgresServer.start(
+            PostgresConfig.defaults(0),
+            new PostgresServer.Dependencies(
+                node.gateway(),
+                token -> token.equals("bob") ? BOB : ADMIN,
+                cluster.uploads(),
+                node.allocator(),
+                new CollectorRegistry(),
+                hooks -> hooks,
+                List::of));
+    postgres = connect("postgres", "admin");
+    weir = connect("weir", "admin");
+    run(weir, "CREATE TABLE n AS SELECT 7 AS i");
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    postgres.close();
+    weir.close();
+    server.close();
+    compute.close();
+    cluster.close();
+  }
+
+  @Test
+  void shouldDefineAndWriteLikePostgres() throws Exception {
+    SoftAssertions softly = new SoftAssertions();
+    try (TestingPostgresDatabase database = TestingPostgresDatabase.create();
+        Connection reference = database.connect()) {
+      for (String sql : SCRIPT.lines().toList()) {
+        String expected = run(reference, sql);
+        softly
+            .assertThatCode(() -> assertThat(run(postgres, sql)).isEqualTo(expected))
+            .as(sql)
+            .doesNotThrowAnyException();
+      }
+      softly.assertThat(writeWithDriver(postgres)).isEqualTo(writeWithDriver(reference));
+    }
+    softly.assertAll();
+  }
+
+  private static String writeWithDriver(Connection connection) throws Exception {
+    String upsert =
+        "INSERT INTO public.items (id, \"Qty\", price) VALUES (?, ? / 2, ?)"
+            + " ON CONFLICT (id) DO UPDATE SET \"Qty\" = items.\"Qty\" / ?";
+    try (PreparedStatement insert = connection.prepareStatement(upsert)) {
+      for (int id : new int[] {50, 51, 50}) {
+        insert.setInt(1, id);
+        insert.setInt(2, 15);
+        insert.setBigDecimal(3, new BigDecimal("0.123456789"));
+        insert.setInt(4, 2);
+        insert.addBatch();
+      }
+      insert.executeBatch();
+    }
+    run(
+        connection,
+        "INSERT INTO public.Items (Id, price) VALUES (52, 7 / 2);"
+            + "INSERT INTO public.Items (Id, price) VALUES (53, '0.00012'::numeric)");
+    CopyManager copy = connection.unwrap(PGConnection.class).getCopyAPI();
+    copy.copyIn("COPY public.Items (Id) FROM STDIN", new StringReader("60\n"));
+    StringWriter out = new StringWriter();
+    copy.copyOut("COPY (SELECT id / 7, label FROM items ORDER BY id) TO STDOUT CSV HEADER", out);
+    copy.copyOut("COPY public.halves (half) TO STDOUT", new StringWriter());
+    return out + run(connection, "SELECT * FROM items WHERE id >= 50 ORDER BY id");
+  }
+
+  @Test
+  void shouldMergeTheInsertsOfABatch() throws SQLException {
+    run(postgres, "CREATE TABLE batched (a int, b int)");
+    try (PreparedStatement insert =
+        postgres.prepareStatement("INSERT INTO postgres.public.Batched VALUES (?, ? / 2)")) {
+      for (int value : new int[] {3, 7}) {
+        insert.setInt(1, value);
+        insert.setInt(2, value);
+        insert.addBatch();
+      }
+      insert.executeBatch();
+    }
+
+    assertThat(run(postgres, "SELECT * FROM batched ORDER BY a")).isEqualTo("a|b: 3|1, 7|3");
+    assertThat(cluster.table("batched").snapshots()).hasSize(1);
+  }
+
+  @Test
+  void shouldSelectTheDialectPerSessionAndShowTheUsersText() throws SQLException {
+    String sql = "SELECT i / 2 AS Half FROM n";
+    for (int round = 0; round < 2; round++) {
+      assertThat(run(postgres, sql)).isEqualTo("half: 3");
+      assertThat(history().getFirst().sql()).isEqualTo(sql);
+      assertThat(history().getFirst().stats().cacheHit()).isEqualTo(round > 0);
+      assertThat(run(weir, sql)).isEqualTo("Half: 3.5");
+    }
+    try (Connection changed = connect("weir", "admin")) {
+      run(changed, "SET dialect = 'postgresql'");
+      assertThat(run(changed, sql)).isEqualTo("half: 3");
+      run(changed, "RESET dialect");
+      assertThat(run(changed, sql)).isEqualTo("Half: 3.5");
+      assertThat(failure(changed, "SET dialect = 'oracle'").getSQLState()).isEqualTo("22023");
+    }
+    try (Connection changed = connect("postgres", "admin")) {
+      run(changed, "SET dialect TO duckdb");
+      assertThat(run(changed, sql)).isEqualTo("Half: 3.5");
+    }
+    assertThatThrownBy(() -> cluster.run("SET dialect = 'postgresql'"))
+        .hasMessageContaining("PostgreSQL or Flight SQL client");
+    assertThat(run(postgres, "EXPLAIN " + sql + " ORDER BY 1 DESC")).contains("default.n");
+    assertThat(run(postgres, "DESCRIBE " + sql)).contains("half|INTEGER");
+  }
+
+  @Test
+  void shouldRetainTheMeaningOfStoredSqlInTheOtherDialect() throws SQLException {
+    String query = "SELECT i / 2 AS half FROM postgres.public.n /* note */ WHERE i > 0";
+    run(postgres, "CREATE VIEW rounded AS " + query);
+    run(postgres, "CREATE DYNAMIC TABLE refreshed TARGET_LAG = '1 day' AS " + query);
+    run(postgres, "CREATE TABLE filled (a float DEFAULT 7 / 2, at_ timestamptz DEFAULT now())");
+    run(weir, "CREATE VIEW exact AS SELECT i / 2 AS half FROM n");
+    run(weir, "ALTER TABLE filled ADD COLUMN b DOUBLE DEFAULT 7 / 2");
+    run(weir, "INSERT INTO filled DEFAULT VALUES");
+    run(postgres, "INSERT INTO filled DEFAULT VALUES");
+
+    for (Connection session : List.of(postgres, weir)) {
+      assertThat(run(session, "SELECT * FROM rounded, refreshed, exact")).endsWith(": 3|3|3.5");
+      assertThat(run(session, "SELECT DISTINCT a, b FROM filled")).isEqualTo("a|b: 3|3.5");
+      String create = run(session, "SHOW CREATE VIEW rounded").split("\\|", 3)[2];
+      assertThat(create).contains("/* PostgreSQL: SELECT i / 2 AS half FROM postgres.public.n");
+      run(session, create.replace("CREATE VIEW", "CREATE OR REPLACE VIEW"));
+      assertThat(run(session, "SHOW CREATE VIEW rounded")).endsWith(create);
+    }
+    assertThat(run(weir, "SHOW CREATE TABLE filled"))
+        .contains("/* PostgreSQL: 7 / 2 */", "DEFAULT now()");
+    assertThat(run(weir, "SHOW DYNAMIC TABLES")).contains("/* PostgreSQL: SELECT i / 2");
+  }
+
+  @Test
+  void shouldApplyPoliciesInDuckDbsDialect() throws SQLException {
+    run(weir, "CREATE TABLE pay AS FROM (VALUES (2, 7.0::DOUBLE), (3, 9)) t(id, amount)");
+    run(weir, "CREATE USER bob");
+    Role.Builder role = Role.newBuilder().setTenant("default").setName("clerk").addMembers("bob");
+    role.addGrantsBuilder()
+        .setObject("default.pay")
+        .addPrivileges(Privilege.SELECT)
+        .setRowFilter("id / 2 > 1")
+        .putColumnMasks("amount", "id / 2");
+    var unused = cluster.meta().putRole(role.build());
+
+    try (Connection bob = connect("postgres", "bob")) {
+      assertThat(run(bob, "SELECT id / 2 AS id, amount FROM public.pay"))
+          .isEqualTo("id|amount: 1|1.5");
+      assertThat(failure(bob, "SELECT * FROM public.n").getSQLState()).isEqualTo("42P01");
+    }
+  }
+
+  @Test
+  void shouldNameTheDefaultNamespacePublic() throws SQLException {
+    run(weir, "CREATE SCHEMA public");
+    run(weir, "CREATE TABLE public.n AS SELECT 1 AS public");
+    try (Connection session = connect("postgres", "admin")) {
+      run(session, "CREATE SCHEMA IF NOT EXISTS public; CREATE SCHEMA Sales; USE sales");
+      run(session, "CREATE TABLE n AS SELECT 2 AS i");
+
+      assertThat(run(session, "SELECT * FROM \"postgres\".\"public\".n, postgres.sales.n s"))
+          .endsWith(": 7|2");
+      assertThat(run(session, "SELECT public FROM weir.public.n")).isEqualTo("public: 1");
+      assertThat(run(session, "SHOW TABLES IN public LIKE 'n'")).endsWith("default|n|TABLE");
+      run(session, "USE public");
+      assertThat(run(session, "SELECT i FROM n")).isEqualTo("i: 7");
+    }
+    assertThat(run(weir, "SELECT * FROM public.n")).isEqualTo("public: 1");
+  }
+
+  @Test
+  void shouldLocateAnErrorInTheUsersText() throws SQLException {
+    for (String sql :
+        List.of(
+            "SELECT i / 2,\n  wrong FROM public.n",
+            "SELECT i / 2 FROM public.wrong",
+            "SELECT i / 2 FROM public.n x wrong",
+            "CREATE TABLE public.x AS SELECT i / 2 FROM public.n x wrong",
+            "UPDATE public.n SET i = i / 2 WHERE i / wrong = 1")) {
+      assertThat(failure(postgres, sql).getServerErrorMessage().getPosition())
+          .as(sql)
+          .isEqualTo(sql.indexOf("wrong") + 1);
+    }
+  }
+
+  @Test
+  void shouldRefuseAQueryOnATrinoCluster() throws SQLException {
+    try (Connection session = connect("postgres", "admin")) {
+      run(session, "USE CLUSTER big");
+
+      for (String sql : List.of("SELECT i FROM n", "CREATE TABLE copied AS SELECT i FROM n")) {
+        assertThat(failure(session, sql).getMessage()).contains("PostgreSQL's dialect");
+      }
+      run(session, "SELECT 1; CREATE TABLE defined (x float)");
+    }
+    assertThat(run(weir, "DESCRIBE defined")).contains("x|DOUBLE");
+  }
+
+  private static Connection connect(String database, String token) throws SQLException {
+    return DriverManager.getConnection(
+        "jdbc:postgresql://127.0.0.1:" + server.port() + "/" + database, "any", token);
+  }
+
+  private static PSQLException failure(Connection connection, String sql) {
+    return assertThrows(PSQLException.class, () -> run(connection, sql), sql);
+  }
+
+  private static List<QueryStatus> history() {
+    return cluster.sql().history(ADMIN, 1);
+  }
+
+  /** Returns the update count, or the names and rows with numbers in their shortest form. */
+  private static String run(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      if (!statement.execute(sql)) {
+        return String.valueOf(statement.getUpdateCount());
+      }
+      ResultSet rows = statement.getResultSet();
+      List<String> names = new ArrayList<>();
+      for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
+        names.add(rows.getMetaData().getColumnLabel(i));
+      }
+      StringJoiner text = new StringJoiner(", ", String.join("|", names) + ": ", "");
+      while (rows.next()) {
+        StringJoiner row = new StringJoiner("|");
+        for (int i = 1; i <= names.size(); i++) {
+          row.add(
+              rows.getObject(i) instanceof Number number
+                  ? new BigDecimal(number.toString()).stripTrailingZeros().toPlainString()
+                  : rows.getString(i));
+        }
+        text.add(row.toString());
+      }
+      return text.toString();
+    }
+  }
+}
