@@ -7,7 +7,7 @@
   )
 }}
 
-select order_id, customer_id, ordered_on, status, amount, updated_at
+select order_id, customer_id, ordered_on, status, amount, round(amount / 1.2, 2) as net_amount, updated_at
 from {{ ref('stg_orders') }}
 {% if is_incremental() %}
 where updated_at > (select coalesce(max(updated_at), timestamp '1970-01-01') from {{ this }})

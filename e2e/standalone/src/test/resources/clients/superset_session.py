@@ -51,12 +51,12 @@ def main() -> None:
     connection = {"database_name": "Weir", "sqlalchemy_uri": DATABASE_URL}
     call("POST", "/database/test_connection/", connection)
     database = call("POST", "/database/", connection)["id"]
-    assert "default" in call("GET", f"/database/{database}/schemas/")["result"]
-    tables = call("GET", f"/database/{database}/tables/?q=(schema_name:default)")["result"]
+    assert "public" in call("GET", f"/database/{database}/schemas/")["result"]
+    tables = call("GET", f"/database/{database}/tables/?q=(schema_name:public)")["result"]
     assert "flights" in [table["value"] for table in tables], tables
-    described = call("GET", f"/database/{database}/table_metadata/?name=flights&schema=default")
+    described = call("GET", f"/database/{database}/table_metadata/?name=flights&schema=public")
     assert "origin" in [column["name"] for column in described["columns"]], described
-    dataset = call("POST", "/dataset/", {"database": database, "schema": "default", "table_name": "flights"})["id"]
+    dataset = call("POST", "/dataset/", {"database": database, "schema": "public", "table_name": "flights"})["id"]
 
     source = {"id": dataset, "type": "table"}
     month = {"columnType": "BASE_AXIS", "sqlExpression": "date", "label": "date", "timeGrain": "P1M", "expressionType": "SQL"}

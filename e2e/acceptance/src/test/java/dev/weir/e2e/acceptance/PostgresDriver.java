@@ -59,6 +59,7 @@ final class PostgresDriver {
       insertBatch(connection, suite.admin);
       connection.setAutoCommit(true);
       verifyCommands(connection, suite.admin);
+      verifyDialect(url.replace("/weir", "/postgres"), suite);
 
       // The driver enforces its timeout with a cancel request.
       statement.setQueryTimeout(1);
@@ -104,6 +105,16 @@ final class PostgresDriver {
         () ->
             assertThat(admin.call("GET", "/api/v1/queries", null).findValuesAsText("sql"))
                 .contains("CREATE USER wired PASSWORD <redacted>"));
+  }
+
+  private static void verifyDialect(String url, AcceptanceSuite suite) throws Exception {
+    try (Connection connection =
+            DriverManager.getConnection(url, "admin", suite.cli("token").strip());
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE VIEW public.Halves AS SELECT id / 2 AS half FROM wired WHERE id = 7");
+      assertThat(suite.admin.sql("SELECT half FROM halves")).hasToString("[[3]]");
+      statement.execute("DROP VIEW halves");
+    }
   }
 
   /** In its simple mode, the driver writes parameters into the statement as PostgreSQL literals. */

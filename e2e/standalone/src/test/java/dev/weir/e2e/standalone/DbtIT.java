@@ -1,5 +1,16 @@
 package dev.weir.e2e.standalone;
 
+import dev.weir.contracts.testing.TestingPostgresDatabase;
+import java.util.StringJoiner;
+import java.util.List;
+import java.util.ArrayList;
+import java.math.BigDecimal;
+import java.sql.Statement;
+import java.sql.SQLException;
+import java.sql.ResultSetMetaData;
+import java.sql.ResultSet;
+import java.sql.DriverManager;
+import java.sql.Connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,11 +49,10 @@ class DbtIT {
   }
 
   @Test
-  void shouldBuildTwiceAndGenerateDocsWithoutMacrosOrAnAdministrator() throws IOException {
+  void shouldBuildTwiceAndGenerateDocsWithoutAnAdministrator() throws IOException {
     String token = userWithRole("modeler");
     weir.api().succeed("GRANT ALL ON NAMESPACE dbt_plain TO modeler");
     HostCommand dbt = copyExample("dbt_plain", token);
-    Files.delete(project.resolve("macros/weir.sql"));
 
     assertThat(dbt.and("build").run("build")).contains("PASS=15 WARN=0 ERROR=0 SKIP=0");
     assertThat(dbt.and("build", "--vars", "{as_of: '2026-04-30'}").run("build again"))
@@ -77,6 +87,62 @@ class DbtIT {
   }
 
   @Test
+  void shouldBuildTheSameTablesAsPostgres() throws Exception {
+    HostCommand dbt = copyExample("dbt_equal", weir.token());
+    Path profiles = project.resolve("profiles.yml");
+    String url = "jdbc:postgresql://127.0.0.1:" + weir.postgresPort() + "/postgres";
+    try (TestingPostgresDatabase database = TestingPostgresDatabase.create();
+        Connection expected = database.connect();
+        Connection actual = DriverManager.getConnection(url, "dbt", weir.token())) {
+      buildTwice(dbt);
+      Files.writeString(
+          profiles,
+          Files.readString(profiles)
+              .replace("dbname: postgres", "dbname: " + database.name())
+              .replace("user: dbt", "user: postgres"));
+      buildTwice(dbt.with("PGPORT", String.valueOf(database.port())));
+
+      JsonNode relations = weir.api().rows("SHOW TABLES IN dbt_equal");
+      assertThat(relations).hasSize(9);
+      for (JsonNode relation : relations) {
+        String name = "dbt_equal." + relation.path(1).asText();
+        assertThat(read(actual, name))
+            .as(name)
+            .isNotEmpty()
+            .containsExactlyInAnyOrderElementsOf(read(expected, name));
+      }
+    }
+    weir.api().succeed("DROP SCHEMA dbt_equal CASCADE");
+  }
+
+  private static void buildTwice(HostCommand dbt) {
+    dbt.and("build").run("build");
+    dbt.and("build", "--vars", "{as_of: '2026-04-30'}").run("build again");
+  }
+
+  /** Returns the rows of a relation, with the name and type of each value. */
+  private static List<String> read(Connection connection, String relation) throws SQLException {
+    List<String> rows = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet result = statement.executeQuery("SELECT * FROM " + relation)) {
+      ResultSetMetaData columns = result.getMetaData();
+      while (result.next()) {
+        StringJoiner row = new StringJoiner(", ");
+        for (int i = 1; i <= columns.getColumnCount(); i++) {
+          // A column of Weir has one scale, whereas each value of PostgreSQL has its own.
+          String value =
+              result.getObject(i) instanceof BigDecimal number
+                  ? number.stripTrailingZeros().toPlainString()
+                  : result.getString(i);
+          row.add(columns.getColumnName(i) + " " + columns.getColumnTypeName(i) + " " + value);
+        }
+        rows.add(row.toString());
+      }
+    }
+    return rows;
+  }
+
+  @Test
   void shouldFollowChangesOfColumnsAndGrantsAndRollBackAFailedModel() throws IOException {
     TestingApi reader = new TestingApi(URI.create(weir.url()), userWithRole("dbt_reader"));
     HostCommand dbt = copyExample("dbt_changed", weir.token());
@@ -95,14 +161,9 @@ class DbtIT {
         """);
     dbt.and("build", "--select", "+stg_orders evolving portable", "--indirect-selection", "empty")
         .run("build");
-    dbt.and(
-            "build",
-            "--select",
-            "+stg_orders portable",
-            "--indirect-selection",
-            "empty",
-            "--full-refresh")
+    dbt.and("seed", "--select", "raw_orders", "--full-refresh")
         .run("refresh a seed that a view reads");
+    dbt.and("run", "--select", "stg_orders portable").run("recreate the view");
     assertThat(reader.rows("FROM dbt_changed.evolving")).hasToString("[[1,2,3]]");
 
     writeModel("evolving", incremental.formatted("", "select 4 as id, 'x' as retyped, 5 as added"));
@@ -130,7 +191,7 @@ class DbtIT {
             .and("--pyargs", "dbt.tests.adapter.basic")
             .in(project)
             .with("POSTGRES_TEST_PORT", String.valueOf(weir.postgresPort()))
-            .with("POSTGRES_TEST_DATABASE", "weir")
+            .with("POSTGRES_TEST_DATABASE", "postgres")
             // The suites expect this user to own their tables. The token decides the real user.
             .with("POSTGRES_TEST_USER", "weir")
             .with("POSTGRES_TEST_PASS", weir.token())

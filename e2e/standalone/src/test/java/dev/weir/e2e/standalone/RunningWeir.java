@@ -67,7 +67,7 @@ public final class RunningWeir implements AutoCloseable {
     return port;
   }
 
-  int postgresPort() {
+  public int postgresPort() {
     return port + TestingPorts.POSTGRES_PORT_DISTANCE;
   }
 

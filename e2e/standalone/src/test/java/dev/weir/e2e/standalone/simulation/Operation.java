@@ -38,6 +38,7 @@ record Operation(String name, int weight, BiConsumer<World, Choices> action) {
     families.put("joins", JoinOperations.ALL);
     families.put("links", LinkOperations.ALL);
     families.put("calendars", CalendarOperations.ALL);
+    families.put("dialects", DialectOperations.ALL);
     return families;
   }
 

@@ -47,6 +47,10 @@ final class SharedServer implements AutoCloseable {
     return URI.create(weir.url());
   }
 
+  int postgresPort() {
+    return weir.postgresPort();
+  }
+
   String adminToken() {
     return adminToken;
   }

@@ -1,0 +1,113 @@
+package dev.weir.e2e.standalone.simulation;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
+
+/** Statements in PostgreSQL's dialect, on the tables that all others use in DuckDB's. */
+final class DialectOperations {
+  static final List<Operation> ALL =
+      List.of(
+          new Operation("updateInPostgresDialect", 2, DialectOperations::update),
+          new Operation("readInPostgresDialect", 2, DialectOperations::read),
+          new Operation("shareViewBetweenDialects", 1, DialectOperations::shareView));
+
+  /** The SQLSTATEs of a table that is closed or hidden. */
+  private static final Set<String> CLOSED = Set.of("42501", "42P01");
+
+  /**
+   * The outcome of a statement.
+   *
+   * @param state the SQLSTATE; empty for a success
+   */
+  private record Result(String state, String message, List<String> rows) {
+    Result require() {
+      Violation.check(state.isEmpty(), "a valid statement failed with " + state, message);
+      return this;
+    }
+  }
+
+  private DialectOperations() {}
+
+  /** Only an integer division selects the row and adds exactly one. */
+  private static void update(World world, Choices choices) {
+    Table table = world.table(choices);
+    long key = choices.key();
+    StreamOperations.maybeLeaveBacklog(world, table, choices);
+    run(
+            world.admin,
+            "UPDATE postgres.%s SET n = n + 3 / 2 WHERE id = %d / 2"
+                .formatted(table.sqlName(), 2 * key + 1))
+        .require();
+    table.state.increment(key);
+    table.verify();
+  }
+
+  private static void read(World world, Choices choices) {
+    Table table = world.table(choices);
+    Result result =
+        run(world.restrictedUser(choices), "SELECT (2 * id + 1) / 2, * FROM " + table.sqlName());
+    world.conclusive = !result.rows().isEmpty();
+    if (CLOSED.contains(result.state())) {
+      Violation.check(
+          !table.state.policyFits, "a table is closed although its policy fits", result.message());
+    } else if (!table.backlog) {
+      Violation.checkRows(
+          result.require().rows().stream().map(row -> row.split("\\|", -1)[0]).toList(),
+          table.state.render(List.of("id"), Row::isVisible),
+          "the filtered rows differ from the model");
+    }
+  }
+
+  private static void shareView(World world, Choices choices) {
+    String view = world.sandbox + ".half";
+    String create = "CREATE OR REPLACE VIEW " + view + " AS SELECT 7 / 2 AS half";
+    boolean postgres = choices.percent(50);
+    if (postgres) {
+      run(world.admin, create).require();
+    } else {
+      world.admin.execute(create).require();
+    }
+    List<String> expected = List.of(postgres ? "3" : "3.5");
+    String query = "SELECT half FROM " + view;
+    String rule = "a view has lost the meaning of its dialect";
+    Violation.checkRows(world.admin.query(query).rows(), expected, rule);
+    Violation.checkRows(run(world.admin, query).require().rows(), expected, rule);
+    world.admin.execute("DROP VIEW " + view).require();
+  }
+
+  private static Result run(Client user, String sql) {
+    Result result = send(user, sql);
+    user.log().add("    " + user + ": (PostgreSQL) " + sql + " " + result.state());
+    if (user.restricted()) {
+      Markers.checkNoSecret(result.toString(), "the " + user);
+    }
+    return result;
+  }
+
+  private static Result send(Client user, String sql) {
+    String url = "jdbc:postgresql://127.0.0.1:" + user.server().postgresPort() + "/postgres";
+    List<String> rows = new ArrayList<>();
+    try (Connection connection = DriverManager.getConnection(url, user.name(), user.token());
+        Statement statement = connection.createStatement();
+        ResultSet result = statement.execute(sql) ? statement.getResultSet() : null) {
+      while (result != null && result.next()) {
+        StringJoiner row = new StringJoiner("|");
+        for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+          row.add(result.getString(i));
+        }
+        rows.add(row.toString());
+      }
+      return new Result("", "", rows);
+    } catch (SQLException failure) {
+      return new Result(
+          String.valueOf(failure.getSQLState()), String.valueOf(failure.getMessage()), rows);
+    }
+  }
+}
