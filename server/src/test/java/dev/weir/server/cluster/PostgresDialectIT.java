@@ -68,6 +68,10 @@ class PostgresDialectIT {
       SELECT public.items.id, items.* FROM public.items ORDER BY 1
       CREATE TABLE Halves AS (SELECT id / 2 AS Half, count(*), sum(price) / 100 AS cents FROM items GROUP BY 1)
       SELECT * FROM halves ORDER BY cents DESC, half
+      ALTER TABLE halves DROP COLUMN cents CASCADE
+      SELECT half / 2 AS Quarter INTO public.Quarters FROM halves
+      SELECT quarter / 2 INTO TEMP Eighths FROM quarters
+      SELECT * FROM eighths ORDER BY 1
       CREATE VIEW public.Thirds (Third, n) AS SELECT id / 3, count(*) FROM items GROUP BY 1
       SELECT * FROM thirds ORDER BY 1
       """;
@@ -223,6 +227,7 @@ class PostgresDialectIT {
     }
     assertThat(run(weir, "SHOW CREATE TABLE filled"))
         .contains("/* PostgreSQL: 7 / 2 */", "DEFAULT now()");
+    assertThat(failure(postgres, "ALTER TABLE n DROP i CASCADE").getSQLState()).isEqualTo("0A000");
     assertThat(run(weir, "SHOW DYNAMIC TABLES")).contains("/* PostgreSQL: SELECT i / 2");
   }
 

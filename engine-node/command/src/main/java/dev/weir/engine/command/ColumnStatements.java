@@ -56,6 +56,14 @@ final class ColumnStatements {
 
   CommandOutput run(ColumnCommand command, QueryContext context, Progress progress)
       throws InterruptedException {
+    List<TableCommand> changes =
+        command instanceof ColumnCommand.AlterColumns alter ? alter.changes() : List.of(command);
+    changes.stream()
+        .map(change -> change instanceof ColumnCommand.ChangeField field ? field.change() : change)
+        .filter(change -> change instanceof ColumnCommand.DropColumn drop && drop.cascade())
+        .map(ColumnCommand.DropColumn.class::cast)
+        .findFirst()
+        .ifPresent(drop -> requireNoViews(drop.table(), context, progress));
     return switch (command) {
       case ColumnCommand.AddColumn add -> addColumn(add, context, progress);
       case ColumnCommand.DropColumn drop -> dropColumn(drop, context);
@@ -162,6 +170,22 @@ final class ColumnStatements {
           change.commitTransaction();
         });
     return CommandOutput.status("column " + field.name() + " dropped");
+  }
+
+  /** CASCADE would drop the views that use the column, and Weir tracks only their tables. */
+  private void requireNoViews(TableIdentifier name, QueryContext context, Progress progress) {
+    Relation table = access.require(name, RelationKind.TABLE, Privilege.ALTER, context);
+    List<Relation> visible = access.listWithMacros(context.caller(), null).getRelationsList();
+    List<Relation> views =
+        new DependentViews(view -> catalogs.views(context.caller(), view).loadView(view), visible, progress).of(List.of(table));
+    if (!views.isEmpty()) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "CASCADE is not supported for a column of a table that the view "
+              + TableAccess.identifier(views.getFirst())
+              + " reads",
+          "Omit CASCADE, and recreate the views that use the column.");
+    }
   }
 
   private static Types.NestedField requireDroppable(Table table, String column, String action) {

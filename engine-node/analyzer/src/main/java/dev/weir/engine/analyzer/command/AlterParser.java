@@ -120,18 +120,6 @@ final class AlterParser {
     return reader.accept("NULL") ? "" : reader.string("NULL or the comment");
   }
 
-  private static void rejectCascade(TokenCursor reader) {
-    Token token = reader.peek();
-    if (token.isWord("CASCADE")) {
-      throw CommandParser.notSupported(
-          reader,
-          token,
-          "CASCADE is not supported for a column",
-          "Omit CASCADE, and recreate the views that use the column.");
-    }
-    reader.accept("RESTRICT");
-  }
-
   static Command alter(TokenCursor reader) {
     reader.expect("ALTER");
     boolean view = reader.expectOneOf("TABLE", "VIEW").equals("VIEW");
@@ -206,8 +194,8 @@ final class AlterParser {
       boolean ifExists = reader.accept("IF", "EXISTS");
       List<String> parent = parent(reader);
       String column = reader.name("the name of a column");
-      rejectCascade(reader);
-      return within(name, parent, new ColumnCommand.DropColumn(name, column, ifExists));
+      boolean cascade = dependents(reader) == Dependents.CASCADE;
+      return within(name, parent, new ColumnCommand.DropColumn(name, column, ifExists, cascade));
     }
     if (!view && reader.accept("ALTER")) {
       reader.accept("COLUMN");

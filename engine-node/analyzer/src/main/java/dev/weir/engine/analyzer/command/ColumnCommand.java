@@ -21,8 +21,12 @@ public sealed interface ColumnCommand extends TableCommand.Family {
     }
   }
 
-  /** A parsed {@code ALTER TABLE … DROP COLUMN} statement. */
-  record DropColumn(TableIdentifier table, String column, boolean ifExists)
+  /**
+   * A parsed {@code ALTER TABLE … DROP COLUMN} statement.
+   *
+   * @param cascade whether the statement has CASCADE, which requires that no view reads the table
+   */
+  record DropColumn(TableIdentifier table, String column, boolean ifExists, boolean cascade)
       implements ColumnCommand {
     @Override
     public Descriptor descriptor() {

@@ -219,7 +219,6 @@ class CommandParserTest {
         "CREATE MACRO lower(a) AS a",
         "CREATE INDEX i ON t (a)",
         "CREATE TABLE t (a INT, UNIQUE (a))",
-        "ALTER TABLE t DROP COLUMN a CASCADE",
         "ALTER TABLE t DROP a, ADD b INT DEFAULT 1",
         "ALTER TABLE t RENAME TO u, DROP a",
         "INSERT INTO t VALUES (1) RETURNING a",
