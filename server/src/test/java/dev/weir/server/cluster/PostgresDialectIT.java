@@ -168,15 +168,16 @@ class PostgresDialectIT {
     run(postgres, "CREATE TABLE batched (a int, b int)");
     try (PreparedStatement insert =
         postgres.prepareStatement("INSERT INTO postgres.public.Batched VALUES (?, ? / 2)")) {
-      for (int value : new int[] {3, 7}) {
-        insert.setInt(1, value);
-        insert.setInt(2, value);
+      // The merged statement needs one expression for each type of the parameter.
+      for (Number value : List.<Number>of(3, 7, new BigDecimal("9.0"))) {
+        insert.setInt(1, value.intValue());
+        insert.setObject(2, value);
         insert.addBatch();
       }
       insert.executeBatch();
     }
 
-    assertThat(run(postgres, "SELECT * FROM batched ORDER BY a")).isEqualTo("a|b: 3|1, 7|3");
+    assertThat(run(postgres, "SELECT * FROM batched ORDER BY a")).isEqualTo("a|b: 3|1, 7|3, 9|5");
     assertThat(cluster.table("batched").snapshots()).hasSize(1);
   }
 
@@ -212,6 +213,8 @@ class PostgresDialectIT {
     run(postgres, "CREATE VIEW rounded AS " + query);
     run(postgres, "CREATE DYNAMIC TABLE refreshed TARGET_LAG = '1 day' AS " + query);
     run(postgres, "CREATE TABLE filled (a float DEFAULT 7 / 2, at_ timestamptz DEFAULT now())");
+    run(postgres, "CREATE MACRO public.Halve(X) AS X / 2");
+    run(postgres, "CREATE MACRO beside(x) AS TABLE (SELECT x / 2, i FROM public.n)");
     run(weir, "CREATE VIEW exact AS SELECT i / 2 AS half FROM n");
     run(weir, "ALTER TABLE filled ADD COLUMN b DOUBLE DEFAULT 7 / 2");
     run(weir, "INSERT INTO filled DEFAULT VALUES");
@@ -220,6 +223,7 @@ class PostgresDialectIT {
     for (Connection session : List.of(postgres, weir)) {
       assertThat(run(session, "SELECT * FROM rounded, refreshed, exact")).endsWith(": 3|3|3.5");
       assertThat(run(session, "SELECT DISTINCT a, b FROM filled")).isEqualTo("a|b: 3|3.5");
+      assertThat(run(session, "SELECT halve(i), * FROM beside(9)")).endsWith(": 3|4|7");
       String create = run(session, "SHOW CREATE VIEW rounded").split("\\|", 3)[2];
       assertThat(create).contains("/* PostgreSQL: SELECT i / 2 AS half FROM postgres.public.n");
       run(session, create.replace("CREATE VIEW", "CREATE OR REPLACE VIEW"));

@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.postgres;
 
+import dev.weir.engine.analyzer.command.MacroCommand;
 import dev.weir.sql.TokenCursor;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -105,9 +106,7 @@ final class FragmentRewriter {
 
   private boolean isQuery(TokenSpan head, int offset) {
     SqlSlice query = findQuery();
-    return (query != null && query.offset() == offset)
-        || head.getFirst().isWordIn(QUERY_KEYWORDS)
-        || head.is(0, "VALUES", "(");
+    return (query != null && query.offset() == offset) || head.getFirst().isWordIn(QUERY_KEYWORDS);
   }
 
   /** A query in parentheses cannot be told from a scalar subquery by its text. */
@@ -116,6 +115,7 @@ final class FragmentRewriter {
       case TableCommand.CreateTableAs create -> create.query();
       case TableCommand.CreateView create -> create.query();
       case DynamicTableCommand.Create create -> create.query();
+      case MacroCommand.CreateMacro create when create.signature().table() -> create.body();
       case ShowCommand.DescribeQuery describe -> describe.query();
       default -> null;
     };
