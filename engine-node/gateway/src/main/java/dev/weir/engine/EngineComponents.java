@@ -1,13 +1,13 @@
 package dev.weir.engine;
 
-import dev.weir.engine.analyzer.postgres.PostgresRewriter;
-import dev.weir.engine.analyzer.postgres.StatementTranslator;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.engine.v1.FileRange;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.CacheUsage;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.StatementParser;
+import dev.weir.engine.analyzer.postgres.PostgresRewriter;
+import dev.weir.engine.analyzer.postgres.StatementTranslator;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.RelationResolver;
 import dev.weir.engine.analyzer.resolve.RelationSource;

@@ -41,8 +41,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests how Flight SQL clients select a cluster, namespace and dialect. Cluster {@code small} is recognized by its limit
- * of 10 rows.
+ * Tests how Flight SQL clients select a cluster, namespace and dialect. Cluster {@code small} is
+ * recognized by its limit of 10 rows.
  */
 @Timeout(120)
 class ClusterSelectionIT {
@@ -186,8 +186,10 @@ class ClusterSelectionIT {
         FlightSqlClient client =
             new FlightSqlClient(
                 builder(allocator).intercept(new ClientCookieMiddleware.Factory()).build())) {
-      assertThat(client.setSessionOptions(option("dialect", "oracle"), token()).hasErrors()).isTrue();
-      assertThat(client.setSessionOptions(option("dialect", "postgresql"), token()).hasErrors()).isFalse();
+      assertThat(client.setSessionOptions(option("dialect", "oracle"), token()).hasErrors())
+          .isTrue();
+      assertThat(client.setSessionOptions(option("dialect", "postgresql"), token()).hasErrors())
+          .isFalse();
 
       assertThat(client.getExecuteSchema("SELECT count(*)", token()).getSchema().getFields())
           .singleElement()
@@ -210,7 +212,8 @@ class ClusterSelectionIT {
       assertThatThrownBy(() -> client.setSessionOptions(option("cluster", "nope"), token()))
           .hasMessageContaining("main, small");
 
-      assertThat(client.setSessionOptions(option("cluster", "small"), token()).hasErrors()).isFalse();
+      assertThat(client.setSessionOptions(option("cluster", "small"), token()).hasErrors())
+          .isFalse();
 
       assertThat(
               client.getSessionOptions(new GetSessionOptionsRequest(), token()).getSessionOptions())

@@ -111,7 +111,8 @@ final class PostgresDriver {
     try (Connection connection =
             DriverManager.getConnection(url, "admin", suite.cli("token").strip());
         Statement statement = connection.createStatement()) {
-      statement.execute("CREATE VIEW public.Halves AS SELECT id / 2 AS half FROM wired WHERE id = 7");
+      statement.execute(
+          "CREATE VIEW public.Halves AS SELECT id / 2 AS half FROM wired WHERE id = 7");
       assertThat(suite.admin.sql("SELECT half FROM halves")).hasToString("[[3]]");
       statement.execute("DROP VIEW halves");
     }

@@ -177,7 +177,9 @@ final class ColumnStatements {
     Relation table = access.require(name, RelationKind.TABLE, Privilege.ALTER, context);
     List<Relation> visible = access.listWithMacros(context.caller(), null).getRelationsList();
     List<Relation> views =
-        new DependentViews(view -> catalogs.views(context.caller(), view).loadView(view), visible, progress).of(List.of(table));
+        new DependentViews(
+                view -> catalogs.views(context.caller(), view).loadView(view), visible, progress)
+            .of(List.of(table));
     if (!views.isEmpty()) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,

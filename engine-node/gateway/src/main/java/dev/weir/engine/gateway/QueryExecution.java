@@ -1,6 +1,5 @@
 package dev.weir.engine.gateway;
 
-import java.util.function.Function;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -29,6 +28,7 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.task.ClusterLimits;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
 
@@ -113,7 +113,8 @@ final class QueryExecution implements AutoCloseable {
 
   /** Applies an action to the statement in its cluster's dialect, with its models expanded. */
   private <T> T rewrite(QueryContext context, boolean trino, Function<QueryContext, T> action) {
-    return dialects.apply(context.request(), trino, request -> expand(context.withRequest(request), trino, action));
+    return dialects.apply(
+        context.request(), trino, request -> expand(context.withRequest(request), trino, action));
   }
 
   private <T> T translate(QueryRequest request, Function<QueryRequest, T> action) {

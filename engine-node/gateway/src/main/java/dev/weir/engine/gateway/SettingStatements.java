@@ -1,9 +1,9 @@
 package dev.weir.engine.gateway;
 
-import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.SettingCommand;

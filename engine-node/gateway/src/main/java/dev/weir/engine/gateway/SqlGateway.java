@@ -1,6 +1,5 @@
 package dev.weir.engine.gateway;
 
-import dev.weir.engine.analyzer.postgres.StatementTranslator;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -21,6 +20,7 @@ import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.InsertTarget;
 import dev.weir.engine.analyzer.parse.StatementParser;
+import dev.weir.engine.analyzer.postgres.StatementTranslator;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.ResultSpool;

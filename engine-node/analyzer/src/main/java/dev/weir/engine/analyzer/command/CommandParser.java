@@ -1,8 +1,8 @@
 package dev.weir.engine.analyzer.command;
 
-import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.script.StatementSource;
 import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.StatementPart;

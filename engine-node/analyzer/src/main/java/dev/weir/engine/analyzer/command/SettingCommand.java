@@ -1,7 +1,7 @@
 package dev.weir.engine.analyzer.command;
 
-import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.query.StatementEffect;
 import dev.weir.engine.analyzer.command.Descriptor.InTransaction;
 

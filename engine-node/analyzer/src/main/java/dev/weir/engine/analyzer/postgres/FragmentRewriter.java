@@ -1,12 +1,11 @@
 package dev.weir.engine.analyzer.postgres;
 
-import dev.weir.engine.analyzer.command.MacroCommand;
-import dev.weir.sql.TokenCursor;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.DynamicTableCommand;
+import dev.weir.engine.analyzer.command.MacroCommand;
 import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.analyzer.command.Sources;
 import dev.weir.engine.analyzer.command.SqlSlice;
@@ -14,6 +13,7 @@ import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.command.WriteCommand;
 import dev.weir.sql.MainKeyword;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import dev.weir.sql.TokenSpan;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,18 +1,17 @@
 package dev.weir.engine.analyzer.postgres;
 
-import dev.weir.contracts.meta.Scopes;
-import java.util.stream.Collectors;
-import dev.weir.sql.SqlText;
-import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.ConnectionCommand;
 import dev.weir.engine.analyzer.command.StreamCommand;
+import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.EditedText.Edit;
 import dev.weir.sql.SqlLexer;
+import dev.weir.sql.SqlText;
 import dev.weir.sql.StatementPart;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenSpan;
@@ -23,6 +22,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -85,10 +85,16 @@ public final class StatementTranslator {
     List<String> namespace = List.of(create.table().namespace().levels());
     boolean temporary = Scopes.isTemporary(namespace);
     String name =
-        Stream.concat(temporary ? Stream.empty() : namespace.stream(), Stream.of(create.table().name()))
+        Stream.concat(
+                temporary ? Stream.empty() : namespace.stream(), Stream.of(create.table().name()))
             .map(SqlText::name)
             .collect(Collectors.joining("."));
-    return "CREATE " + (temporary ? "TEMP " : "") + "TABLE " + name + " AS " + create.query().text();
+    return "CREATE "
+        + (temporary ? "TEMP " : "")
+        + "TABLE "
+        + name
+        + " AS "
+        + create.query().text();
   }
 
   private EditedText translateCommand(String sql, Command command, List<StatementPart> parts) {

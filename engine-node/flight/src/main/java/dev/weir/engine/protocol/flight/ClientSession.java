@@ -1,9 +1,9 @@
 package dev.weir.engine.protocol.flight;
 
-import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.SqlDialect;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
@@ -20,7 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param dialect the dialect of the statements
  */
 record ClientSession(
-    String namespace, long timeoutMillis, String cluster, String id, String transaction, SqlDialect dialect) {
+    String namespace,
+    long timeoutMillis,
+    String cluster,
+    String id,
+    String transaction,
+    SqlDialect dialect) {
   ClientSession withTransaction(String transactionId) {
     return new ClientSession(namespace, timeoutMillis, cluster, id, transactionId, dialect);
   }

@@ -1,8 +1,8 @@
 package dev.weir.engine.protocol.flight;
 
-import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.SqlDialect;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -17,11 +17,12 @@ import org.apache.arrow.flight.RequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session of a client: its ID, transaction, default schema, statement timeout, cluster and dialect. So
- * that any gateway can serve the client, the client sends the settings with each call, in cookies
- * or in the headers {@code schema}, {@code statement_timeout}, {@code cluster} and {@code dialect}. The JDBC driver
- * sets these headers from the URL's properties. A cookie overrides the corresponding header. A
- * client without cookies has the session ID of its {@link ClientConnection}.
+ * The session of a client: its ID, transaction, default schema, statement timeout, cluster and
+ * dialect. So that any gateway can serve the client, the client sends the settings with each call,
+ * in cookies or in the headers {@code schema}, {@code statement_timeout}, {@code cluster} and
+ * {@code dialect}. The JDBC driver sets these headers from the URL's properties. A cookie overrides
+ * the corresponding header. A client without cookies has the session ID of its {@link
+ * ClientConnection}.
  */
 final class SessionMiddleware implements FlightServerMiddleware {
   static final Key<SessionMiddleware> KEY = Key.of("weir-session");

@@ -1,12 +1,12 @@
 package dev.weir.engine.protocol.flight;
 
-import dev.weir.contracts.query.SqlDialect;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.SqlDialect;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.arrow.flight.CancelFlightInfoRequest;

@@ -52,7 +52,10 @@ import org.jspecify.annotations.Nullable;
 final class StatementCalls {
   /** The statements whose setting is stored in the client's cookies. */
   private static final Set<String> SESSION_KINDS =
-      Set.of(QueryStatus.USE_CLUSTER_KIND, QueryStatus.USE_NAMESPACE_KIND, SettingCommand.SetDialect.KIND);
+      Set.of(
+          QueryStatus.USE_CLUSTER_KIND,
+          QueryStatus.USE_NAMESPACE_KIND,
+          SettingCommand.SetDialect.KIND);
 
   private final FlightConfig config;
   private final EngineGateway gateway;

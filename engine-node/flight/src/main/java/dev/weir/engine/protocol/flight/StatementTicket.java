@@ -1,11 +1,11 @@
 package dev.weir.engine.protocol.flight;
 
-import dev.weir.contracts.query.SqlDialect;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.SqlDialect;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -52,7 +52,12 @@ record StatementTicket(String id, String sql, ClientSession session, byte[] para
       }
       out.writeLong(session.timeoutMillis());
       for (byte[] part :
-          new byte[][] {utf8(session.cluster()), utf8(session.id()), utf8(session.transaction()), utf8(session.dialect().settingValue())}) {
+          new byte[][] {
+            utf8(session.cluster()),
+            utf8(session.id()),
+            utf8(session.transaction()),
+            utf8(session.dialect().settingValue())
+          }) {
         out.writeInt(part.length);
         out.write(part);
       }
@@ -77,7 +82,8 @@ record StatementTicket(String id, String sql, ClientSession session, byte[] para
       String cluster = in.available() == 0 ? "" : text(readField(in));
       String session = in.available() == 0 ? "" : text(readField(in));
       String transaction = in.available() == 0 ? "" : text(readField(in));
-      SqlDialect dialect = ClientSession.parseDialect(in.available() == 0 ? "" : text(readField(in)));
+      SqlDialect dialect =
+          ClientSession.parseDialect(in.available() == 0 ? "" : text(readField(in)));
       return new StatementTicket(
           id,
           sql,

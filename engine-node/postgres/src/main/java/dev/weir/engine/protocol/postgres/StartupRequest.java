@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  * The content of a client's start-up message. Its user name is not used, because the token
  * identifies the user.
  *
- * @param settings the initial values of settings, including those in {@code options} and those
- *     that the database implies
+ * @param settings the initial values of settings, including those in {@code options} and those that
+ *     the database implies
  * @param extensions the protocol extensions that the client requests, none of which is supported
  */
 record StartupRequest(String database, Map<String, String> settings, List<String> extensions) {

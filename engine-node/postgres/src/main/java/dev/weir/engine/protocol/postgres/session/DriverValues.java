@@ -59,7 +59,8 @@ final class DriverValues {
   private final List<EditedText.Edit> edits = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
 
-  private DriverValues(String sql, List<@Nullable Object> parameters, ZoneId zone, SqlDialect dialect) {
+  private DriverValues(
+      String sql, List<@Nullable Object> parameters, ZoneId zone, SqlDialect dialect) {
     this.narrowTypes = dialect == SqlDialect.DUCKDB;
     this.sql = sql;
     this.parameters = parameters;
@@ -72,7 +73,8 @@ final class DriverValues {
    * @param parameters empty if the statement is only described
    * @throws PgException if a value is malformed, or has more digits than a DECIMAL holds
    */
-  static Translation translate(String sql, List<@Nullable Object> parameters, ZoneId zone, SqlDialect dialect) {
+  static Translation translate(
+      String sql, List<@Nullable Object> parameters, ZoneId zone, SqlDialect dialect) {
     if (!CANDIDATE.matcher(sql).find()) {
       return new Translation(sql, Set.of());
     }

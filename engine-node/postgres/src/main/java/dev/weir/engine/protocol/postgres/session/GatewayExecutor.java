@@ -99,7 +99,10 @@ public final class GatewayExecutor implements StatementExecutor {
       return new DriverValues.Translation(request.sql(), Set.of());
     }
     return DriverValues.translate(
-        request.sql(), request.parameters(), request.session().timeZone(), request.session().dialect());
+        request.sql(),
+        request.parameters(),
+        request.session().timeZone(),
+        request.session().dialect());
   }
 
   private static QueryRequest toGateway(PgRequest request, String sql) {

@@ -1,9 +1,9 @@
 package dev.weir.engine.protocol.postgres.session;
 
-import dev.weir.contracts.query.SqlDialect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.protocol.postgres.session.DriverValues.Translation;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import java.time.ZoneOffset;
