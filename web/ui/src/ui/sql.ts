@@ -24,8 +24,8 @@ export const FUNCTIONS =
   count count_if date_diff date_part date_trunc day dayname dayofweek dense_rank ends_with extract first floor format generate_series greatest
   histogram hour if ifnull isodow lag last lead least left length list ln log lower lpad make_date max median min minute mode month monthname
   now ntile nullif percent_rank position quantile_cont quantile_disc quarter rank regexp_extract regexp_matches regexp_replace replace right
-  round row_number rpad second sign split_part sqrt starts_with stddev strftime string_agg strptime substr sum trim trunc try_cast unnest upper
-  variance week year`.split(/\s+/);
+  round row_number rpad second sign split_part sqrt starts_with stddev strftime string_agg strptime substr sum to_char to_date to_number trim
+  trunc try_cast unnest upper variance week year`.split(/\s+/);
 
 /** A run of SQL text and its CSS class: keyword, function, string, number, comment, or none. */
 export interface HighlightedText {

@@ -98,6 +98,21 @@ class PolicyWritesIT {
   }
 
   @Test
+  void shouldApplyPostgresFunctionsInPoliciesAndHideTheValuesInTheirErrors() throws Exception {
+    grant(NORA, policy().addRowFilters("btrim(lpad(region, 9)) = 'north'"));
+    grant(MASKED, policy().putColumnMasks("region", "json_build_array(initcap(region))::VARCHAR"));
+
+    assertThat(db.runAs(NORA, "UPDATE t SET salary = 0").affectedRows()).isEqualTo(2);
+    assertDenied(NORA, "INSERT INTO t VALUES (5, 'south', 0)");
+    db.runAs(MASKED, "INSERT INTO copy SELECT * FROM t WHERE id = 1");
+    assertThat(db.rows("SELECT region FROM copy")).singleElement().asString().contains("North");
+    WeirExceptionAssert.by(
+            () -> db.runAs(NORA, "DELETE FROM t WHERE to_date(region, 'YYYY') IS NULL"))
+        .has(ErrorCode.VALUE_ERROR)
+        .hasText("a value cannot be converted or computed");
+  }
+
+  @Test
   void shouldChangeOnlyVisibleRows() throws Exception {
     assertThat(db.runAs(NORA, "UPDATE t SET salary = salary + 1").affectedRows()).isEqualTo(2);
     assertThat(db.runAs(SAM, "UPDATE t SET salary = 0 WHERE id < 100").affectedRows()).isEqualTo(1);

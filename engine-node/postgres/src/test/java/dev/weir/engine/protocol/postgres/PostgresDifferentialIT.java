@@ -1,5 +1,10 @@
 package dev.weir.engine.protocol.postgres;
 
+import java.util.ArrayList;
+import java.sql.SQLException;
+import java.sql.ResultSet;
+import java.sql.PreparedStatement;
+import java.sql.Connection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
@@ -459,6 +464,69 @@ class PostgresDifferentialIT {
           .endsWith("E 0A000", "Z I")
           .noneMatch(message -> message.startsWith("D "));
     }
+  }
+
+  @Test
+  void shouldRunPostgresFunctionsInDefaultsWritesAndViews() throws IOException {
+    same("SET TimeZone = 'UTC'");
+    same(
+        "CREATE TABLE labels (id INTEGER PRIMARY KEY, name TEXT DEFAULT initcap(lpad('new', 4)),"
+            + " since TIMESTAMPTZ DEFAULT to_timestamp('31.01.2025', 'DD.MM.YYYY'))");
+    // A load evaluates the defaults before any statement has called their functions.
+    copyIn("COPY labels (id) FROM STDIN", "1\n2\n".getBytes(StandardCharsets.UTF_8));
+    same("UPDATE labels SET name = btrim(name) || to_char(id, 'FM00') WHERE div(id, 2) = 1");
+    same("INSERT INTO labels (id, name) VALUES (3, json_build_array(1, 'é')::TEXT)");
+    same(
+        "CREATE VIEW labelled AS SELECT json_agg(json_build_object('name', name, 'since',"
+            + " to_char(since, 'YYYY-MM-DD HH24 TZ')) ORDER BY id DESC)::TEXT AS j FROM labels");
+
+    assertThat(same("SELECT j FROM labelled").toString()).contains("New02", "2025-01-31 00 UTC");
+    same("SET TimeZone = 'America/New_York'");
+    assertThat(same("SELECT j FROM labelled").toString()).contains("2025-01-30 19 EST");
+    same("SET TimeZone = 'UTC'");
+    same("SELECT e FROM labels, json_array_elements_text(to_jsonb(ARRAY[id])::JSON) e ORDER BY 1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "to_date('a/b/c', 'MM/DD/YYYY')",
+        "to_char(1, '9.9.9')",
+        "div(1, 0)",
+        "date_bin('1 month', now(), now())"
+      })
+  void shouldReportTheSqlStateOfAFunction(String call) throws IOException {
+    List<String> expected = postgres.send('Q', "SELECT " + call).untilReady();
+    String error = expected.get(expected.size() - 2);
+
+    assertThat(error).startsWith("E ");
+    assertThat(weir.send('Q', "SELECT " + call).untilReady()).endsWith(error, "Z I");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "to_char(DATE '2025-01-31', $1)",
+        "initcap($1)",
+        "json_build_object('a', $1::TEXT)::TEXT",
+        "regexp_count('MM-MM', $1)"
+      })
+  void shouldPassParametersToPostgresFunctions(String call) throws SQLException {
+    List<String> values = new ArrayList<>();
+    try (Connection ours = server.connect();
+        Connection theirs = reference.connect()) {
+      for (Connection connection : List.of(ours, theirs)) {
+        try (PreparedStatement query =
+            connection.prepareStatement("SELECT " + call.replace("$1", "?"))) {
+          query.setString(1, "MM");
+          try (ResultSet rows = query.executeQuery()) {
+            assertThat(rows.next()).isTrue();
+            values.add(rows.getString(1));
+          }
+        }
+      }
+    }
+    assertThat(values.getFirst()).isEqualTo(values.getLast());
   }
 
   /** Sends the data one byte at a time, because a message need not end with a row. */
