@@ -70,10 +70,15 @@ CREATE MACRO weir_format_instant(instant, template) AS
   weir_format_timestamp(epoch_us(instant), template, current_setting('TimeZone'));
 CREATE MACRO weir_format_duration(duration, template) AS
   weir_format_interval(weir_months(duration), datepart('day', duration), weir_micros(duration), template);
+-- The most common templates are prefixes of DuckDB's own text, which is much faster than a call of Java for each row.
+CREATE MACRO weir_format_iso(calendar_day, template) AS
+  CASE WHEN template IN ('YYYY', 'YYYY-MM', 'YYYY-MM-DD') AND year(calendar_day) BETWEEN 1 AND 9999
+    THEN left(calendar_day::VARCHAR, len(template)) END;
 CREATE MACRO to_char(x, template) AS
-  CASE WHEN typeof(x) IN ('DATE', 'TIMESTAMP WITH TIME ZONE') THEN weir_format_instant(x::TIMESTAMPTZ, template)
+  CASE WHEN typeof(x) IN ('DATE', 'TIMESTAMP WITH TIME ZONE')
+      THEN coalesce(weir_format_iso(x::DATE, template), weir_format_instant(x::TIMESTAMPTZ, template))
     WHEN typeof(x) IN ('TIMESTAMP', 'TIMESTAMP_S', 'TIMESTAMP_MS', 'TIMESTAMP_NS')
-      THEN weir_format_timestamp(epoch_us(x::TIMESTAMP), template, '')
+      THEN coalesce(weir_format_iso(x::DATE, template), weir_format_timestamp(epoch_us(x::TIMESTAMP), template, ''))
     WHEN typeof(x) = 'TIME' THEN weir_format_interval(0, 0, epoch_us(x::TIME), template)
     WHEN typeof(x) = 'INTERVAL' THEN weir_format_duration(x::INTERVAL, template)
     ELSE weir_format_number(x::VARCHAR, typeof(x), template) END;
