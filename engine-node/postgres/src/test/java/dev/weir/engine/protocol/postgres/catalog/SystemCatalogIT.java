@@ -191,6 +191,34 @@ class SystemCatalogIT {
   }
 
   @Test
+  void shouldCallTheDefaultNamespacePublicInDatabasePostgres() throws SQLException {
+    node.administer("CREATE SCHEMA IF NOT EXISTS \"default\"");
+    node.administer("CREATE SCHEMA public");
+    node.administer("CREATE TABLE \"default\".shown (id INTEGER PRIMARY KEY)");
+    node.administer("CREATE TABLE public.hidden (id INTEGER)");
+    String url = "jdbc:postgresql://127.0.0.1:" + server.port() + "/postgres";
+    try (Connection connection =
+        DriverManager.getConnection(url, "ada", TestingPostgresServer.ADA)) {
+      String tables =
+          "SELECT table_catalog AS name, table_schema, table_name FROM postgres.information_schema.tables"
+              + " WHERE table_schema IN ('public', 'default')";
+      String names =
+          "SELECT current_database(), current_schema(), 'postgres.public.shown'::regclass,"
+              + " to_regclass('\"default\".shown'), to_regclass('public.hidden'), datname"
+              + " FROM pg_database";
+
+      assertThat(query(connection, tables))
+          .hasSize(2)
+          .contains(List.of("postgres", "public", "shown"));
+      assertThat(query(connection, names).getLast())
+          .containsExactly("postgres", "public", "shown", "shown", "null", "postgres");
+    } finally {
+      node.administer("DROP TABLE \"default\".shown, public.hidden");
+      node.administer("DROP SCHEMA public");
+    }
+  }
+
+  @Test
   void shouldCreateEverySystemRelation() throws SQLException {
     String all =
         SystemRelations.all().stream()
