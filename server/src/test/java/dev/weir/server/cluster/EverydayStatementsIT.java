@@ -172,6 +172,7 @@ class EverydayStatementsIT {
 
     assertThat(admin.rows("SELECT *, typeof(n) FROM codes ORDER BY id"))
         .isEqualTo("[[10,1,3,VARCHAR],[9,3,4,VARCHAR]]");
+    admin.run("CREATE TABLE bare (a TEXT, b TEXT)", "ALTER TABLE bare ALTER a TYPE INT USING length(a)");
     admin.run("CREATE TABLE lone AS SELECT 1 AS n", "ALTER TABLE lone ALTER n TYPE DOUBLE");
     assertThat(admin.rows("SELECT typeof(n), n::INT FROM lone")).isEqualTo("[[DOUBLE,1]]");
   }
