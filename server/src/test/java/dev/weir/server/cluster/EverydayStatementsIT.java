@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.iceberg.TableFolder;
 import java.io.IOException;
@@ -56,6 +57,15 @@ class EverydayStatementsIT {
     assertThat(admin.rows("FROM above(7) ORDER BY 1")).isEqualTo("[[10,11],[20,21]]");
     assertThat(admin.rows("DESCRIBE FROM above(7)")).contains("[plus(price),");
 
+    admin.run("CREATE MACRO pick(c) AS TABLE SELECT c FROM items");
+    assertThat(
+            warehouse
+                .sql()
+                .describe(TestingQueryRunner.request("FROM pick(#2)"))
+                .tableColumns()
+                .get("default.items"))
+        .containsExactly("id", "price", "owner");
+
     admin.run("CREATE OR REPLACE MACRO plus(x, y := 2) AS x + y");
     assertThat(admin.rows(query)).isEqualTo("[[3,6]]");
     admin.run(
@@ -78,6 +88,8 @@ class EverydayStatementsIT {
     admin.run("CREATE MACRO f0(x) AS x", "CREATE MACRO f1(x) AS f0(x)");
     admin.fails("CREATE OR REPLACE MACRO f0(x) AS f1(x)", ErrorCode.CYCLIC_VIEW);
     admin.fails("CREATE MACRO f2(x) AS f2(x)", ErrorCode.CYCLIC_VIEW);
+    admin.fails("FROM f0(1)", ErrorCode.FUNCTION_NOT_ALLOWED);
+    admin.fails("GRANT EXECUTE ON NAMESPACE default TO anyone", ErrorCode.SYNTAX_ERROR);
     admin.fails("CREATE MACRO f0(x) AS 1", ErrorCode.ALREADY_EXISTS);
     admin.fails("CREATE MACRO f2(x) AS x + y", ErrorCode.COLUMN_NOT_FOUND);
     admin.fails("CREATE MACRO f2(x) AS x FROM items", ErrorCode.STATEMENT_NOT_SUPPORTED);
@@ -132,7 +144,8 @@ class EverydayStatementsIT {
     session.run("BEGIN", "CREATE TEMP VIEW staged AS FROM doubled", "COMMIT");
     session.run("ALTER VIEW staged RENAME TO kept");
     assertThat(session.rows("FROM kept")).isEqualTo("[[40]]");
-    session.run("DROP VIEW doubled CASCADE").fails("FROM kept", ErrorCode.TABLE_NOT_FOUND);
+    session.fails("DROP TABLE chosen RESTRICT", ErrorCode.IN_USE);
+    assertThat(session.rows("DROP VIEW doubled CASCADE")).contains("pg_temp.kept");
     assertThat(session.run("DISCARD TEMP").rows("SELECT count(*) FROM items")).isEqualTo("[[2]]");
   }
 
@@ -172,7 +185,8 @@ class EverydayStatementsIT {
 
     assertThat(admin.rows("SELECT *, typeof(n) FROM codes ORDER BY id"))
         .isEqualTo("[[10,1,3,VARCHAR],[9,3,4,VARCHAR]]");
-    admin.run("CREATE TABLE bare (a TEXT, b TEXT)", "ALTER TABLE bare ALTER a TYPE INT USING length(a)");
+    admin.run(
+        "CREATE TABLE bare (a TEXT, b TEXT)", "ALTER TABLE bare ALTER a TYPE INT USING length(a)");
     admin.run("CREATE TABLE lone AS SELECT 1 AS n", "ALTER TABLE lone ALTER n TYPE DOUBLE");
     assertThat(admin.rows("SELECT typeof(n), n::INT FROM lone")).isEqualTo("[[DOUBLE,1]]");
   }
@@ -187,6 +201,7 @@ class EverydayStatementsIT {
     String count = "SELECT count(*) FROM stamps WHERE seen = now()";
 
     assertThat(session.rows(times)).isEqualTo(first);
+    assertThat(session.rows("SELECT statement_timestamp() = now()")).isEqualTo("[[false]]");
     assertThat(session.rows(count)).isEqualTo("[[2]]");
     assertThat(session.run("COMMIT").rows(count)).isEqualTo("[[0]]");
   }
@@ -199,6 +214,22 @@ class EverydayStatementsIT {
     admin.run("CREATE TABLE counted AS " + query.formatted("+"));
     admin.fails("CREATE VIEW fixed AS " + query.formatted("+"), ErrorCode.VALUE_ERROR);
     admin.fails("FROM items AT (TIMESTAMP => (SELECT now()))", ErrorCode.VALUE_ERROR);
+  }
+
+  @Test
+  void shouldRunTheStatementsInPostgresDialect() {
+    postgres("CREATE MACRO half(n) AS n / 2");
+    postgres("CREATE TABLE halves AS SELECT half(7) AS n");
+    postgres("ALTER TABLE halves ALTER n TYPE text USING n / 2");
+
+    assertThat(admin.rows("SELECT half(7), n FROM halves")).isEqualTo("[[3,1]]");
+    assertThat(postgres("SELECT count(*) FROM items AT (TIMESTAMP => now() + INTERVAL '1 hour')"))
+        .isEqualTo("[[2]]");
+  }
+
+  private String postgres(String sql) {
+    return TestingQueryRunner.json(
+        warehouse.run(TestingQueryRunner.request(sql).withDialect(SqlDialect.POSTGRESQL)));
   }
 
   @Test

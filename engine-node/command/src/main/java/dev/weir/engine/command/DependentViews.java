@@ -1,9 +1,11 @@
 package dev.weir.engine.command;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.write.table.IcebergCatalogCalls;
@@ -17,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -85,7 +88,7 @@ final class DependentViews {
       for (Relation view : views) {
         reads.put(
             view,
-            references(TableAccess.identifier(view), duck).stream()
+            references(TableAccess.identifier(view), duck, folded.keySet()).stream()
                 .map(name -> exact.contains(name) ? name : folded.getOrDefault(name.folded(), name))
                 .collect(Collectors.toSet()));
       }
@@ -95,7 +98,8 @@ final class DependentViews {
     return reads;
   }
 
-  private List<RelationName> references(TableIdentifier name, SandboxedDuckDb duck) {
+  private List<RelationName> references(
+      TableIdentifier name, SandboxedDuckDb duck, Set<RelationName> existing) {
     View view = IcebergCatalogCalls.call("load the view " + name, () -> find(name));
     SQLViewRepresentation query = view == null ? null : view.sqlFor(ViewStatements.DIALECT);
     if (view == null
@@ -107,7 +111,11 @@ final class DependentViews {
     String defaultNamespace = (namespace.isEmpty() ? name.namespace() : namespace).toString();
     try {
       return duck.parseWithMacros(query.sql()).references().stream()
-          .map(reference -> RelationName.of(reference.path(), defaultNamespace))
+          .map(
+              reference ->
+                  findTemporary(name, reference)
+                      .filter(existing::contains)
+                      .orElseGet(() -> RelationName.of(reference.path(), defaultNamespace)))
           .toList();
     } catch (WeirException unreadable) {
       progress.warn(
@@ -116,6 +124,17 @@ final class DependentViews {
               + " was not checked for a dependency, because its query cannot be parsed.");
       return List.of();
     }
+  }
+
+  /** Returns the temporary relation that takes precedence for a name in a temporary view. */
+  private static Optional<RelationName> findTemporary(
+      TableIdentifier view, TableReference reference) {
+    String name = reference.path().getFirst();
+    return Scopes.isTemporary(List.of(view.namespace().levels()))
+            && reference.path().size() == 1
+            && !name.equalsIgnoreCase(view.name())
+        ? Optional.of(new RelationName(Scopes.TEMPORARY, name).folded())
+        : Optional.empty();
   }
 
   private @Nullable View find(TableIdentifier name) {

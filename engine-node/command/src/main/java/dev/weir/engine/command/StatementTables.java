@@ -9,6 +9,8 @@ import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.Sources;
 import dev.weir.engine.analyzer.command.Target;
 import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.dml.ComposedSql;
@@ -40,17 +42,21 @@ record StatementTables(TableAccess access, SessionOpener sessions) {
     if (query == null) {
       return Set.of();
     }
-    return sessions.parse(query).tables().values().stream()
-        .map(StatementTables::fromItem)
+    return sessions.parse(query).tables().entrySet().stream()
+        .map(entry -> fromItem(entry.getKey(), entry.getValue()))
         .distinct()
         .flatMap(name -> expand(name, outside(context)))
         .collect(Collectors.toSet());
   }
 
   /** Returns a FROM item that resolves like the reference. It is never bound. */
-  private static String fromItem(TableReference reference) {
+  private static String fromItem(Node node, TableReference reference) {
     String name = reference.path().stream().map(SqlText::name).collect(Collectors.joining("."));
-    return reference.isMacro() ? MacroNames.shown(name) + "()" : name;
+    if (!reference.isMacro()) {
+      return name;
+    }
+    String call = MacroNames.shown(name) + "()";
+    return node.parent() instanceof FromItem.TableFunction ? call : "(SELECT " + call + ")";
   }
 
   /** Returns the UUIDs of the tables that a command names outside its queries. */

@@ -136,7 +136,12 @@ class AlterColumnIT {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"ALTER n SET NOT NULL", "ADD COLUMN x INT DEFAULT 1", "ADD COLUMN x INT NOT NULL", "ALTER n TYPE VARCHAR"})
+      strings = {
+        "ALTER n SET NOT NULL",
+        "ADD COLUMN x INT DEFAULT 1",
+        "ADD COLUMN x INT NOT NULL",
+        "ALTER n TYPE VARCHAR"
+      })
   void shouldRejectRowsThatWerePreparedBeforeTheChange(String change) throws Exception {
     db.run("CREATE TABLE t (id INT, n INT)");
     db.run("INSERT INTO t VALUES (1, NULL)");

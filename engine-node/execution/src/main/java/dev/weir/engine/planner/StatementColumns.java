@@ -7,12 +7,14 @@ import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSource;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
+import dev.weir.engine.analyzer.syntax.Expr;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -94,17 +96,28 @@ public final class StatementColumns {
 
   /** DuckDB binds an argument inside the macro, where its names can mean the macro's columns. */
   private void readArguments(ParsedStatement statement) {
-    List<NeededColumns> queries =
+    List<Expr> arguments =
         Stream.concat(
                 Stream.of(statement),
                 resolution.views().stream().map(view -> view.definition().statement()))
-            .map(NeededColumns::of)
+            .flatMap(query -> query.tables().keySet().stream())
+            .filter(Expr.Call.class::isInstance)
+            .flatMap(call -> call.findAll(Expr.class).stream())
             .toList();
+    boolean unnamed =
+        arguments.stream()
+            .anyMatch(each -> each instanceof Expr.Star || each instanceof Expr.Positional);
+    Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    for (Expr argument : arguments) {
+      if (argument instanceof Expr.Column column) {
+        names.addAll(column.path());
+      }
+    }
     for (ResolvedView macro : resolution.macros()) {
       for (TableReference table : macro.definition().statement().references()) {
-        add(
-            resolution.key(table, macro),
-            column -> queries.stream().anyMatch(query -> query.isNamed(column)));
+        boolean whole =
+            unnamed || names.contains(table.alias()) || names.contains(table.path().getLast());
+        add(resolution.key(table, macro), column -> whole || names.contains(column));
       }
     }
   }

@@ -3,6 +3,7 @@ package dev.weir.engine.analyzer.command;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenCursor;
+import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -57,8 +58,16 @@ final class AccessParser {
       reader.expect("USER");
       return new AccessCommand.ChangeMembership(grant, role, reader.name("the name of a user"));
     }
+    Token first = reader.peek();
     Set<Privilege> privileges = privileges(reader);
+    boolean execute = TokenSpan.of(reader.textFrom(first.start())).containsWord(List.of("EXECUTE"));
     reader.expect("ON");
+    if (execute && !MacroParser.isGrantObject(reader)) {
+      throw reader.error(
+          first,
+          "EXECUTE applies only to one macro",
+          "Write ON MACRO name. SELECT on a namespace covers its macros, and also its tables.");
+    }
     boolean everything = reader.accept('*');
     boolean namespace =
         !everything

@@ -160,7 +160,7 @@ public record SqlSlice(
     return tokens.is(index + 1, "(")
         && name.isName()
         && !name.isWordIn(BEFORE_PARENTHESIS)
-        && !tokens.is(index - 1, ":")
+        && !tokens.is(index - 2, ":", ":")
         && !tokens.is(index - 1, "AS")
         && FunctionPolicy.standard().isFreeForMacro(name.value().toLowerCase(Locale.ROOT));
   }

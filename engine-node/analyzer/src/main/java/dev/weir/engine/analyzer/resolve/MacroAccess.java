@@ -9,14 +9,53 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.Similarity;
+import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
+import dev.weir.engine.analyzer.syntax.FromItem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Authorizes the call of a macro. Stateless. */
 final class MacroAccess {
   private MacroAccess() {}
+
+  /**
+   * Throws FUNCTION_NOT_ALLOWED if a scalar macro is called in FROM, or a table macro elsewhere.
+   * DuckDB would look for a function of its own with that name.
+   */
+  static void requireKinds(ParsedStatement statement, String namespace, Resolution resolution) {
+    requireKinds(statement, call -> resolution.find(call, namespace, resolution.defaultPin()));
+    for (ResolvedView view : resolution.views()) {
+      requireKinds(
+          view.definition().statement(),
+          call -> resolution.relations().get(resolution.key(call, view)));
+    }
+  }
+
+  private static void requireKinds(
+      ParsedStatement statement, Function<TableReference, ResolvedRelation> relations) {
+    statement
+        .tables()
+        .forEach(
+            (node, call) -> {
+              boolean inFrom = node.parent() instanceof FromItem.TableFunction;
+              if (call.isMacro()
+                  && !(relations.apply(call) instanceof ResolvedView view
+                      && view.definition().macro().table() == inFrom)) {
+                throw new WeirException(
+                    ErrorCode.FUNCTION_NOT_ALLOWED,
+                    MacroNames.shown(call.path().getLast())
+                        + " is not a "
+                        + (inFrom ? "table" : "scalar")
+                        + " macro",
+                    "Call a macro that is defined AS TABLE in FROM, and any other in an expression.");
+              }
+            });
+  }
 
   /**
    * @param position the call; null if it is in a view or macro

@@ -134,6 +134,7 @@ public final class RelationResolver {
                 Collections.unmodifiableSet(expansion.temporary),
                 expansion.scoped);
         ViewCycles.check(resolution, limits.viewDepthMax());
+        MacroAccess.requireKinds(statement, defaultNamespace, resolution);
         return resolution;
       }
       // Request all names again, not only the new names, so that the response is a consistent view

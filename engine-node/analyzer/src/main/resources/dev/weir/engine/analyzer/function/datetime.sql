@@ -1,6 +1,6 @@
 -- Date and time functions.
 
-CREATE MACRO statement_timestamp() AS now();
+CREATE MACRO statement_timestamp() AS system.main.now();
 CREATE MACRO clock_timestamp() AS make_timestamptz(weir_clock(random()));
 
 CREATE MACRO weir_months(duration) AS datepart('year', duration) * 12 + datepart('month', duration);
