@@ -53,6 +53,11 @@ final class PostgresDriver {
         user.next();
         assertThat(user.getString(1)).isEqualTo("admin");
       }
+      try (ResultSet month =
+          statement.executeQuery("SELECT max(to_char(day, 'FMMonth YYYY')) FROM wired")) {
+        month.next();
+        assertThat(month.getString(1)).isEqualTo("February 2024");
+      }
       assertThat(fetchInParts(connection)).isEqualTo(ROWS);
       statement.execute("DECLARE early CURSOR FOR SELECT id FROM wired");
       assertThat(statement.executeUpdate("MOVE ALL IN early")).isEqualTo(ROWS);
