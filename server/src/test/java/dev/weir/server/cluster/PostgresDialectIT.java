@@ -27,6 +27,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -69,6 +70,8 @@ class PostgresDialectIT {
       CREATE TABLE Halves AS (SELECT id / 2 AS Half, count(*), sum(price) / 100 AS cents FROM items GROUP BY 1)
       SELECT * FROM halves ORDER BY cents DESC, half
       ALTER TABLE halves DROP COLUMN cents CASCADE
+      ALTER TABLE halves ALTER COLUMN count TYPE float USING count * 7 / 2
+      SELECT * FROM halves ORDER BY 1
       SELECT half / 2 AS Quarter INTO public.Quarters FROM halves
       SELECT quarter / 2 INTO TEMP Eighths FROM quarters
       SELECT * FROM eighths ORDER BY 1
@@ -204,6 +207,11 @@ class PostgresDialectIT {
     assertThatThrownBy(() -> cluster.run("SET dialect = 'postgresql'"))
         .hasMessageContaining("PostgreSQL or Flight SQL client");
     assertThat(run(postgres, "EXPLAIN " + sql + " ORDER BY 1 DESC")).contains("default.n");
+    for (String pin :
+        List.of(
+            "AS OF TIMESTAMP '%s'", "AT (TIMESTAMP => TIMESTAMPTZ '%s' - INTERVAL '2 ms' / 2)")) {
+      assertThat(run(postgres, sql + " " + pin.formatted(Instant.now()))).isEqualTo("half: 3");
+    }
     assertThat(run(postgres, "DESCRIBE " + sql)).contains("half|INTEGER");
   }
 
