@@ -129,6 +129,19 @@ class DynamicTableIT {
   }
 
   @Test
+  void shouldMergeASumOfPostgresDialect() {
+    gateway.run("CREATE TABLE pg (g INT, n DECIMAL(9, 2))", "INSERT INTO pg VALUES (2, 1.25)");
+    create(
+        "pg_sums",
+        "SELECT pg_op_divide(g, 2) AS h, pg_op_sum(sum(n), min(n)) AS s FROM pg GROUP BY 1");
+    gateway.run("INSERT INTO pg VALUES (3, 2.5), (4, NULL)");
+
+    assertThat(gateway.refresh("pg_sums")).contains("INCREMENTAL");
+    assertThat(gateway.rows("SELECT h, s::VARCHAR FROM pg_sums ORDER BY h"))
+        .isEqualTo("[[1,3.75],[2,null]]");
+  }
+
+  @Test
   void shouldRefreshADiamondToOneVersionOfItsSource() throws Exception {
     gateway.run(
         "CREATE TABLE b (n INT)",

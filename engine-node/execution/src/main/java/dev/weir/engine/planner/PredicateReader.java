@@ -175,6 +175,14 @@ final class PredicateReader {
   }
 
   private @Nullable NestedField column(Expr expression) {
+    // PostgreSQL's dialect widens a FLOAT. No constant of that type is used to skip files.
+    if (expression instanceof Expr.Call call
+        && call.name().equals("pg_op_widen")
+        && call.arguments().size() == 1) {
+      return call.arguments().getFirst() instanceof Expr.Column column
+          ? scope.find(column.path())
+          : null;
+    }
     return expression instanceof Expr.Column column ? scope.find(column.path()) : null;
   }
 }

@@ -102,8 +102,7 @@ public final class FunctionLibrary {
 
   /** Returns whether a function computes one value from the values of its arguments. */
   public static boolean isScalar(String name) {
-    // An operator may expand to an aggregate.
-    return !definitions(name).isEmpty() && !returnsRows(name) && !name.startsWith("pg_op_");
+    return !definitions(name).isEmpty() && !returnsRows(name);
   }
 
   /** Returns the number of arguments of an aggregate of the library. */

@@ -4,6 +4,7 @@ import dev.weir.engine.analyzer.postgres.Operand.Kind;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Fragment;
 import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +33,23 @@ final class AggregateRules {
     return switch (call.name()) {
       case "count", "count_star", "row_number", "rank", "dense_rank" ->
           Operand.of(named, Kind.INTEGER);
+      case "regr_count" -> Operand.of(named.cast(Fragment.type("BIGINT")), Kind.INTEGER);
+      // DuckDB returns NaN if an input is constant.
+      case "corr", "regr_slope" ->
+          Operand.of(
+              Fragment.call("nullif", named, Fragment.string("NaN").cast(Types.DOUBLE)),
+              Kind.DOUBLE);
+      case "lag", "lead" ->
+          call.arguments().size() == 3
+              ? withDefault(translation.get(call.arguments()), named)
+              : null;
       case "ntile" -> Operand.of(named.cast(Fragment.type("INTEGER")), Kind.INTEGER);
       case "sum", "avg" -> argument == null ? null : sumOrAverage(call.name(), argument, named);
       // PostgreSQL finds distinct values by sorting, and queries rely on that order.
       case "array_agg", "string_agg", "json_agg", "jsonb_agg" ->
-          call.arguments().isEmpty() ? null : Operand.of(named.withDistinctSorted());
+          call.arguments().isEmpty()
+              ? null
+              : Operand.of(withSeparator(call, named).withDistinctSorted());
       case "quantile_cont" -> argument == null ? null : Operand.of(percentile(call));
       default -> null;
     };
@@ -46,22 +59,46 @@ final class AggregateRules {
     if (argument.kind() == Kind.DOUBLE) {
       return Operand.of(call, Kind.DOUBLE);
     }
-    Fragment total = call.withName("sum");
-    if (argument.kind() == Kind.INTERVAL
-        || (computesIntervals && argument.kind() == Kind.UNKNOWN)) {
-      Fragment numbers =
-          total.withArguments(List.of(Fragment.call("pg_op_summand", argument.sql())));
-      total = Fragment.call("pg_op_total", numbers, call.withName("list"));
+    boolean intervals =
+        argument.kind() == Kind.INTERVAL || (computesIntervals && argument.kind() == Kind.UNKNOWN);
+    Fragment numbers =
+        intervals
+            ? call.withArguments(List.of(Fragment.call("pg_op_summand", argument.sql())))
+            : call;
+    Fragment result = numbers.withName("sum");
+    if (name.equals("sum")) {
+      result = Fragment.call("pg_op_sum", result, numbers.withName("min"));
     }
-    Fragment result =
-        name.equals("sum")
-            ? Fragment.call("pg_op_sum", total, call.withName("min"))
-            : Fragment.call("pg_op_divide_once", total, call.withName("count"));
+    if (intervals) {
+      result = Fragment.call("pg_op_total", result, call.withName("list"));
+    }
+    if (name.equals("avg")) {
+      result = Fragment.call("pg_op_divide_once", result, call.withName("count"));
+    }
     Kind kind =
         argument.kind() == Kind.NUMERIC || argument.kind() == Kind.INTERVAL
             ? argument.kind()
             : Kind.UNKNOWN;
     return new Operand(result, kind, null, Operand.REPEATS_MAX);
+  }
+
+  /** DuckDB converts the default to the type of the value, and not both to a common type. */
+  private static @Nullable Operand withDefault(List<Operand> arguments, Fragment call) {
+    Operand fallback = arguments.getLast();
+    if (fallback.kind() != Kind.NUMERIC && fallback.kind() != Kind.DOUBLE) {
+      return null;
+    }
+    Fragment type = Fragment.call("pg_op_as_type_of", Fragment.NULL, fallback.sql());
+    Fragment value = Fragment.operation(Operator.COALESCE, arguments.getFirst().sql(), type);
+    return Operand.of(call.withArguments(List.of(value, arguments.get(1).sql(), fallback.sql())));
+  }
+
+  /** In PostgreSQL, a NULL separator is an empty one. */
+  private Fragment withSeparator(Expr.Call call, Fragment named) {
+    List<Operand> arguments = translation.get(call.arguments());
+    return arguments.size() == 2 && arguments.getLast().kind() == Kind.NULL
+        ? named.withArguments(List.of(arguments.getFirst().sql(), Fragment.string("")))
+        : named;
   }
 
   private Fragment percentile(Expr.Call call) {

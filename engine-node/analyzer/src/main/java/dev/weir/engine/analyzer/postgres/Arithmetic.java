@@ -3,6 +3,7 @@ package dev.weir.engine.analyzer.postgres;
 import dev.weir.engine.analyzer.postgres.Operand.Kind;
 import dev.weir.engine.analyzer.syntax.Fragment;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Rewrites arithmetic. DuckDB's own operator stays where the syntax shows that it is right. */
 final class Arithmetic {
@@ -12,7 +13,18 @@ final class Arithmetic {
   static Operand add(Operand left, String symbol, Operand right) {
     Operand a = left.asNumber();
     Operand b = right.asNumber();
+    String date = b.string();
+    if (symbol.equals("-") && date != null && date.matches("\\d{4}-\\d\\d-\\d\\d.*")) {
+      Fragment typed = Fragment.call("pg_op_as_type_of", b.sql(), a.sql());
+      b = new Operand(typed, Kind.UNKNOWN, null, a.repeats() + 1);
+    }
+    String macro = symbol.equals("+") ? "pg_op_add" : "pg_op_subtract";
     if (a.kind() == Kind.INTERVAL || b.kind() == Kind.INTERVAL) {
+      // The order in which fields are added matters only if an interval has several.
+      if (a.kind() != b.kind()
+          && Stream.of(a, b).allMatch(each -> each.literal() == null && !each.kind().isUntyped())) {
+        return Operand.guarded(macro, Kind.UNKNOWN, a, b);
+      }
       return infix(a, symbol, b, a.kind() == b.kind() ? Kind.INTERVAL : Kind.UNKNOWN);
     }
     Kind kind = common(a, b);
@@ -22,7 +34,7 @@ final class Arithmetic {
     if (a.kind().isExact() || b.kind().isExact()) {
       return infix(widen(a), symbol, widen(b), kind);
     }
-    return Operand.guarded(symbol.equals("+") ? "pg_op_add" : "pg_op_subtract", kind, a, b);
+    return Operand.guarded(macro, kind, a, b);
   }
 
   static Operand multiply(Operand left, Operand right) {
@@ -138,7 +150,7 @@ final class Arithmetic {
     return Kind.UNKNOWN;
   }
 
-  private static Operand widen(Operand value) {
+  static Operand widen(Operand value) {
     return value.kind() == Kind.UNKNOWN ? value.in("pg_op_widen", Kind.UNKNOWN) : value;
   }
 

@@ -53,6 +53,13 @@ final class ArrayRules {
     return series;
   }
 
+  /** PostgreSQL returns the elements of a two-dimensional array, and not its rows. */
+  static Fragment unnest(Operand array) {
+    return Fragment.call(
+        "unnest",
+        array.kind().isUntyped() ? array.sql() : Fragment.call("pg_op_elements", array.sql()));
+  }
+
   static boolean isSeries(Expr.Call call) {
     return CallRules.isBuiltIn(call)
         && call.name().equals("generate_series")
@@ -61,6 +68,15 @@ final class ArrayRules {
 
   /** Rewrites a subscript or slice. An omitted bound is a node that the user did not write. */
   Fragment subscript(Expr.Operation operation) {
+    Expr base = operation.operands().getFirst();
+    while (base instanceof Expr.Operation inner && inner.operator() == Operator.SUBSCRIPT) {
+      base = inner.operands().getFirst();
+    }
+    if (operation.operator() == Operator.SUBSCRIPT
+        && base instanceof Expr.Cast cast
+        && cast.type().name().equals("JSONB")) {
+      return Fragment.call("pg_op_json", Operand.sql(translation.get(operation.operands())));
+    }
     for (Expr index : operation.operands().subList(1, operation.operands().size())) {
       Operand value = translation.get(index);
       boolean plain = value.literal() != null && !value.literal().startsWith("-");

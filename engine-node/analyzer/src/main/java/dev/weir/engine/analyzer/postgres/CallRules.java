@@ -7,10 +7,15 @@ import dev.weir.engine.analyzer.syntax.Fragment;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Query;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites calls of functions, and the operators that DuckDB parses as calls. */
 final class CallRules {
+  /** The functions that return an integer in PostgreSQL, and a bigint in DuckDB. */
+  private static final Set<String> COUNTING =
+      Set.of("bit_length", "char_length", "character_length", "length", "position", "strpos");
+
   private final Translation translation;
   private final Patterns patterns;
   private final AggregateRules aggregates;
@@ -69,6 +74,9 @@ final class CallRules {
           rebuilt.withArguments(arguments.stream().map(DateTimeRules::asInstant).toList()),
           Kind.OTHER);
     }
+    if (COUNTING.contains(call.name())) {
+      return Operand.of(rename(call, rebuilt).cast(Fragment.type("INTEGER")), Kind.INTEGER);
+    }
     return switch (arguments.size()) {
       case 1 -> unary(call, arguments.getFirst(), rename(call, rebuilt));
       case 2 -> binary(call, arguments.getFirst(), arguments.getLast());
@@ -84,8 +92,13 @@ final class CallRules {
       case "|/" ->
           value.in(FunctionLibrary.findPostgresVariant("sqrt", 1).orElse("sqrt"), Kind.DOUBLE);
       case "||/" -> value.in("cbrt", Kind.DOUBLE);
+      case "sign" ->
+          value.kind().isUntyped() ? null : value.in("pg_op_sign", Kind.UNKNOWN).narrowed();
       case "unnest" ->
-          ArrayRules.isExpansionOfAny(call) ? Operand.of(ArrayRules.elementsOfAny(value)) : null;
+          Operand.of(
+              ArrayRules.isExpansionOfAny(call)
+                  ? ArrayRules.elementsOfAny(value)
+                  : ArrayRules.unnest(value));
       case "current_time", "current_timestamp", "localtime", "localtimestamp" -> {
         String function = ExpressionRules.findValueFunction(call.name());
         String digits = value.literal();

@@ -124,12 +124,23 @@ final class Casts {
           case "jsonb" -> Fragment.call("pg_jsonb", value.sql());
           case "date", "timestamp", "timestamptz", "time", "timetz" ->
               roundSeconds(
-                  text == null ? plain : DateTimeLiteral.rewrite(text, name).cast(target),
+                  (text == null ? isoText(value).sql() : DateTimeLiteral.rewrite(text, name))
+                      .cast(target),
                   Types.parameter(type, 0, SECOND_DIGITS));
           case "interval" -> interval(value, type, plain);
           default -> plain;
         };
-    return value.with(result, kind(name));
+    boolean guarded = mayBeText && text == null && name.matches("date|time.*");
+    boolean oneField =
+        name.equals("interval") && text != null && text.matches("[+-]?\\d+ ?[a-zA-Z]*");
+    return new Operand(
+        result, kind(name), oneField ? text : null, value.repeats() + (guarded ? 1 : 0));
+  }
+
+  private static Operand isoText(Operand value) {
+    return value.kind() == Kind.UNKNOWN || value.kind() == Kind.TEXT
+        ? Operand.guarded("pg_op_iso", value.kind(), value)
+        : value;
   }
 
   private static Fragment text(Operand value) {

@@ -42,6 +42,7 @@ final class ExpressionRules {
   private final CallRules calls;
   private final ArrayRules arrays;
   private final RowComparisons rows;
+  private final Comparisons comparisons;
 
   /** DuckDB can fail internally if a typed macro binds a column of an outer query. */
   private final Set<Node> correlatable = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -54,6 +55,7 @@ final class ExpressionRules {
     this.calls = new CallRules(translation, root);
     this.arrays = new ArrayRules(translation);
     this.rows = new RowComparisons(translation);
+    this.comparisons = new Comparisons(translation);
     root.walk(
         node -> {
           boolean seesOuterColumns =
@@ -145,16 +147,13 @@ final class ExpressionRules {
   }
 
   private Operand operation(Expr.Operation operation, Fragment rebuilt) {
-    List<Operand> operands = translation.get(operation.operands());
     Operator operator = operation.operator();
-    Fragment expanded = operands.isEmpty() ? null : rows.rewrite(operation);
+    Fragment expanded = operation.operands().isEmpty() ? null : rows.rewrite(operation);
     if (expanded != null) {
       return Operand.of(expanded, Kind.OTHER);
     }
-    if (operator.isComparison()) {
-      Operand left = ArrayRules.asTypeOf(operands.getFirst(), operands.getLast());
-      Operand right = ArrayRules.asTypeOf(operands.getLast(), operands.getFirst());
-      return Operand.of(Fragment.operation(operator, left.sql(), right.sql()), Kind.OTHER);
+    if (operator.isComparison() || operator == Operator.BETWEEN || operator == Operator.IN) {
+      return Operand.of(comparisons.rewrite(operation), Kind.OTHER);
     }
     return switch (operator) {
       case COALESCE -> choice(translation, operation, operation.operands());
@@ -163,28 +162,8 @@ final class ExpressionRules {
         yield array.with(array.sql(), Kind.OTHER);
       }
       case SUBSCRIPT, SLICE -> Operand.of(arrays.subscript(operation));
-      case BETWEEN ->
-          Operand.of(
-              translation.isWrittenAs(operation, PostgresSyntax.SYMMETRIC)
-                  ? symmetric(operands)
-                  : rebuilt,
-              Kind.OTHER);
       case GROUPING -> Operand.of(rebuilt.cast(Fragment.type("INTEGER")), Kind.INTEGER);
       default -> Operand.of(rebuilt);
     };
-  }
-
-  private static Fragment symmetric(List<Operand> operands) {
-    Fragment value = operands.getFirst().sql();
-    List<Fragment> ranges = new ArrayList<>();
-    for (List<Operand> bounds :
-        List.of(operands.subList(1, 3), operands.subList(1, 3).reversed())) {
-      ranges.add(
-          Fragment.operation(
-              Operator.AND,
-              Fragment.operation(Operator.GREATER_OR_EQUAL, value, bounds.getFirst().sql()),
-              Fragment.operation(Operator.LESS_OR_EQUAL, value, bounds.getLast().sql())));
-    }
-    return Fragment.operation(Operator.OR, ranges);
   }
 }

@@ -50,6 +50,9 @@ final class FromRules {
     Fragment original = translation.get(call).sql();
     Fragment rewritten =
         ArrayRules.isSeries(call) ? series(function) : CallRules.rename(call, original);
+    if (call.name().equals("unnest") && call.arguments().size() == 1) {
+      rewritten = ArrayRules.unnest(translation.get(call.arguments().getFirst()));
+    }
     translation.set(call, Operand.of(rewritten));
     Fragment item = translation.rebuild(function);
     String alias = function.alias().isEmpty() ? call.name() : function.alias();

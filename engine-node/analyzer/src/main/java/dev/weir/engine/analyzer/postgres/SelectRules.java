@@ -12,6 +12,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -104,7 +105,28 @@ final class SelectRules {
     select.modifiers().stream()
         .filter(Query.OrderBy.class::isInstance)
         .forEach(order -> resolveKeys(select, (Query.OrderBy) order));
-    return translation.rebuild(select);
+    return withJoinColumnsFirst(select, translation.rebuild(select));
+  }
+
+  /** In PostgreSQL, a star yields the columns of USING first. */
+  private Fragment withJoinColumnsFirst(Query.Select select, Fragment rebuilt) {
+    Set<String> leading = new LinkedHashSet<>();
+    for (FromItem item = select.from(); item instanceof FromItem.Join join; item = join.left()) {
+      if (join.using().isEmpty() || join.right() instanceof FromItem.Join) {
+        return rebuilt;
+      }
+      leading.addAll(join.using());
+    }
+    List<Fragment> items = new ArrayList<>();
+    for (Expr item : select.items()) {
+      Fragment value = translation.get(item).sql();
+      if (item instanceof Expr.Star star && star.isPlain() && star.qualifier().isEmpty()) {
+        leading.forEach(name -> items.add(Fragment.column(List.of(name))));
+        value = value.withExcluded(leading);
+      }
+      items.add(value);
+    }
+    return rebuilt.withItems(items);
   }
 
   /** The model expander names a measure. */

@@ -96,8 +96,19 @@ public record IncrementalPlan(List<Merge> merges, @Nullable String obstacle) {
         || select.items().stream().anyMatch(item -> merge(item) != Merge.GROUP);
   }
 
+  /** PostgreSQL's dialect converts the type of a sum, and takes that type from a min. */
+  private static Expr aggregateOf(Expr item) {
+    return item instanceof Expr.Call call
+            && call.name().equals("pg_op_sum")
+            && !call.arguments().isEmpty()
+            && call.arguments().getFirst() instanceof Expr.Call sum
+            && sum.name().equals("sum")
+        ? sum
+        : item;
+  }
+
   private static Merge merge(Expr item) {
-    return item instanceof Expr.Call call && !call.window()
+    return aggregateOf(item) instanceof Expr.Call call && !call.window()
         ? AGGREGATES.getOrDefault(call.name(), Merge.GROUP)
         : Merge.GROUP;
   }
@@ -144,7 +155,7 @@ public record IncrementalPlan(List<Merge> merges, @Nullable String obstacle) {
     for (Expr item : select.items()) {
       if (merge(item) == Merge.GROUP) {
         expressions.add(item);
-      } else if (item instanceof Expr.Call call && isPlainCall(call)) {
+      } else if (aggregateOf(item) instanceof Expr.Call call && isPlainCall(call)) {
         expressions.addAll(call.children());
       } else {
         return Optional.of("an aggregate with DISTINCT, ORDER BY or several arguments");

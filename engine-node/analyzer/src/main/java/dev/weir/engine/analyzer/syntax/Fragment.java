@@ -3,6 +3,7 @@ package dev.weir.engine.analyzer.syntax;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -118,6 +119,13 @@ public final class Fragment {
     ArrayNode array = copy.putArray("arguments");
     arguments.forEach(
         each -> array.addObject().put("name", "").set("expression", each.unaliased()));
+    return new Fragment(copy);
+  }
+
+  /** Replaces the EXCLUDE list of a star. */
+  public Fragment withExcluded(Collection<String> columns) {
+    ObjectNode copy = copy();
+    columns.forEach(copy.putArray("exclude_list")::add);
     return new Fragment(copy);
   }
 

@@ -5,6 +5,8 @@
 -- aggregates or windows. A macro therefore passes its arguments through invoke, which binds and evaluates them once, to
 -- overloads (named …_as) that are selected by a tag.
 --
+-- weir_error makes an expression volatile, which a window cannot be ordered by. A check of valid input uses weir_raise.
+--
 -- "Unbounded" is DECIMAL(38, 18), which stands for PostgreSQL's numeric without a precision.
 
 -- Dispatch on types. All of these are evaluated during binding.
@@ -45,22 +47,36 @@ CREATE MACRO pg_op_term(x, other) AS
   replace_type(pg_op_operand(x, other), NULL::BIGINT,
     pg_op_null(CASE WHEN pg_op_type(other) = 'DATE' THEN 'INTEGER' ELSE 'BIGINT' END));
 
+-- DuckDB adds the fields of a negative interval to a timestamptz in the opposite order.
+CREATE MACRO pg_op_shifted(x, span) AS
+  x + to_months(year(span) * 12 + month(span)) + to_days(day(span))
+    + to_microseconds((hour(span) * 60 + minute(span)) * 60000000 + microsecond(span));
+
+CREATE MACRO pg_op_addition_as(tag STRUCT(instant_first BOOL), a, b) AS pg_op_shifted(a, b),
+  (tag STRUCT(span_first BOOL), a, b) AS pg_op_shifted(b, a),
+  (tag, a, b) AS pg_op_term(a, b) + pg_op_term(b, a);
+
+CREATE MACRO pg_op_addition_kind(types) AS
+  CASE WHEN types LIKE '%(TIMESTAMP WITH%INTERVAL)' THEN 'instant_first' WHEN types LIKE '%(INTERVAL, TIMESTAMP WITH%' THEN 'span_first' ELSE 'other' END;
+
 CREATE MACRO pg_op_add_once(a, b) AS
-  invoke(lambda _pg_a, _pg_b: pg_op_term(_pg_a, _pg_b) + pg_op_term(_pg_b, _pg_a), a, b);
+  invoke(lambda _pg_a, _pg_b: pg_op_addition_as(pg_op_tag(pg_op_addition_kind(typeof((_pg_a, _pg_b)))), _pg_a, _pg_b), a, b);
 
 CREATE MACRO pg_op_add_as(tag STRUCT(matches BOOL), a, b) AS pg_op_add_once(a, b), (tag, a, b) AS a + b;
 
-CREATE MACRO pg_op_add(a, b) AS pg_op_add_as(pg_op_tag_if((a, b), 'FLOAT|DATE'), a, b);
+CREATE MACRO pg_op_add(a, b) AS pg_op_add_as(pg_op_tag_if((a, b), 'FLOAT|DATE|TIMESTAMP WITH'), a, b);
 
 CREATE MACRO pg_op_difference_as(tag STRUCT(dates BOOL), a, b) AS CAST(a - b AS INTEGER),
   -- DuckDB would count calendar days, which have 23 to 25 hours.
   (tag STRUCT(instants BOOL), a, b) AS timezone('UTC', a::TIMESTAMPTZ) - timezone('UTC', b::TIMESTAMPTZ),
+  (tag STRUCT(shift BOOL), a, b) AS pg_op_shifted(a, -b),
   (tag STRUCT(times BOOL), a, b) AS to_microseconds(epoch_us(a) - epoch_us(b)),
   (tag, a, b) AS pg_op_term(a, b) - pg_op_term(b, a);
 
 CREATE MACRO pg_op_difference_kind(types) AS
   CASE
     WHEN types = 'DATE DATE' THEN 'dates'
+    WHEN types = 'TIMESTAMP WITH TIME ZONE INTERVAL' THEN 'shift'
     WHEN types = 'TIME TIME' THEN 'times'
     WHEN types LIKE '%TIMESTAMP WITH%' AND types NOT LIKE '%INTERVAL%' THEN 'instants'
     ELSE 'other' END;
@@ -98,45 +114,30 @@ CREATE MACRO pg_op_multiply_as(tag STRUCT(matches BOOL), a, b) AS pg_op_multiply
 
 CREATE MACRO pg_op_multiply(a, b) AS pg_op_multiply_as(pg_op_tag_if(a * b, '^FLOAT|,([7-9]|\d\d)\)'), a, b);
 
--- The digits of a decimal as an integer, at the scale of the sum of both operands.
-CREATE MACRO pg_op_unscaled(x, other) AS replace(cast_to_type(x, x + other + 0::DECIMAL(38, 0))::VARCHAR, '.', '')::HUGEINT;
-
--- The first 18 digits of remainder / divisor, rounded, in two steps of nine. The divisor has at most 28 digits.
-CREATE MACRO pg_op_fraction(remainder, divisor) AS
-  remainder * 1000000000 // divisor * 1000000000
-    + (remainder * 1000000000 % divisor * 2000000000 + divisor) // (2 * divisor);
-
-CREATE MACRO pg_op_long_quotient(a, b) AS
-  invoke(lambda _pg_n, _pg_d:
-    invoke(lambda _pg_sign, _pg_whole, _pg_remainder, _pg_divisor, _pg_excess:
-      CAST(_pg_sign * (_pg_whole * 1000000000000000000 + pg_op_fraction(_pg_remainder // _pg_excess, _pg_divisor // _pg_excess))
-        AS DECIMAL(38, 0)) * 0.000000000000000001,
-      sign(_pg_n) * sign(_pg_d), abs(_pg_n // _pg_d), abs(_pg_n % _pg_d), abs(_pg_d),
-      (10 ** greatest(length(abs(_pg_d)::VARCHAR) - 28, 0))::BIGINT),
-    pg_op_unscaled(a, b), pg_op_unscaled(b, a));
-
 -- decimal_division is faster, but the digits of its operands and of the result must add up to at most 38.
 CREATE MACRO pg_op_decimal_quotient(a, b) AS
-  CASE
-    WHEN a = try_cast(a AS DECIMAL(18, 6)) AND b = try_cast(b AS DECIMAL(18, 6)) AND b <> 0
-      THEN decimal_division(a::DECIMAL(18, 6), b::DECIMAL(18, 6), 18)::DECIMAL(38, 18)
-    WHEN b = 0 AND a IS NOT NULL THEN weir_error('22012', 'division by zero')
-    ELSE pg_op_long_quotient(a, b)
-  END;
+  CASE WHEN a = try_cast(a AS DECIMAL(18, 6)) AND b = try_cast(b AS DECIMAL(18, 6)) AND b <> 0
+    THEN decimal_division(a::DECIMAL(18, 6), b::DECIMAL(18, 6), 18)::DECIMAL(38, 18)
+    ELSE weir_quotient(a::VARCHAR, b::VARCHAR)::DECIMAL(38, 18) END;
 
-CREATE MACRO pg_op_quotient_as(tag STRUCT(decimals BOOL), a, b) AS pg_op_decimal_quotient(a, b),
-  (tag STRUCT(span BOOL), a, b) AS a / b,
+CREATE MACRO pg_op_exact_quotient_as(tag STRUCT(matches BOOL), a, b) AS
+    CASE WHEN b <> 0 THEN decimal_division(a::DECIMAL(38, 18), b::DECIMAL(19, 0), 18) ELSE weir_quotient(a::VARCHAR, b::VARCHAR)::DECIMAL(38, 18) END,
+  (tag, a, b) AS pg_op_decimal_quotient(a, b);
+
+CREATE MACRO pg_op_other_quotient_as(tag STRUCT(matches BOOL), a, b) AS a / b,
   (tag, a, b) AS pg_op_operand(a, b) // pg_op_operand(b, a);
 
--- HUGEINT is the type of sum(bigint) and of long literals, which are numeric in PostgreSQL.
-CREATE MACRO pg_op_quotient_kind(types) AS
-  CASE
-    WHEN types LIKE 'INTERVAL%' THEN 'span'
-    WHEN regexp_matches(types, 'DECIMAL|HUGEINT') AND NOT regexp_matches(types, 'DOUBLE|FLOAT') THEN 'decimals'
-    ELSE 'other' END;
+-- A short decimal, or an epoch, divided by an integer needs no test of its size.
+CREATE MACRO pg_op_quotient_as(tag STRUCT(matches BOOL), a, b) AS
+    pg_op_exact_quotient_as(pg_op_tag_if((a, b), '^TUPLE\(DECIMAL\((1?\d,\d|25,6)\), (INTEGER|BIGINT)'), a, b),
+  (tag, a, b) AS pg_op_other_quotient_as(pg_op_tag_if(a, '^INTERVAL'), a, b);
+
+-- HUGEINT is the type of sum(bigint), which is numeric in PostgreSQL.
+CREATE MACRO pg_op_tag_if_numeric(a, b) AS
+  pg_op_tag_if((a, b), '^TUPLE\((DECIMAL\S*|U?HUGEINT), (DECIMAL|\w*INT\b|U?INTEGER)|^TUPLE\((\w*INT|U?INTEGER), (DECIMAL|U?HUGEINT)');
 
 CREATE MACRO pg_op_divide_once(a, b) AS
-  invoke(lambda _pg_a, _pg_b: pg_op_quotient_as(pg_op_tag(pg_op_quotient_kind(pg_op_type(_pg_a) || pg_op_type(_pg_b))), _pg_a, _pg_b), a, b);
+  invoke(lambda _pg_a, _pg_b: pg_op_quotient_as(pg_op_tag_if_numeric(_pg_a, _pg_b), _pg_a, _pg_b), a, b);
 
 CREATE MACRO pg_op_divide_as(tag STRUCT(matches BOOL), a, b) AS pg_op_divide_once(a, b), (tag, a, b) AS a // b;
 
@@ -184,32 +185,19 @@ CREATE MACRO pg_op_round_as(tag STRUCT(matches BOOL), x) AS CASE WHEN abs(x - tr
 
 CREATE MACRO pg_op_round(x) AS invoke(lambda _pg_x: pg_op_round_as(pg_op_tag_if(_pg_x, '^DOUBLE'), _pg_x), pg_op_fractional(x));
 
-CREATE MACRO pg_op_checked_power(a, b) AS
-  CASE
-    WHEN a = 0 AND b < 0 THEN weir_error('2201F', 'zero raised to a negative power is undefined')
-    WHEN a < 0 AND b <> trunc(b) THEN weir_error('2201F', 'a negative number raised to a non-integer power yields a complex result')
-    WHEN isinf(power(a, b)) AND isfinite(a) AND isfinite(b) THEN weir_error('22003', 'value out of range: overflow')
-    ELSE power(a, b)
-  END;
+CREATE MACRO pg_op_sign(x) AS invoke(lambda _pg_x: cast_to_type(sign(_pg_x), round(_pg_x * 1)), pg_op_fractional(x));
 
-CREATE MACRO pg_op_power_as(tag STRUCT(decimals BOOL), a, b) AS pg_op_numeric(pg_op_checked_power(a::DOUBLE, b::DOUBLE)),
-  (tag, a, b) AS pg_op_checked_power(a::DOUBLE, b::DOUBLE);
+CREATE MACRO pg_op_power_as(tag STRUCT(matches BOOL), a, b) AS pg_op_numeric(weir_power(a, b)),
+  (tag, a, b) AS weir_power(a, b);
 
 CREATE MACRO pg_op_power(a, b) AS
-  invoke(lambda _pg_a, _pg_b: pg_op_power_as(pg_op_tag(pg_op_quotient_kind(pg_op_type(_pg_a) || pg_op_type(_pg_b))), _pg_a, _pg_b), a, b);
+  invoke(lambda _pg_a, _pg_b: pg_op_power_as(pg_op_tag_if_numeric(_pg_a, _pg_b), _pg_a, _pg_b), a, b);
 
 -- Aggregates. DuckDB removes an aggregate of which only the type is used.
 
+-- The common type with BIGINT widens an integer, and a decimal to 19 integer digits. The addition gives a decimal one more.
 CREATE MACRO pg_op_sum(total, sample) AS
-  cast_to_type(total, pg_op_null(invoke(lambda _pg_type:
-    CASE
-      WHEN _pg_type LIKE 'DECIMAL%' THEN
-        CASE WHEN pg_op_width(_pg_type) - pg_op_scale(_pg_type) <= 20 THEN pg_op_narrow_type(_pg_type)
-          ELSE 'DECIMAL(38,' || pg_op_scale(_pg_type) || ')' END
-      WHEN _pg_type LIKE '%BIGINT' THEN 'HUGEINT'
-      WHEN regexp_matches(_pg_type, 'TINYINT|SMALLINT|INTEGER|BOOLEAN|NULL') THEN 'BIGINT'
-      ELSE _pg_type
-    END, pg_op_type(sample))));
+  cast_to_type(total, coalesce(replace_type(sample, NULL::BIGINT, NULL::HUGEINT), 0::BIGINT) + 0);
 
 -- DuckDB has no sum of intervals, so their list is added up instead.
 CREATE MACRO pg_op_summand(x) AS replace_type(x, NULL::INTERVAL, NULL::DOUBLE);
@@ -309,7 +297,7 @@ CREATE MACRO pg_op_text(x) AS invoke(lambda _pg_value: pg_op_text_as(pg_op_tag(p
 
 -- The operand of a cast to an integer type. DuckDB would round '2.5'.
 CREATE MACRO pg_op_integer_as(tag STRUCT(matches BOOL), x) AS
-    CASE WHEN NOT regexp_matches(x, '^\s*[+-]?\d+\s*$') THEN weir_error('22P02', 'invalid input syntax for type integer: "' || x || '"') ELSE x END,
+    CASE WHEN NOT regexp_matches(x, '^\s*[+-]?\d+\s*$') THEN weir_raise('22P02', 'invalid input syntax for type integer: "' || x || '"') ELSE x END,
   (tag, x) AS x;
 
 CREATE MACRO pg_op_integer(x) AS invoke(lambda _pg_x: pg_op_integer_as(pg_op_tag_if(_pg_x, '^VARCHAR\[\]$'), _pg_x), x);
@@ -318,7 +306,7 @@ CREATE MACRO pg_op_boolean_as(tag STRUCT(matches BOOL), x) AS
     CASE
       WHEN regexp_matches(x, '(?i)^\s*(t|tr|tru|true|y|ye|yes|on|1)\s*$') THEN true
       WHEN regexp_matches(x, '(?i)^\s*(f|fa|fal|fals|false|n|no|of|off|0)\s*$') THEN false
-      WHEN x IS NOT NULL THEN weir_error('22P02', 'invalid input syntax for type boolean: "' || x || '"')
+      WHEN x IS NOT NULL THEN weir_raise('22P02', 'invalid input syntax for type boolean: "' || x || '"')::BOOLEAN
     END,
   (tag, x) AS x::BOOLEAN;
 
@@ -328,7 +316,7 @@ CREATE MACRO pg_op_bytea_as(tag STRUCT(matches BOOL), x) AS
     CASE
       WHEN regexp_matches(x, '^\\x(\s*[[:xdigit:]]{2})*\s*$') THEN unhex(regexp_replace(x[3:], '\s', '', 'g'))
       WHEN regexp_matches(x, '^([^\\]|\\\\)*$') THEN encode(replace(x, '\\', '\'))
-      WHEN x IS NOT NULL THEN weir_error('22P02', 'invalid input syntax for type bytea: use the hex format, as in \xdead')
+      WHEN x IS NOT NULL THEN weir_raise('22P02', 'invalid input syntax for type bytea: use the hex format, as in \xdead')::BLOB
     END,
   (tag, x) AS x::BLOB;
 
@@ -372,7 +360,20 @@ CREATE MACRO pg_op_literal_as(tag STRUCT(matches BOOL), written, elements, other
 CREATE MACRO pg_op_literal(written, elements, other) AS
   invoke(lambda _pg_other: pg_op_literal_as(pg_op_tag_if(_pg_other, '\]\[\]$'), written, elements, _pg_other), cast_to_type(NULL, other));
 
+-- A literal such as '1.5', which DuckDB would round to the scale of a decimal that it is compared with.
+CREATE MACRO pg_op_number_as(tag STRUCT(matches BOOL), written, number, other) AS number,
+  (tag, written, number, other) AS cast_to_type(written, other);
+
+CREATE MACRO pg_op_number(written, number, other) AS
+  invoke(lambda _pg_other: pg_op_number_as(pg_op_tag_if(_pg_other, '^DECIMAL'), written, number, _pg_other), cast_to_type(NULL, other));
+
+CREATE MACRO pg_op_as_type_of(written, other) AS cast_to_type(written, other);
+
 -- Arrays
+
+CREATE MACRO pg_op_elements_as(tag STRUCT(matches BOOL), x) AS flatten(x), (tag, x) AS x;
+
+CREATE MACRO pg_op_elements(x) AS invoke(lambda _pg_x: pg_op_elements_as(pg_op_tag_if(_pg_x, '\[\]\[\]\[\]$'), _pg_x), x);
 
 -- DuckDB counts a negative subscript from the end.
 CREATE MACRO pg_op_subscript(n) AS
@@ -430,6 +431,18 @@ CREATE MACRO pg_op_integer_series(low, high, step) AS TABLE
 -- PostgreSQL resolves a date to timestamptz where a function accepts both kinds of timestamp.
 CREATE MACRO pg_op_moment(x) AS replace_type(x, NULL::DATE, NULL::TIMESTAMPTZ);
 
+-- The operand of a cast to a date or timestamp. DuckDB would misread 01/02/03 and abbreviations of time zones.
+CREATE MACRO pg_op_iso_text_as(tag STRUCT(matches BOOL), x) AS
+    CASE WHEN regexp_matches(x, '^\s*\d\d?[-/ ]|\d\s+[A-Za-z]{2,4}([+-][\d:]+)?$') AND NOT regexp_matches(x, '(?i)(UTC|GMT)$')
+      THEN weir_raise('22007', 'the date "' || x || '" is not in the ISO format: use to_date or to_timestamp') ELSE x END,
+  (tag, x) AS x;
+
+CREATE MACRO pg_op_iso_once(x) AS invoke(lambda _pg_x: pg_op_iso_text_as(pg_op_tag_if(_pg_x, '^VARCHAR\[\]$'), _pg_x), x);
+
+CREATE MACRO pg_op_iso_as(tag STRUCT(matches BOOL), x) AS pg_op_iso_once(x), (tag, x) AS x;
+
+CREATE MACRO pg_op_iso(x) AS pg_op_iso_as(pg_op_tag_if(x, '^VARCHAR'), x);
+
 -- epoch_us counts a year of an interval as 360 days, and PostgreSQL as 365.25.
 CREATE MACRO pg_op_epoch_as(tag STRUCT(matches BOOL), x) AS epoch_us(x) + year(x) * 453600000000,
   (tag, x) AS epoch_us(x);
@@ -444,7 +457,7 @@ CREATE MACRO pg_op_date_part(field, x) AS
       WHEN regexp_matches(_pg_field, '^(s|sec|second)s?$') THEN date_part('microseconds', _pg_x) / 1e6
       WHEN regexp_matches(_pg_field, '^(ms|msec|msecond|millisecond)s?$') THEN date_part('microseconds', _pg_x) / 1e3
       WHEN _pg_field = 'epoch' THEN epoch(_pg_x)
-      WHEN _pg_field = 'julian' THEN weir_error('0A000', 'the field julian must be a literal')
+      WHEN _pg_field = 'julian' THEN weir_raise('0A000', 'the field ' || _pg_field || ' must be a literal')::DOUBLE
       ELSE date_part(_pg_field, _pg_x)
     END, lower(field), x);
 
@@ -467,7 +480,7 @@ CREATE MACRO pg_op_at_zone_as(tag STRUCT(matches BOOL), place, x) AS pg_op_at_of
   (tag, place, x) AS
     timezone(
       CASE WHEN NOT regexp_matches(place, '(?i)^([a-z]+/.*|UTC|GMT)$')
-        THEN weir_error('0A000', 'time zone "' || place || '" must be a literal, or a name such as Europe/Oslo')
+        THEN weir_raise('0A000', 'time zone "' || place || '" must be a literal, or a name such as Europe/Oslo')
         ELSE place END,
       pg_op_moment(x));
 

@@ -2,7 +2,7 @@
 
 -- The text of a value as an argument of concat or format, where a boolean is t or f.
 CREATE MACRO weir_output(x) AS CASE WHEN typeof(x) = 'BOOLEAN' THEN left(x::VARCHAR, 1) ELSE weir_text(x) END;
-CREATE MACRO weir_text(x) AS x::VARCHAR;
+CREATE MACRO weir_text(x) AS pg_op_text(x);
 
 CREATE MACRO btrim(string) AS trim(string, ' '), (string, characters) AS trim(string, characters);
 CREATE MACRO pg_trim(string) AS trim(string, ' ');

@@ -4,6 +4,7 @@ import static dev.weir.engine.execution.function.JavaFunction.Type.BIGINT;
 import static dev.weir.engine.execution.function.JavaFunction.Type.DOUBLE;
 import static dev.weir.engine.execution.function.JavaFunction.Type.VARCHAR;
 
+import dev.weir.engine.analyzer.function.FunctionException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -18,6 +19,15 @@ public final class JavaFunctions {
 
   static {
     add("div", VARCHAR, a -> MathFunctions.divide(a.text(0), a.text(1)), VARCHAR, VARCHAR);
+    add("quotient", VARCHAR, a -> MathFunctions.quotient(a.text(0), a.text(1)), VARCHAR, VARCHAR);
+    add(
+        "raise",
+        VARCHAR,
+        a -> {
+          throw new FunctionException(a.text(0), a.text(1));
+        },
+        VARCHAR,
+        VARCHAR);
     add("power", DOUBLE, a -> MathFunctions.power(a.real(0), a.real(1)), DOUBLE, DOUBLE);
     add("log", DOUBLE, a -> MathFunctions.log(a.real(0), a.real(1)), DOUBLE, DOUBLE);
     add(

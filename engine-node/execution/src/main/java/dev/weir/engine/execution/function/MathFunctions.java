@@ -17,6 +17,8 @@ final class MathFunctions {
   private static final Pattern DECIMAL =
       Pattern.compile("[+-]?(\\d{1,40}(\\.\\d{0,40})?|\\.\\d{1,40})([eE][+-]?\\d{1,3})?");
 
+  private static final int QUOTIENT_SCALE = 18;
+
   private MathFunctions() {}
 
   static BigDecimal decimal(String text) {
@@ -29,10 +31,19 @@ final class MathFunctions {
 
   /** Returns the quotient, truncated towards zero. */
   static String divide(String dividend, String divisor) {
+    return divide(dividend, divisor, 0, RoundingMode.DOWN);
+  }
+
+  /** Returns the quotient with the scale of a numeric that has no precision. */
+  static String quotient(String dividend, String divisor) {
+    return divide(dividend, divisor, QUOTIENT_SCALE, RoundingMode.HALF_UP);
+  }
+
+  private static String divide(String dividend, String divisor, int scale, RoundingMode rounding) {
     if (decimal(divisor).signum() == 0) {
       throw new FunctionException(DIVISION_BY_ZERO, "division by zero");
     }
-    return decimal(dividend).divide(decimal(divisor), 0, RoundingMode.DOWN).toPlainString();
+    return decimal(dividend).divide(decimal(divisor), scale, rounding).toPlainString();
   }
 
   static double power(double base, double exponent) {

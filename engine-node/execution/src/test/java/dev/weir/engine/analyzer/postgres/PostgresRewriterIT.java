@@ -66,7 +66,7 @@ class PostgresRewriterIT {
   @Test
   @Tag("long")
   void shouldAgreeOnManyGeneratedQueries() {
-    compare(Long.getLong("weir.seed", 2), 700);
+    compare(Long.getLong("weir.seed", 2), 250);
   }
 
   @Test

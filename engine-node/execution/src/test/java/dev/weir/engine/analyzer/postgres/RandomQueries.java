@@ -23,7 +23,7 @@ final class RandomQueries {
           rule("ratio", "price; (price / 7)"),
           rule("float", "score; 2.5::float; weight::float8"),
           rule("text", "label; code; 'a_b'::text; ''::text"),
-          rule("bool", "paid; true; (qty > 4)"),
+          rule("bool", "paid; (1 = 1); (qty > 4)"),
           rule("date", "day1; day2; DATE '2024-02-29'"),
           rule("stamp", "seen; gone; TIMESTAMP '2021-12-31 23:59:59.5'"),
           rule("instant", "sent; TIMESTAMPTZ '2025-11-02 01:30:00-04'"),

@@ -15,6 +15,7 @@ FAILS views::numeric * 1000000 / 0.0
 FAILS price % 0
 FAILS 0 ^ -1
 CASE WHEN step = step THEN 0 ELSE qty / (step - step) END, NULL::numeric / 0, qty / NULL
+weight = 0.1, weight > 0.1, weight BETWEEN 0.05 AND 0.1, weight IN (0.1, 3.25), price = '19.904', price IN ('19.9', '1'), score = '2.5', label = '1.5', sign(price), sign(qty) / 2
 
 -- Rounding and numeric casts
 round(score), round(qty), round(price), round(qty) / 2, floor(price), ceil(score), trunc(qty), trunc(price, 1), round(price, -1), round(qty, 2)::text
@@ -30,6 +31,7 @@ label::varchar(4), label::char(6), code::char(3), label::char, code::char(3) || 
 score::text, (qty * 1.0)::float8::text, weight::text, 1e15::float8::text, 1e-5::float8::text, 'inf'::float8::text, .5::text
 tags::text, ARRAY[[1, 2], [3, NULL]]::text, ARRAY[true]::text, ARRAY['', 'null', 'a"b']::text, (gone - seen)::text, sent::text, paid::text
 label || qty, score || code, code || paid, 'x' || day1, tags || code, code || tags, tags || '{z}', tags || NULL, code || '{z}', md5(score::text)
+length(label), strpos(label, 'st'), position('s' IN label), concat(score, tags), format('%s', score * 2), body::jsonb = '{"r":"y"}', (body::jsonb)['s'][-1]
 '\xdead'::bytea, code::bytea || '\x00', '\xdead'::bytea::text
 REFUSED (qty, code)::text
 REFUSED x'1f'
@@ -50,6 +52,9 @@ sent AT TIME ZONE 'Asia/Tokyo', seen AT TIME ZONE 'UTC' AT TIME ZONE 'Europe/Osl
 REFUSED sent AT TIME ZONE ('P' || 'ST')
 '2'::interval day, INTERVAL '1.5' HOUR, INTERVAL '1-2' YEAR TO MONTH, INTERVAL '3 4:05:06' DAY TO MINUTE, INTERVAL '1:30' MINUTE TO SECOND, INTERVAL '1.26' SECOND(1), CAST('2' AS interval), INTERVAL '1 day 2 hours' DAY
 INTERVAL 'P1Y2M3DT4H', INTERVAL '1.5 years', INTERVAL '1.5 weeks ago', INTERVAL '-1 day +02:00', INTERVAL '1h30m', INTERVAL '@ 1 mon -1 sec', INTERVAL '0.7 month'
+day1 - '2020-01-01', seen - '2020-01-01', seen::text::timestamp, sent::text::timestamptz, (day1 || ' 10:00:00 UTC')::timestamptz
+TIMESTAMPTZ '2025-03-31' - INTERVAL '1 month 1 day', sent + (gone - seen), INTERVAL '-55 days -12 hours' + sent, sent - qty * INTERVAL '1 day'
+REFUSED ('01/02/' || '03')::date
 FAILS INTERVAL '1 fortnight'
 '01/02/03'::date, DATE '20250131', DATE 'March 5, 2021', '5-Mar-2021'::date, TIMESTAMP '1/8/1999 4:05 PM', TIMESTAMPTZ '2025-07-01 12:00 PST', TIMESTAMP '2025-07-01 12:00:00+03', 'today'::date - current_date
 seen::timestamp(0), seen::time(1), sent::timestamp(0) with time zone, seen::timestamp without time zone, current_timestamp(0) IS NULL, current_date::text = ''
@@ -74,6 +79,9 @@ SELECT qty FROM t UNION SELECT step FROM t ORDER BY 1 DESC
 SELECT sum(qty), sum(views), sum(price), sum(score), sum(weight), avg(qty), avg(price), avg(score), sum(qty) / count(*), sum(views) / count(*), sum(rate::decimal) FROM t
 SELECT sum(gone - seen), avg(gone - seen), sum(DISTINCT qty) FILTER (WHERE paid), avg(qty) FILTER (WHERE false), array_agg(DISTINCT code), count(DISTINCT label) + max(CASE WHEN label IS NULL THEN 1 ELSE 0 END) FROM t
 SELECT percentile_cont(0.3) WITHIN GROUP (ORDER BY price), percentile_cont(0.3) WITHIN GROUP (ORDER BY qty DESC), percentile_disc(0.5) WITHIN GROUP (ORDER BY qty), stddev_pop(score) FROM t
+SELECT corr(qty, 1), regr_slope(qty, step), regr_count(qty, step), string_agg(code, NULL ORDER BY id) FROM t
+rank() OVER (ORDER BY price / qty), rank() OVER (ORDER BY price / rate DESC, id::text::int, day1::text::date), 2.5 / id, rate / id
+lag(qty, 1, 0.5) OVER (ORDER BY id), lead(price, 1, 0) OVER (ORDER BY id)
 UNTYPED SELECT var_pop(qty), round(stddev(price), 2) FROM t
 SELECT id, sum(sum(qty)) OVER (ORDER BY id ROWS UNBOUNDED PRECEDING), avg(sum(price)) OVER (), 100.0 * sum(qty) / sum(sum(qty)) OVER () FROM t GROUP BY id ORDER BY id
 SELECT paid, sum(qty), grouping(paid) FROM t GROUP BY ROLLUP (paid) HAVING sum(qty) / 2 <> 3 OR paid IS NULL ORDER BY 3, 1
@@ -92,6 +100,7 @@ SELECT id, n FROM t, generate_series(1, step / 2) n ORDER BY 1, 2
 SELECT * FROM generate_series((SELECT min(id) FROM t), 2) AS s(n)
 SELECT id, n, (SELECT price * rate) FROM t, LATERAL (SELECT qty / step AS n) l ORDER BY 1
 SELECT tag FROM t, unnest(tags) AS tag ORDER BY 1
+SELECT unnest(ARRAY[[1, 2], [3, 4]]), n FROM unnest(ARRAY[[5]]) n
 FAILS SELECT generate_series(1, 3, 0)
 
 -- Names
@@ -104,6 +113,8 @@ SELECT qty::text FROM t ORDER BY qty
 SELECT count, q.sum FROM (SELECT count(*), sum(qty) FROM t) q
 SELECT "_"."label" FROM (SELECT "$Table"."label" FROM "t" "$Table") "_" WHERE NOT "_"."label" IS NULL ORDER BY 1 LIMIT 1000001
 SELECT (SELECT qty::text), (SELECT qty / 2 FROM t u WHERE u.id = t.id) FROM t ORDER BY id
+SELECT * FROM (SELECT step, id FROM t) a FULL JOIN (SELECT qty, id + 1 AS id FROM t) b USING (id) ORDER BY 1
+SELECT * FROM (SELECT id FROM t) a JOIN (SELECT id FROM t) b USING (id) ORDER BY id
 VALUES (1, 'a'), (7 / 2, 'b') ORDER BY column1 DESC
 SELECT * FROM (VALUES (1, 2)) v(a)
 REFUSED SELECT * FROM (SELECT 1 AS a, 2 AS "A") q

@@ -144,6 +144,8 @@ class ExplainIT {
     "x < 4 OR y = 'z',1",
     "x < 4 AND y LIKE 'a%',1",
     "y LIKE 'd%',1",
+    "y LIKE 'd%\\_' ESCAPE '\\',1",
+    "pg_op_widen(x) < 4,1",
     "x + 1 < 4,2",
     "NOT (x < 4),2"
   })
