@@ -2,6 +2,7 @@ package dev.weir.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.weir.contracts.config.PostgresConfig;
 import dev.weir.contracts.query.QueryStatus;
@@ -300,7 +301,7 @@ class PostgresTransactionsIT {
   void shouldReportTheFirstBadRowOfABatchAndWriteNone() throws Exception {
     try (Connection connection = connect();
         PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES (? || '')")) {
-      for (String id : List.of("40", "41", "42", "bad", "43", "40")) {
+      for (String id : List.of("50", "51", "52", "bad", "53", "50")) {
         insert.setString(1, id);
         insert.addBatch();
       }
@@ -309,9 +310,9 @@ class PostgresTransactionsIT {
           .hasMessageContaining("Batch entry 3 ")
           .isInstanceOfSatisfying(
               SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("22000"));
-      assertFails(connection, "INSERT INTO t VALUES (44); SELECT missing", "42703");
-      assertFails(connection, "INSERT INTO t VALUES (45); UPDATE t SET missing = 1", "42703");
-      assertThat(committed(40, 49)).isEqualTo("[]");
+      assertFails(connection, "INSERT INTO t VALUES (54); SELECT missing", "42703");
+      assertFails(connection, "INSERT INTO t VALUES (55); UPDATE t SET missing = 1", "42703");
+      assertThat(committed(50, 59)).isEqualTo("[]");
     }
   }
 
@@ -355,6 +356,27 @@ class PostgresTransactionsIT {
       assertFails(connection, "FROM lasting", "42P01");
       assertThat(committed(40, 49)).isEqualTo("[[40]]");
     }
+  }
+
+  @Test
+  void shouldStopTheBatchOfAClientThatHasGone() throws Exception {
+    String update = "UPDATE t SET id = id WHERE id = -5 AND ? <> ''";
+    try (Connection connection = connect();
+        PreparedStatement batch = connection.prepareStatement(update)) {
+      // More than the inbox holds, so that the server does not read the end of the stream.
+      for (int i = 0; i < 240; i++) {
+        batch.setString(1, "x".repeat(400));
+        batch.addBatch();
+      }
+      Thread client = Thread.ofVirtual().start(() -> catchThrowable(batch::executeBatch));
+      TestingCluster.await(() -> history().stream().anyMatch(sql -> sql.contains("id = -5")));
+
+      connection.abort(Runnable::run);
+      client.join();
+    }
+
+    TestingCluster.await(() -> history().getFirst().matches("(ROLLBACK|COMMIT).*"));
+    assertThat(history()).filteredOn(sql -> sql.contains("id = -5")).hasSizeLessThan(60);
   }
 
   @Test

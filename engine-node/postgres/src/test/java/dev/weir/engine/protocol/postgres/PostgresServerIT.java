@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres;
 
+import dev.weir.contracts.query.QueryState;
 import static dev.weir.engine.protocol.postgres.TestingPostgresServer.ADA;
 import static dev.weir.engine.protocol.postgres.TestingPostgresServer.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -240,6 +241,37 @@ class PostgresServerIT {
       assertThat(failure.getServerErrorMessage().getPosition()).isEqualTo(23);
       assertThat(history().getFirst().origin()).isEqualTo(Origin.POSTGRES);
     }
+  }
+
+  @Test
+  void shouldRecordRefusedStatementsAsFailed() throws IOException {
+    for (String sql :
+        List.of(
+            "INSERT INTO t VALUES (1) RETURNING a",
+            "LISTEN news",
+            "DECLARE c SCROLL CURSOR FOR SELECT 1",
+            "SET no_such = 1",
+            "SHOW no_such",
+            "FETCH missing",
+            "EXECUTE missing",
+            "SELECT '\\q'::bytea")) {
+      for (boolean simple : new boolean[] {true, false}) {
+        bystander.query("SELECT 1");
+        if (simple) {
+          bystander.send('Q', sql);
+        } else {
+          bystander.bind("", sql, false).send('E', "", 0).send('S');
+        }
+
+        assertThat(bystander.untilReady()).anyMatch(message -> message.startsWith("E "));
+        assertThat(history().getFirst().sql()).isEqualTo(sql);
+        assertThat(history().getFirst().state()).isEqualTo(QueryState.FAILED);
+      }
+    }
+    for (String sql : List.of("BEGIN", "SET a.b = 1; SHOW b_c", "SHOW d_e; SELECT 1", "ROLLBACK")) {
+      bystander.query(sql);
+    }
+    assertThat(history().getFirst().sql()).isEqualTo("SHOW b_c");
   }
 
   @Test

@@ -141,14 +141,15 @@ public final class MessageHandler {
   private void query(String sql) throws IOException {
     prepared.closeStatement("");
     prepared.closePortal("");
-    source = new ClientText(sql, 0);
+    source = new ClientText(sql);
     session.submitted(sql);
     List<SqlScript.Statement> statements = Refusals.recording(session, sql, () -> split(sql));
     if (statements.isEmpty()) {
       out.message('I');
     }
     for (int i = 0; i < statements.size(); i++) {
-      source = new ClientText(sql, statements.get(i).offset());
+      int offset = statements.get(i).offset();
+      source = new ClientText(sql, offset, offset + statements.get(i).sql().length());
       Prepared statement = runner.prepare(statements.get(i).sql(), List.of());
       if (statement.parameterCount() > 0) {
         throw Refusals.recorded(
@@ -186,7 +187,7 @@ public final class MessageHandler {
     if (parse.name().isEmpty()) {
       prepared.closeStatement("");
     }
-    source = new ClientText(parse.sql(), 0);
+    source = new ClientText(parse.sql());
     List<SqlScript.Statement> statements =
         Refusals.recording(session, parse.sql(), () -> split(parse.sql()));
     if (statements.size() > 1) {
@@ -334,7 +335,7 @@ public final class MessageHandler {
   }
 
   private Prepared use(Prepared statement) {
-    source = new ClientText(statement.sql(), 0);
+    source = new ClientText(statement.sql());
     if (!statement.statement().endsFailure()) {
       transaction.requireNotFailed();
     }
@@ -370,6 +371,9 @@ public final class MessageHandler {
       client.fail(report);
       return;
     }
+    if (failure instanceof PgException refusal && !text.statement().isEmpty()) {
+      record(text.statement(), refusal);
+    }
     session.writeWarnings(out);
     SourcePosition position = failure instanceof WeirException known ? known.position() : null;
     report.withPosition(position == null ? 0 : text.indexOf(position, submitted)).writeError(out);
@@ -377,6 +381,14 @@ public final class MessageHandler {
     transaction.fail();
     if (!transaction.isBlock()) {
       rollBack();
+    }
+  }
+
+  private void record(String sql, PgException refusal) {
+    try {
+      PgException unused = Refusals.recorded(session, sql, refusal);
+    } catch (WeirException unrecorded) {
+      session.warn("the statement is missing from the query history: " + unrecorded.getMessage());
     }
   }
 

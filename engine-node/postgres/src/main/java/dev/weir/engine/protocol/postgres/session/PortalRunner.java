@@ -237,8 +237,14 @@ final class PortalRunner {
   private void produce(Portal portal, RowSink sink, Cancellation cancellation) throws IOException {
     if (portal.prepared().statement() instanceof ClientStatement.Show show) {
       CommandRows.write(controls.show(show), session.services().allocator(), sink);
-    } else {
+      return;
+    }
+    try {
       executor.execute(request(portal, cancellation), sink);
+    } catch (PgException failure) {
+      // The system catalog reports a precise SQLSTATE after the gateway has recorded the query.
+      boolean unused = session.markRecorded(failure);
+      throw failure;
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.session;
 
+import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
@@ -42,6 +43,7 @@ public final class SessionState implements PgSession {
   private boolean authenticated;
   private boolean temporaryTables;
   private String submitted = "";
+  private @Nullable PgException recorded;
 
   /**
    * Creates a session.
@@ -206,6 +208,13 @@ public final class SessionState implements PgSession {
 
   void submitted(String sql) {
     submitted = sql;
+  }
+
+  /** Notes that the query history has a failure. Returns false if that was already noted. */
+  boolean markRecorded(PgException failure) {
+    boolean first = !failure.equals(recorded);
+    recorded = failure;
+    return first;
   }
 
   void mayHaveTemporaryTables() {
