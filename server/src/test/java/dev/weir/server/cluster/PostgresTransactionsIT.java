@@ -141,7 +141,7 @@ class PostgresTransactionsIT {
       textBlock =
           """
           600 | 1 |
-          200 | 1 | ON CONFLICT DO NOTHING
+          6000 | 1 | ON CONFLICT DO NOTHING
           200 | 1 | ON CONFLICT (id) DO UPDATE SET n = excluded.n, s = excluded.s
           200 | 2 | ON CONFLICT (id) DO UPDATE SET n = excluded.n, s = ?
           30 | 9 | ON CONFLICT (id) DO UPDATE SET n = m.n + excluded.n, s = m.s || ?

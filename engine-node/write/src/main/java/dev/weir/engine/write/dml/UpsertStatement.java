@@ -105,6 +105,11 @@ record UpsertStatement(
     addRows(query.add(batch ? ", weir_row" : ", row_number() OVER () AS weir_row"));
     query.add(") AS weir_new ANTI JOIN " + table() + " ON ");
     query.add(sameKey(value));
+    if (batch) {
+      // With row_number(), DuckDB 2.0 fails with an internal error for thousands of rows.
+      return query.add(
+          " QUALIFY weir_row = min(weir_row) OVER (PARTITION BY " + join(key(), value) + ")");
+    }
     return query
         .add(" QUALIFY row_number() OVER (PARTITION BY " + join(key(), value))
         .add(" ORDER BY weir_row) = 1");
