@@ -294,6 +294,10 @@ class PostgresTransactionsIT {
               });
       run(connection, "COMMIT");
       assertThat(rows(connection, "SELECT count(*) FROM a")).containsExactly("20");
+
+      run(connection, "PREPARE echo (int) AS SELECT $1; CREATE MACRO top() AS (FROM b SELECT max(n))");
+      run(connection, "BEGIN; INSERT INTO b (n) VALUES (99)");
+      assertThat(rows(connection, "EXECUTE echo (top())")).containsExactly("99");
     }
   }
 

@@ -36,7 +36,7 @@ record Arguments(SessionState session, ClientChannel client) {
     }
     List<byte @Nullable []> texts = new ArrayList<>();
     List<Integer> computed = new ArrayList<>();
-    StringJoiner query = new StringJoiner(", ", "SELECT ", "");
+    StringJoiner query = new StringJoiner(", ", "SELECT ", " LIMIT 2");
     for (int i = 0; i < arguments.size(); i++) {
       PgType type = typeOf(statement, i);
       TokenSpan argument = TokenSpan.of(arguments.get(i));

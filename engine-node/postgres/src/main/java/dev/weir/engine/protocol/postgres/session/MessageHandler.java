@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.session;
 
+import dev.weir.sql.TokenSpan;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
@@ -161,7 +162,7 @@ public final class MessageHandler {
                 "Use a prepared statement."));
       }
       transaction.expectMore(i < statements.size() - 1);
-      run(runner.bind(statement, List.of(), null), 0, true);
+      run(portalOf(statement, List.of(), null), 0, true);
       if (hasChunk()) {
         client.send(out);
         client.awaitWritable(true);
@@ -225,8 +226,19 @@ public final class MessageHandler {
       List<PgColumn> unused = describe(statement);
     }
     List<PgValue> values = statement.decode(bind, session.timeZone());
-    prepared.add(bind.portal(), runner.bind(statement, values, bind.resultFormats()), length);
+    prepared.add(bind.portal(), portalOf(statement, values, bind.resultFormats()), length);
     out.message('2');
+  }
+
+  private Portal portalOf(Prepared statement, List<PgValue> values, @Nullable Formats formats)
+      throws IOException {
+    // An argument in parentheses or a call of a macro may read the pending rows.
+    if (statement.statement() instanceof ClientStatement.Execute execute
+        && execute.arguments().stream()
+            .anyMatch(each -> TokenSpan.of(each).stream().anyMatch(token -> token.isSymbol('(')))) {
+      inserts.write();
+    }
+    return runner.bind(statement, values, formats);
   }
 
   private List<PgColumn> describe(Prepared statement) throws IOException {
