@@ -2,7 +2,6 @@ package dev.weir.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.weir.contracts.config.PostgresConfig;
 import dev.weir.contracts.query.QueryStatus;
@@ -33,6 +32,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.StringJoiner;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -262,6 +262,7 @@ class PostgresTransactionsIT {
   @Test
   void shouldMergeTheInsertsOfATransactionAndStillReportEachErrorAtOnce() throws Exception {
     try (Connection connection = connect("&preferQueryMode=simple")) {
+      run(connection, "SET dialect = 'postgresql'");
       run(connection, "CREATE TABLE a (k TEXT, day DATE, n INT NOT NULL, PRIMARY KEY (k, day))");
       run(connection, "CREATE TABLE b (n INT, at_ TIMESTAMPTZ, note TEXT DEFAULT 'none')");
       run(connection, "BEGIN");
@@ -295,7 +296,9 @@ class PostgresTransactionsIT {
       run(connection, "COMMIT");
       assertThat(rows(connection, "SELECT count(*) FROM a")).containsExactly("20");
 
-      run(connection, "PREPARE echo (int) AS SELECT $1; CREATE MACRO top() AS (FROM b SELECT max(n))");
+      run(
+          connection,
+          "PREPARE echo (int) AS SELECT $1; CREATE MACRO top() AS (FROM b SELECT max(n))");
       run(connection, "BEGIN; INSERT INTO b (n) VALUES (99)");
       assertThat(rows(connection, "EXECUTE echo (top())")).containsExactly("99");
     }
@@ -372,11 +375,12 @@ class PostgresTransactionsIT {
         batch.setString(1, "x".repeat(400));
         batch.addBatch();
       }
-      Thread client = Thread.ofVirtual().start(() -> catchThrowable(batch::executeBatch));
+      FutureTask<int[]> client = new FutureTask<>(batch::executeBatch);
+      Thread.ofVirtual().start(client);
       TestingCluster.await(() -> history().stream().anyMatch(sql -> sql.contains("id = -5")));
 
       connection.abort(Runnable::run);
-      client.join();
+      assertThatThrownBy(client::get).hasCauseInstanceOf(SQLException.class);
     }
 
     TestingCluster.await(() -> history().getFirst().matches("(ROLLBACK|COMMIT).*"));

@@ -1,6 +1,5 @@
 package dev.weir.engine.protocol.postgres;
 
-import dev.weir.contracts.query.QueryState;
 import static dev.weir.engine.protocol.postgres.TestingPostgresServer.ADA;
 import static dev.weir.engine.protocol.postgres.TestingPostgresServer.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +12,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.engine.gateway.SqlGateway;
 import dev.weir.engine.testing.TestingNode;

@@ -15,6 +15,9 @@ final class ColumnNames {
   /** The name of an expression with a parameter or a subquery, whose text Weir rewrites. */
   private static final Pattern REWRITTEN = Pattern.compile("\\$\\d|SELECT ");
 
+  /** In PostgreSQL's dialect, a parameter has this name unless the port casts it to its type. */
+  private static final String UNNAMED = "?column?";
+
   private ColumnNames() {}
 
   static boolean match(List<PgColumn> described, List<PgColumn> actual) {
@@ -29,7 +32,10 @@ final class ColumnNames {
       boolean repeated = seen.contains(name.toLowerCase(Locale.ROOT));
       seen.add(expected.toLowerCase(Locale.ROOT));
       boolean same = repeated ? expected.startsWith(name) : expected.equals(name);
-      if (!same && !(REWRITTEN.matcher(expected).find() && REWRITTEN.matcher(name).find())) {
+      boolean unnamed = expected.equals(UNNAMED) || name.equals(UNNAMED);
+      if (!same
+          && !unnamed
+          && !(REWRITTEN.matcher(expected).find() && REWRITTEN.matcher(name).find())) {
         return false;
       }
     }

@@ -1,6 +1,5 @@
 package dev.weir.engine.protocol.postgres.session;
 
-import dev.weir.sql.TokenSpan;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
@@ -19,6 +18,7 @@ import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package dev.weir.engine.protocol.postgres.session;
 
-import java.util.Set;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Records in the query history the statements that fail before the gateway runs them. */

@@ -1,6 +1,5 @@
 package dev.weir.engine.protocol.postgres.session;
 
-import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
@@ -8,6 +7,7 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.protocol.postgres.wire.ErrorReport;
 import dev.weir.engine.protocol.postgres.wire.MessageBuffer;
+import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
 import java.time.ZoneId;
 import java.util.List;
