@@ -76,9 +76,9 @@ CREATE MACRO weir_format_iso(calendar_day, template) AS
     THEN left(calendar_day::VARCHAR, len(template)) END;
 CREATE MACRO to_char(x, template) AS
   CASE WHEN typeof(x) IN ('DATE', 'TIMESTAMP WITH TIME ZONE')
-      THEN coalesce(weir_format_iso(x::DATE, template), weir_format_instant(x::TIMESTAMPTZ, template))
+      THEN coalesce(weir_format_iso(try_cast(x AS DATE), template), weir_format_instant(x::TIMESTAMPTZ, template))
     WHEN typeof(x) IN ('TIMESTAMP', 'TIMESTAMP_S', 'TIMESTAMP_MS', 'TIMESTAMP_NS')
-      THEN coalesce(weir_format_iso(x::DATE, template), weir_format_timestamp(epoch_us(x::TIMESTAMP), template, ''))
+      THEN coalesce(weir_format_iso(try_cast(x AS DATE), template), weir_format_timestamp(epoch_us(x::TIMESTAMP), template, ''))
     WHEN typeof(x) = 'TIME' THEN weir_format_interval(0, 0, epoch_us(x::TIME), template)
     WHEN typeof(x) = 'INTERVAL' THEN weir_format_duration(x::INTERVAL, template)
     ELSE weir_format_number(x::VARCHAR, typeof(x), template) END;
