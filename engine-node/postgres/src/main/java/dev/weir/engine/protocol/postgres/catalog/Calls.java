@@ -27,6 +27,10 @@ final class Calls {
   private static final Set<String> PRINTING =
       Set.of("array_to_string", "concat", "concat_ws", "format");
 
+  /** PostgreSQL needs a cast here, but Weir's released versions stored functions as strings. */
+  private static final Set<String> STRING_FUNCTIONS =
+      Set.of("left", "length", "lower", "regexp_replace", "replace", "right", "split_part", "starts_with", "string_agg", "substr", "substring", "upper");
+
   /** The functions whose result has the type of their arguments, or of those arrays' elements. */
   private static final Set<String> TYPE_PRESERVING = Set.of("coalesce", "unnest");
 
@@ -49,9 +53,8 @@ final class Calls {
         return Term.of(Term.Kind.UNTYPED_ARRAY, name + "(" + array + ")");
       }
     }
-    String list =
-        Term.join(
-            PRINTING.contains(name) ? arguments.stream().map(Term::asPrinted).toList() : arguments);
+    boolean prints = PRINTING.contains(name) || STRING_FUNCTIONS.contains(name);
+    String list = Term.join(prints ? arguments.stream().map(Term::asPrinted).toList() : arguments);
     String function = SqlText.readable(RENAMED.getOrDefault(name, name));
     String call =
         SystemFunctions.exists(name)

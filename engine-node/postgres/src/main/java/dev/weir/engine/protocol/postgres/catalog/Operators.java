@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import java.util.regex.Pattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,8 @@ final class Operators {
           "!~~", List.of("not", "like"),
           "!~~*", List.of("not", "ilike"));
 
-  private static final List<String> COMPARISONS = List.of("=", "<>", "!=", "~", "like");
+  private static final List<String> COMPARISONS = List.of("=", "<>", "!=", "~", "!~", "like", "ilike");
+  private static final Pattern NAMES = Pattern.compile("\\(\\s*'\\D");
 
   private Operators() {}
 
@@ -46,11 +48,22 @@ final class Operators {
 
   /** Returns whether a column such as {@code typinput} is compared with a name, not an OID. */
   private static boolean isComparedWithName(List<Term> terms, int position) {
-    String other = position + 2 < terms.size() ? terms.get(position + 2).value() : null;
+    int operator = position + (is(terms, position + 1, "not") ? 2 : 1);
     return terms.get(position).kind() == Term.Kind.NAME
-        && other != null
-        && !SessionView.isOid(other)
-        && COMPARISONS.stream().anyMatch(terms.get(position + 1)::is);
+        && (isName(terms, operator, operator + 1) || isName(terms, position - 1, position - 2));
+  }
+
+  /** Returns whether the other operand of a comparison is a name, or a list that starts with one. */
+  private static boolean isName(List<Term> terms, int operator, int operand) {
+    if (operand < 0 || operand >= terms.size()) {
+      return false;
+    }
+    Term other = terms.get(operand);
+    return is(terms, operator, "in")
+        ? NAMES.matcher(other.sql()).lookingAt()
+        : other.value() != null
+            && !SessionView.isOid(other.value())
+            && COMPARISONS.stream().anyMatch(terms.get(operator)::is);
   }
 
   /** An array of unknown element type is read as text, so the value before it must be text too. */

@@ -205,6 +205,10 @@ FROM (SELECT typname, typinput, typoutput, typreceive, typsend FROM pg_type WHER
   114, 700, 701, 1007, 1042, 1043, 1082, 1083, 1114, 1184, 1186, 1700, 2950, 3802)) t
 JOIN pg_proc p ON p.oid IN (typinput, typoutput, typreceive, typsend) JOIN pg_language l ON l.oid = p.prolang ORDER BY p.oid
 
+-- Functions in a list of names
+SELECT typname, typinput NOT IN ('int4in', 'textin') AS other, typoutput IN ('42', '43') AS by_oid
+FROM pg_type WHERE typinput IN ('int4in', 'boolin') ORDER BY oid
+
 -- Functions and arrays of objects
 SELECT 'now'::regproc, 0::regproc AS nothing, typinput = 'record_in'::regproc AS is_record, typmodin,
   '{int4,text}'::regtype[] AS types, oid = ANY ('{int4,text}'::regtype[]) AS listed, unnest('{orders}'::regclass[])
