@@ -231,6 +231,19 @@ class PostgresDifferentialIT {
   }
 
   @Test
+  void shouldAcceptAListParameterInTheNotationOfDuckDb() throws IOException {
+    short none = 0;
+    byte[] list = "[7, 8]".getBytes(StandardCharsets.UTF_8);
+
+    weir.send('P', "", "SELECT [7, 8, 9] @> $1, 6 = ANY($2)", none)
+        .send('B', "", "", none, (short) 2, list.length, list, list.length, list, none)
+        .send('E', "", 0)
+        .send('S');
+
+    assertThat(weir.untilReady()).contains("D t|f");
+  }
+
+  @Test
   void shouldStoreAndFindInterpolatedValuesLikePostgres() throws IOException {
     String bytes = "'\\xdeadbeef005c78'::bytea";
     same("CREATE TABLE sent (id BIGINT, y BYTEA DEFAULT " + bytes + ", n NUMERIC(30,12))");

@@ -29,7 +29,19 @@ final class Calls {
 
   /** PostgreSQL needs a cast here, but Weir's released versions stored functions as strings. */
   private static final Set<String> STRING_FUNCTIONS =
-      Set.of("left", "length", "lower", "regexp_replace", "replace", "right", "split_part", "starts_with", "string_agg", "substr", "substring", "upper");
+      Set.of(
+          "left",
+          "length",
+          "lower",
+          "regexp_replace",
+          "replace",
+          "right",
+          "split_part",
+          "starts_with",
+          "string_agg",
+          "substr",
+          "substring",
+          "upper");
 
   /** The functions whose result has the type of their arguments, or of those arrays' elements. */
   private static final Set<String> TYPE_PRESERVING = Set.of("coalesce", "unnest");

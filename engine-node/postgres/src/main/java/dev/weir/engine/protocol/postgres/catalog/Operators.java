@@ -1,9 +1,9 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
-import java.util.regex.Pattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Translates the operators whose meaning differs between PostgreSQL and DuckDB. Stateless. */
 final class Operators {
@@ -14,7 +14,8 @@ final class Operators {
           "!~~", List.of("not", "like"),
           "!~~*", List.of("not", "ilike"));
 
-  private static final List<String> COMPARISONS = List.of("=", "<>", "!=", "~", "!~", "like", "ilike");
+  private static final List<String> COMPARISONS =
+      List.of("=", "<>", "!=", "~", "!~", "like", "ilike");
   private static final Pattern NAMES = Pattern.compile("\\(\\s*'\\D");
 
   private Operators() {}
@@ -53,7 +54,9 @@ final class Operators {
         && (isName(terms, operator, operator + 1) || isName(terms, position - 1, position - 2));
   }
 
-  /** Returns whether the other operand of a comparison is a name, or a list that starts with one. */
+  /**
+   * Returns whether the other operand of a comparison is a name, or a list that starts with one.
+   */
   private static boolean isName(List<Term> terms, int operator, int operand) {
     if (operand < 0 || operand >= terms.size()) {
       return false;

@@ -82,6 +82,10 @@ public final class ValueDecoder {
 
   private PgValue text(String text, PgType type) {
     PgType element = type.element();
+    if (element != null && text.startsWith("[") && text.endsWith("]")) {
+      // DuckDB's notation, which clients had to send while such parameters were described as text.
+      return new PgValue(text, null);
+    }
     if (element != null) {
       return list(
           ArrayFormat.readText(text.strip()).stream()
