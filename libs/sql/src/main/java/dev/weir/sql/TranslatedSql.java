@@ -20,9 +20,22 @@ public final class TranslatedSql {
   /** Returns the user's text of a stored form, for display; any other SQL is returned as it is. */
   public static String written(String sql) {
     int end = sql.startsWith(OPENING) ? sql.indexOf(SEPARATOR, OPENING.length()) : -1;
-    return end >= 0 && isEnclosed(TokenSpan.of(sql))
-        ? sql.substring(OPENING.length(), end).replaceAll("\\\\([\\\\/*])", "$1")
-        : sql;
+    if (end < 0 || !isEnclosed(TokenSpan.of(sql))) {
+      return sql;
+    }
+    String text = sql.substring(OPENING.length(), end).replaceAll("\\\\([\\\\/*])", "$1");
+    return isFragment(text) ? text : sql;
+  }
+
+  /** Any user can write the comment, and tools such as pg_dump paste its text into a script. */
+  private static boolean isFragment(String text) {
+    try {
+      TokenSpan tokens = TokenSpan.of("(" + text + "\n)");
+      return isEnclosed(tokens)
+          && tokens.stream().noneMatch(token -> token.isSymbolIn(";\\") || token.text().startsWith("`"));
+    } catch (SqlSyntaxException unterminated) {
+      return false;
+    }
   }
 
   private static boolean isEnclosed(TokenSpan tokens) {

@@ -16,13 +16,21 @@ class TranslatedSqlTest {
         "'**//**\\/ *\\'",
         "/",
         "*",
-        " */\n"
+        "' */\n'"
       })
   void shouldRetainTheUsersTextOutsideTheTokens(String written) {
     String stored = TranslatedSql.of(written, "f(1) -- note");
 
     assertThat(TokenSpan.of(stored).compact()).isEqualTo("(f(1))");
     assertThat(TranslatedSql.written(stored)).isEqualTo(written);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SELECT 1; DROP TABLE t", "1) + (2", "1 \\! ls", "'open", "1 /* open"})
+  void shouldNotDisplayTextThatWouldEscapeFromADump(String forged) {
+    String stored = TranslatedSql.of(forged, "1");
+
+    assertThat(TranslatedSql.written(stored)).isEqualTo(stored);
   }
 
   @Test
