@@ -32,7 +32,8 @@ public final class TranslatedSql {
     try {
       TokenSpan tokens = TokenSpan.of("(" + text + "\n)");
       return isEnclosed(tokens)
-          && tokens.stream().noneMatch(token -> token.isSymbolIn(";\\") || token.text().startsWith("`"));
+          && tokens.stream()
+              .noneMatch(token -> token.isSymbolIn(";\\") || token.text().startsWith("`"));
     } catch (SqlSyntaxException unterminated) {
       return false;
     }

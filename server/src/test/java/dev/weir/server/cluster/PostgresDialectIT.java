@@ -258,6 +258,14 @@ class PostgresDialectIT {
     try (Connection bob = connect("postgres", "bob")) {
       assertThat(run(bob, "SELECT id / 2 AS id, amount FROM public.pay"))
           .isEqualTo("id|amount: 1|1.5");
+      // Only the hidden row makes these expressions fail.
+      for (String probe :
+          List.of(
+              "amount IS NOT NULL AND 1 / (id - 2) = 1",
+              "(CASE id WHEN 2 THEN 'hidden' ELSE '1' END)::int = 1",
+              "to_number(CASE id WHEN 2 THEN 'hidden' ELSE '1' END, '9') = 1")) {
+        assertThat(run(bob, "SELECT id FROM pay WHERE " + probe)).isEqualTo("id: 3");
+      }
       assertThat(failure(bob, "SELECT * FROM public.n").getSQLState()).isEqualTo("42P01");
     }
   }

@@ -20,6 +20,9 @@ import java.util.stream.IntStream;
 
 /** Rewrites the select list of a SELECT: the names and types of its columns, and their uses. */
 final class SelectRules {
+  /** Each star repeats all columns of USING. */
+  private static final int STARS_MAX = 4;
+
   private final Translation translation;
   private final CaseConflicts conflicts;
   private final ColumnNames names;
@@ -118,9 +121,14 @@ final class SelectRules {
       leading.addAll(join.using());
     }
     List<Fragment> items = new ArrayList<>();
+    int stars = 0;
     for (Expr item : select.items()) {
       Fragment value = translation.get(item).sql();
       if (item instanceof Expr.Star star && star.isPlain() && star.qualifier().isEmpty()) {
+        if (!leading.isEmpty() && ++stars > STARS_MAX) {
+          throw Translation.unsupported(
+              "more than " + STARS_MAX + " stars over a join with USING", "List the columns.");
+        }
         leading.forEach(name -> items.add(Fragment.column(List.of(name))));
         value = value.withExcluded(leading);
       }

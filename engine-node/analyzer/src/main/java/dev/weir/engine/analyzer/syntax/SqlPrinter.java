@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,9 @@ public final class SqlPrinter {
   private static final int GROWTH_MAX = 8;
 
   private static final int GROWTH_NODES_FREE = 20_000;
+
+  /** A repeated operand can be a single node with a long literal. */
+  private static final long CHARACTERS_MAX = 32L << 20;
 
   /**
    * The replacement of a node. An expression or FROM item retains its alias, if it has one.
@@ -74,6 +79,7 @@ public final class SqlPrinter {
 
   private String print(Query original, JsonNode query) {
     requireBounded(query, 1, GROWTH_MAX * original.findAll(Node.class).size() + GROWTH_NODES_FREE);
+    long unused = requireShort(query, CHARACTERS_MAX);
     ObjectNode tree = SyntaxTree.JSON.createObjectNode().put("error", false);
     tree.putArray("statements").addObject().set("node", query);
     try {
@@ -93,6 +99,21 @@ public final class SqlPrinter {
     for (JsonNode child : json) {
       int nodes = NodeReader.isNode(child) ? 1 : 0;
       left = requireBounded(child, depth + nodes, left - nodes);
+    }
+    return left;
+  }
+
+  /** Returns how many more characters the tree's strings may have. */
+  private static long requireShort(JsonNode json, long charactersLeft) {
+    long left = charactersLeft - (json.isTextual() ? json.textValue().length() : 0);
+    if (left < 0) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_TOO_LARGE,
+          "the rewritten statement is too large",
+          "Move long values that are compared many times into a subquery.");
+    }
+    for (JsonNode child : json) {
+      left = requireShort(child, left);
     }
     return left;
   }

@@ -1,7 +1,8 @@
 -- String, binary string and formatting functions.
 
 -- The text of a value as an argument of concat or format, where a boolean is t or f.
-CREATE MACRO weir_output(x) AS CASE WHEN typeof(x) = 'BOOLEAN' THEN left(x::VARCHAR, 1) ELSE weir_text(x) END;
+CREATE MACRO weir_output(x) AS
+  invoke(lambda _pg_out: CASE WHEN typeof(_pg_out) = 'BOOLEAN' THEN left(_pg_out::VARCHAR, 1) ELSE weir_text(_pg_out) END, x);
 CREATE MACRO weir_text(x) AS pg_op_text(x);
 
 CREATE MACRO btrim(string) AS trim(string, ' '), (string, characters) AS trim(string, characters);

@@ -106,6 +106,25 @@ class PostgresRewriterIT {
   }
 
   @Test
+  void shouldRefuseARewriteThatRepeatsLongOperands() {
+    String rows =
+        "SELECT ('" + "a".repeat(100_000) + "', 1) IN (" + "('b', 1), ".repeat(500) + "('b', 1))";
+    String stars = "SELECT *, *, *, *, * FROM t a JOIN t b USING (id)";
+
+    assertThatThrownBy(() -> engines.rewriter().rewriteQuery(rows))
+        .hasMessageContaining("too large");
+    assertThatThrownBy(() -> engines.rewriter().rewriteQuery(stars)).hasMessageContaining("stars");
+  }
+
+  @Test
+  void shouldBindNestedConcatenationsInLinearTime() {
+    String sql =
+        "SELECT " + "concat(id > 1, ".repeat(20) + "label" + ")".repeat(20) + " FROM t ORDER BY id";
+
+    assertThat(engines.onWeir(sql)).isEqualTo(engines.onPostgres(sql));
+  }
+
+  @Test
   void shouldInferParametersAsPostgresDoes() throws SQLException {
     String sql =
         engines.prepare("SELECT qty / $1, $2::numeric FROM t WHERE id = $3 AND label LIKE $4");

@@ -235,7 +235,7 @@ class PostgresDifferentialIT {
     short none = 0;
     byte[] list = "[7, 8]".getBytes(StandardCharsets.UTF_8);
 
-    weir.send('P', "", "SELECT [7, 8, 9] @> $1, 6 = ANY($2)", none)
+    weir.send('P', "", "SELECT [7, 8, 9] @> $1, [6] @> $2", none)
         .send('B', "", "", none, (short) 2, list.length, list, list.length, list, none)
         .send('E', "", 0)
         .send('S');
