@@ -213,6 +213,10 @@ class EveryStatementIT {
           .as("%s has columns", sql)
           .isEqualTo(example.has("R") || session instanceof TestingProtocol.Rest);
       softly.assertThat(fails).as("%s succeeded", sql).isFalse();
+      if (sql.startsWith("INSERT")) {
+        // In a transaction, the PostgreSQL port runs an INSERT just before the next statement.
+        TestingProtocol.Columns unused = session.run("SELECT 1");
+      }
     } catch (SQLException failure) {
       softly.assertThat(fails).as("%s failed: %s", sql, failure).isTrue();
       softly

@@ -1,5 +1,6 @@
 package dev.weir.engine.execution.explain;
 
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import static org.apache.iceberg.types.Types.NestedField.optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -29,7 +30,8 @@ class ExplainIT {
 
   @BeforeAll
   static void start() throws Exception {
-    node = TestingNode.withStatements(folder);
+    // A table that enters the hot tier in the background would no longer count as files.
+    node = TestingNode.withStatements(folder, new TestingIcebergWarehouse(folder), config -> config.withCaches(config.caches().withHotBytesMax(0)));
     node.warehouse()
         .table(
             "pruned",
@@ -186,7 +188,7 @@ class ExplainIT {
         node.warehouse()
             .meta()
             .catalog()
-            .loadTable(dev.weir.engine.testing.TestingIcebergWarehouse.id("other"))
+            .loadTable(TestingIcebergWarehouse.id("other"))
             .currentSnapshot()
             .snapshotId();
     assertThat(lines("EXPLAIN SELECT * FROM pruned JOIN other ON x = k"))
