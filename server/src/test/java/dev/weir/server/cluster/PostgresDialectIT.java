@@ -209,7 +209,9 @@ class PostgresDialectIT {
     assertThat(run(postgres, "EXPLAIN " + sql + " ORDER BY 1 DESC")).contains("default.n");
     for (String pin :
         List.of(
-            "AS OF TIMESTAMP '%s'", "AT (TIMESTAMP => TIMESTAMPTZ '%s' - INTERVAL '2 ms' / 2)")) {
+            "AS OF TIMESTAMP '%s'",
+            "AT (TIMESTAMP => TIMESTAMPTZ '%s' - INTERVAL '2 ms' / 2)",
+            "AT (TIMESTAMP => date_trunc('milliseconds', now()) + (1 - 1) * INTERVAL '1 hour')")) {
       assertThat(run(postgres, sql + " " + pin.formatted(Instant.now()))).isEqualTo("half: 3");
     }
     assertThat(run(postgres, "DESCRIBE " + sql)).contains("half|INTEGER");

@@ -55,6 +55,11 @@ record TimeTravelExpressions(CommandRunner commands, SessionOpener sessions) {
           "today",
           "transaction_timestamp");
 
+  /** The macros into which PostgreSQL's dialect translates date arithmetic. */
+  private static final Pattern OPERATORS =
+      Pattern.compile(
+          "pg_op_(add|subtract|multiply|divide|narrow|widen|iso|moment|date_trunc)(_once)?");
+
   private static final Pattern CLAUSE = Pattern.compile("(?i)timestamp\\s*+=>");
 
   /** Applies an action to the request with literals, and maps the position of its failure back. */
@@ -136,7 +141,7 @@ record TimeTravelExpressions(CommandRunner commands, SessionOpener sessions) {
     for (int i = 0; i < time.size(); i++) {
       if (time.startsQuery(i)
           || time.is(i, "[")
-          || (time.get(i).isName() && time.is(i + 1, "(") && !time.get(i).isWordIn(CALLS))) {
+          || (time.get(i).isName() && time.is(i + 1, "(") && !isCheap(time.get(i)))) {
         throw invalid("the time in AT cannot use " + time.get(i).text(), null);
       }
     }
@@ -153,6 +158,10 @@ record TimeTravelExpressions(CommandRunner commands, SessionOpener sessions) {
         throw invalid("the time in AT is invalid: " + session.failure(e).getMessage(), e);
       }
     }
+  }
+
+  private static boolean isCheap(Token function) {
+    return function.isWordIn(CALLS) || OPERATORS.matcher(function.text()).matches();
   }
 
   private static @Nullable SourcePosition toOriginal(

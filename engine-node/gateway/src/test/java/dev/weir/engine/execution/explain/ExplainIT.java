@@ -1,6 +1,5 @@
 package dev.weir.engine.execution.explain;
 
-import dev.weir.engine.testing.TestingIcebergWarehouse;
 import static org.apache.iceberg.types.Types.NestedField.optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +10,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.testing.TestingEngine;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,11 @@ class ExplainIT {
   @BeforeAll
   static void start() throws Exception {
     // A table that enters the hot tier in the background would no longer count as files.
-    node = TestingNode.withStatements(folder, new TestingIcebergWarehouse(folder), config -> config.withCaches(config.caches().withHotBytesMax(0)));
+    node =
+        TestingNode.withStatements(
+            folder,
+            new TestingIcebergWarehouse(folder),
+            config -> config.withCaches(config.caches().withHotBytesMax(0)));
     node.warehouse()
         .table(
             "pruned",
