@@ -43,8 +43,8 @@ async function main(options) {
 
   if (!flags.has('append')) rmSync(RESULTS, { recursive: true, force: true });
   mkdirSync(RESULTS, { recursive: true });
-  const missing = installPrerequisites(tier);
   if (options.reactor.length === 0) precompileCluster(tier);
+  const missing = installPrerequisites(tier);
   // Install the test tools first, so that the build and the parallel jobs do not replace the packages.
   const needsNpm = modules.some((module) => /^(web|server|codestyle|e2e\/.*)$/.test(module));
   if (needsNpm && (await execute(['web/ui/build.sh', 'install'])) !== 0) return 4;

@@ -93,13 +93,14 @@ export function installPrerequisites(tier) {
 }
 
 /**
- * Without micromamba, a new machine compiles Kubernetes for ten minutes. Starts that at low priority, with the
- * same options as GoBuild.
+ * A new machine compiles etcd for a minute, and without micromamba Kubernetes for ten. Starts that at low priority,
+ * with the same options as GoBuild, to use the core that installations and downloads leave idle.
  * @param {Tier} tier
  */
 export function precompileCluster(tier) {
-  if (!exists('go') || exists('micromamba')) return;
-  const programs = tier === 'standard' ? ['./kubernetes'] : ['./...', 'tool'];
+  if (!exists('go')) return;
+  const all = tier === 'standard' ? ['./kubernetes'] : ['./...', 'tool'];
+  const programs = exists('micromamba') ? ['go.etcd.io/etcd/server/v3'] : all;
   const go = ['go', 'list', '-export', '-deps', '-trimpath', '-gcflags=all=-dwarf=false', ...programs];
   const child = spawn('nice', ['-n', '19', ...go], {
     cwd: join(ROOT, 'e2e/cluster/go'),

@@ -2,6 +2,7 @@ package dev.weir.e2e.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -389,6 +390,7 @@ abstract class AcceptanceSuite implements ContentSteps {
   @Test
   @Order(137)
   void shouldBuildADbtProjectTwice() throws Exception {
+    skipOnPodsUnlessLong("dbt is a heavy client");
     DbtBuilds.buildTwice(this);
   }
 
@@ -627,7 +629,15 @@ abstract class AcceptanceSuite implements ContentSteps {
   @Test
   @Order(290)
   void shouldSignInThroughAnIdentityProvider() throws Exception {
+    skipOnPodsUnlessLong("it loads an image and restarts meta");
     SingleSignOn.check(this);
+  }
+
+  /** Skips a step that runs on the archive in every tier, but on pods only with the long tests. */
+  private void skipOnPodsUnlessLong(String reason) {
+    assumeFalse(
+        target instanceof PodTarget && System.getProperty("weir.tests.excluded", "").equals("long"),
+        "a long test on pods: " + reason);
   }
 
   /** Runs the CLI and returns its output. */

@@ -68,7 +68,14 @@ final class OperatedCluster {
   private static List<ContainerImage> images(ClusterBinaries binaries) {
     List<ContainerImage> ours = new TestImages(CLONE, binaries, LONG_TESTS).all();
     if (!LONG_TESTS) {
-      return ours;
+      // These pods end before their optimizing compiler has repaid its CPU time.
+      return ours.stream()
+          .map(
+              image ->
+                  image.reference().equals(TestImages.SERVER)
+                      ? image.withEnv("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
+                      : image)
+          .toList();
     }
     ContainerImage next =
         ours.stream()

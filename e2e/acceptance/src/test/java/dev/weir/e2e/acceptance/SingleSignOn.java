@@ -2,7 +2,6 @@ package dev.weir.e2e.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.build.HostCommand;
@@ -48,9 +47,6 @@ final class SingleSignOn {
 
   static void check(AcceptanceSuite suite) throws Exception {
     boolean onPods = suite.target instanceof PodTarget;
-    assumeFalse(
-        onPods && System.getProperty("weir.tests.excluded", "").equals("long"),
-        "a long test on pods: it loads an image and restarts meta");
     try (TestingIdentityProvider provider =
         onPods
             ? IdentityProviderPod.start(OperatedCluster.shared(), PodTarget.NAMESPACE)

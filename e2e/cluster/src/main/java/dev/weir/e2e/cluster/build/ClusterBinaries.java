@@ -106,6 +106,12 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
           "2025.01.20.14.49.07",
           "64ec235861580506d91aea596e7459afe2587322567246a35b247318606db43b",
           List.of("minio"));
+  private static final CondaPackage PREBUILT_COREDNS =
+      new CondaPackage(
+          "coredns",
+          "1.8.4",
+          "c08a38880c25d4e5ac2be81f308530d3be55a25b7ee6cbeea67552a449273c7e",
+          List.of("coredns"));
   private static final PrebuiltClients PREBUILT_CLIENTS = new PrebuiltClients();
   private static final DebianPackages TOOLS =
       new DebianPackages(
@@ -164,19 +170,23 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
 
   /** Returns the CoreDNS executable. */
   public Path coredns() {
-    return require("coredns", "./coredns").resolve("coredns");
+    return fetchOrBuild("coredns", PREBUILT_COREDNS, "./coredns");
   }
 
   /** Returns the executable of the MinIO object store. */
   public Path minio() {
+    return fetchOrBuild("minio", PREBUILT_MINIO, "github.com/minio/minio");
+  }
+
+  private Path fetchOrBuild(String name, CondaPackage prebuilt, String command) {
     Path folder =
         CondaPackage.isAvailable()
             ? cache.require(
-                "minio",
-                PREBUILT_MINIO.addTo(new InputHash()),
-                target -> PREBUILT_MINIO.extractTo(target, progress))
-            : require("minio", "github.com/minio/minio");
-    return folder.resolve("minio");
+                name,
+                prebuilt.addTo(new InputHash()),
+                target -> prebuilt.extractTo(target, progress))
+            : require(name, command);
+    return folder.resolve(name);
   }
 
   /**

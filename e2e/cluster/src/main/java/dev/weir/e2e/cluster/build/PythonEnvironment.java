@@ -31,7 +31,8 @@ public final class PythonEnvironment {
     HostCommand.of("python3", "-m", "venv", target.toString()).run("create a Python environment");
     Path list = Files.writeString(target.resolve("requirements.txt"), requirements);
     HostCommand.of(target.resolve("bin/python").toString(), "-m", "pip", "install", "--quiet")
-        .and("-r", list.toString())
+        // Tests import few of the modules, and Python compiles those on first use.
+        .and("--no-compile", "-r", list.toString())
         .within(TIMEOUT)
         .run("install Python packages");
   }
