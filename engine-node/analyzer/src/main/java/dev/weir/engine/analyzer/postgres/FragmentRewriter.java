@@ -109,7 +109,7 @@ final class FragmentRewriter {
     return (query != null && query.offset() == offset) || head.getFirst().isWordIn(QUERY_KEYWORDS);
   }
 
-  /** A query in parentheses cannot be told from a scalar subquery by its text. */
+  /** A parenthesized query and a scalar subquery have the same text, so the command decides. */
   private @Nullable SqlSlice findQuery() {
     return switch (command) {
       case TableCommand.CreateTableAs create -> create.query();

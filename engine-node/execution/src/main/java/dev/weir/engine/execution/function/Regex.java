@@ -31,9 +31,9 @@ record Regex(
               RegexTranslator.translate(
                   key.substring(key.indexOf(0) + 1), key.substring(0, key.indexOf(0))));
 
-  /** What a function needs from the matches. */
+  /** The property of the matches that a function uses. */
   enum Usage {
-    /** Whether there is one. */
+    /** Whether a match exists. */
     TEST,
     /** Their text; the function does not take the flag {@code g}. */
     FIRST,
