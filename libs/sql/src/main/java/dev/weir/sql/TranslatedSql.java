@@ -1,5 +1,7 @@
 package dev.weir.sql;
 
+import java.util.function.UnaryOperator;
+
 /**
  * The stored form of a query or expression that was translated from PostgreSQL's dialect: DuckDB's
  * SQL in parentheses, after a comment with the dialect and the user's text. It is valid wherever
@@ -27,8 +29,21 @@ public final class TranslatedSql {
     return isFragment(text) ? text : sql;
   }
 
-  /** Any user can write the comment, and tools such as pg_dump paste its text into a script. */
-  private static boolean isFragment(String text) {
+  /** Applies an edit to SQL, and also to the user's text if the SQL is a stored form. */
+  public static String edit(String sql, UnaryOperator<String> edit) {
+    String written = written(sql);
+    if (written.equals(sql)) {
+      return edit.apply(sql);
+    }
+    int start = sql.indexOf(SEPARATOR, OPENING.length()) + SEPARATOR.length();
+    return of(edit.apply(written), edit.apply(sql.substring(start, sql.length() - 1).strip()));
+  }
+
+  /**
+   * Returns whether stored text cannot end its statement. Any user can write it, and tools such as
+   * pg_dump paste it into a script.
+   */
+  public static boolean isFragment(String text) {
     try {
       TokenSpan tokens = TokenSpan.of("(" + text + "\n)");
       return isEnclosed(tokens)

@@ -6,6 +6,7 @@ import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.storage.iceberg.CommitBase;
+import dev.weir.storage.iceberg.ConstraintRule;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -122,7 +123,11 @@ public final class TableCommitter {
       // should refresh the table and retry.
       throw new CommitFailedException(e, "Commit is stale: %s", e.getMessage());
     }
-    return new Change(change.identifier(), table, base, next.build());
+    TableMetadata changed = next.build();
+    if (base != null) {
+      ConstraintRule.validate(base, changed);
+    }
+    return new Change(change.identifier(), table, base, changed);
   }
 
   /**

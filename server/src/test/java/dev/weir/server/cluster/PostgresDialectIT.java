@@ -20,6 +20,7 @@ import io.prometheus.client.CollectorRegistry;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -37,6 +38,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 import org.postgresql.util.PSQLException;
@@ -138,6 +141,31 @@ class PostgresDialectIT {
       softly.assertThat(writeWithDriver(postgres)).isEqualTo(writeWithDriver(reference));
     }
     softly.assertAll();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"constraints.sql"})
+  void shouldAcceptAndRejectRowsLikePostgres(String script) throws Exception {
+    SoftAssertions softly = new SoftAssertions();
+    try (TestingPostgresDatabase database = TestingPostgresDatabase.create();
+        Connection reference = database.connect()) {
+      for (String sql : Files.readAllLines(Path.of("src/test/resources", script))) {
+        if (!sql.startsWith("--")) {
+          String expected = outcome(reference, sql).lines().findFirst().orElseThrow();
+          softly.assertThat(outcome(postgres, sql)).as(sql).startsWith(expected + "\n");
+        }
+      }
+    }
+    softly.assertAll();
+  }
+
+  /** Returns a line with the result or the SQLSTATE, followed by the error's message. */
+  private static String outcome(Connection connection, String sql) {
+    try {
+      return run(connection, sql) + "\n";
+    } catch (SQLException failure) {
+      return failure.getSQLState() + "\n" + failure.getMessage();
+    }
   }
 
   private static String writeWithDriver(Connection connection) throws Exception {

@@ -11,6 +11,7 @@ import dev.weir.contracts.task.Retries;
 import dev.weir.engine.analyzer.command.ColumnCommand;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.command.ConstraintCommand;
 import dev.weir.engine.analyzer.command.MacroCommand;
 import dev.weir.engine.analyzer.command.MaintenanceCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
@@ -48,6 +49,7 @@ final class CatalogStatements {
   private final DropStatements drops;
   private final DynamicTableHandler dynamicTables;
   private final ColumnStatements columns;
+  private final ConstraintStatements constraints;
   private final CommentStatements comments;
   private final MaintenanceStatements maintenance;
 
@@ -69,6 +71,7 @@ final class CatalogStatements {
     this.drops = drops;
     this.dynamicTables = dynamicTables;
     this.columns = new ColumnStatements(catalogs, access, data.writer());
+    this.constraints = new ConstraintStatements(catalogs, access, data);
     this.maintenance = new MaintenanceStatements(catalogs, access, data, dropped);
     this.comments = new CommentStatements(catalogs, access);
   }
@@ -101,6 +104,7 @@ final class CatalogStatements {
           new MacroStatements(catalogs, access, queries.sessions(), drops)
               .run(macro, context, progress);
       case ColumnCommand change -> columns.run(change, context, progress);
+      case ConstraintCommand change -> constraints.run(change, context, progress);
       case MaintenanceCommand operation -> maintenance.run(operation, context, progress);
     };
   }
@@ -141,11 +145,16 @@ final class CatalogStatements {
       throws InterruptedException {
     TableIdentifier name = TableAccess.qualified(create.table(), context);
     TemporaryNames.requireSession(name, context);
-    TableDefinition definition = TableDefinition.declared(create.columns(), create.clauses());
+    TableDefinition declared = TableDefinition.declared(create.columns(), create.clauses());
     Optional<Relation> existing = access.find(name, context);
     if (existing.isPresent() && create.ifNotExists()) {
       return CommandOutput.status("table " + name + " already exists");
     }
+    TableDefinition definition =
+        constraints.declare(name, declared, create.clauses().constraints(), context);
+    definition
+        .constraints()
+        .forEach(each -> ConstraintStatements.warnIfIneffective(each, progress));
     progress.reportLineage(Derivation.ofEmptyTable(name.toString()), List.of());
     if (existing.isPresent() && create.orReplace()) {
       access.require(name, RelationKind.TABLE, Privilege.DROP, context);

@@ -10,6 +10,7 @@ import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.analyzer.resolve.StoredConstraints;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.VerifiedCommits;
 import dev.weir.engine.write.ddl.ColumnBackfill;
@@ -24,6 +25,7 @@ import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableDefinition;
 import dev.weir.engine.write.table.TypeWidening;
 import dev.weir.sql.SqlText;
+import dev.weir.sql.TableConstraint;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.StreamOptions;
 import dev.weir.types.IcebergTypeMapping;
@@ -150,7 +152,12 @@ final class ColumnStatements {
   }
 
   private static void stageDrop(Transaction transaction, Types.NestedField field) {
+    List<TableConstraint> before = StoredConstraints.list(transaction.table());
     transaction.updateSchema().deleteColumn(field.name()).commit();
+    List<TableConstraint> remaining = StoredConstraints.list(transaction.table());
+    if (!remaining.equals(before)) {
+      StoredConstraints.replace(transaction, remaining);
+    }
     transaction.updateProperties().remove(ColumnDefaults.property(field)).commit();
   }
 
@@ -284,6 +291,7 @@ final class ColumnStatements {
     TableAccess.requirePrivilege(relation, Privilege.SELECT, context.caller());
     requireUnrestricted(relation);
     Types.NestedField field = requireDroppable(table, set.column(), "convert");
+
     Type type = IcebergTypeMapping.declared(field.name(), set.type(), new AtomicInteger());
     String value = set.using() == null ? SqlText.name(field.name()) : set.using();
     ColumnConversion.of(table, field, type, value, context).run(writer, table, context, progress);
@@ -372,12 +380,17 @@ final class ColumnStatements {
    * them by moving a name.
    */
   private static void requireUnrestricted(Relation table) {
+    requireUnrestricted(table, "rename or drop its columns");
+  }
+
+  static void requireUnrestricted(Relation table, String action) {
     if (table.getPolicy().getRowFiltersCount() > 0 || table.getPolicy().getColumnMasksCount() > 0) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "a row filter or column mask on "
               + TableAccess.identifier(table)
-              + " applies to you, so you cannot rename or drop its columns",
+              + " applies to you, so you cannot "
+              + action,
           "Ask an administrator to change the table.");
     }
   }

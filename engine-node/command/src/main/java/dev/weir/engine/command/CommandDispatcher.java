@@ -57,7 +57,11 @@ import org.apache.iceberg.catalog.TableIdentifier;
 /** Parses statements that are not queries and dispatches each to the handler for its kind. */
 public final class CommandDispatcher implements CommandRunner {
   private static final Set<ErrorCode> CAUSED_BY_OTHER_COMMIT =
-      Set.of(ErrorCode.COMMIT_CONFLICT, ErrorCode.PRIMARY_KEY_DUPLICATE, ErrorCode.ALREADY_EXISTS);
+      Set.of(
+          ErrorCode.COMMIT_CONFLICT,
+          ErrorCode.PRIMARY_KEY_DUPLICATE,
+          ErrorCode.UNIQUE_VIOLATION,
+          ErrorCode.ALREADY_EXISTS);
 
   private final TableAccess access;
   private final ScheduledWrites writes;

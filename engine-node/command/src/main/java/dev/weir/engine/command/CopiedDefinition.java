@@ -9,12 +9,14 @@ import dev.weir.engine.analyzer.command.TableCommand.PartitionColumn;
 import dev.weir.engine.analyzer.command.TableCommand.SortColumn;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.analyzer.resolve.StoredConstraints;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.IcebergCatalogCalls;
 import dev.weir.engine.write.table.ResettableOption;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableLayout;
+import dev.weir.sql.TableConstraint;
 import dev.weir.types.IcebergTypeMapping;
 import dev.weir.types.SqlTypeNames;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.iceberg.PartitionField;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.SortDirection;
@@ -71,7 +74,8 @@ final class CopiedDefinition {
                   : clauses.primaryKey(),
               clauses.partitioning().isEmpty() ? partitioning(table) : clauses.partitioning(),
               clauses.sortOrder().isEmpty() ? sortOrder(table) : clauses.sortOrder(),
-              options(table, clauses.options()));
+              options(table, clauses.options()),
+              constraints(table, clauses.constraints()));
     }
     return new TableCommand.CreateTable(
         declared.table(), declared.ifNotExists(), declared.orReplace(), columns, clauses);
@@ -87,6 +91,18 @@ final class CopiedDefinition {
                     field.isRequired(),
                     field.doc(),
                     defaults.describe(field)))
+        .toList();
+  }
+
+  /** As in PostgreSQL, a copy has no foreign keys, and new names for its indexes. */
+  private static List<TableConstraint> constraints(Table table, List<TableConstraint> declared) {
+    return Stream.concat(
+            StoredConstraints.list(table).stream()
+                .filter(each -> each.reference() == null)
+                .map(
+                    each ->
+                        each.kind().isUnique() || each.kind().isIndex() ? each.withName("") : each),
+            declared.stream())
         .toList();
   }
 

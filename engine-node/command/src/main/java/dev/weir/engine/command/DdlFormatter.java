@@ -1,9 +1,11 @@
 package dev.weir.engine.command;
 
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.analyzer.resolve.StoredConstraints;
 import dev.weir.engine.write.table.ResettableOption;
 import dev.weir.engine.write.table.TableOptions;
 import dev.weir.sql.SqlText;
+import dev.weir.sql.TableConstraint;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.types.SqlTypeNames;
 import java.util.ArrayList;
@@ -81,12 +83,26 @@ public final class DdlFormatter {
     if (!key.isEmpty()) {
       lines.add("  PRIMARY KEY (" + String.join(", ", key) + ")");
     }
+    StringBuilder indexes = new StringBuilder();
+    for (TableConstraint each : StoredConstraints.list(table)) {
+      String label = SqlText.readable(each.name());
+      String definition = each.definition(SqlText::readable);
+      if (each.kind().isIndex()) {
+        indexes.append(
+            ";\nCREATE %sINDEX %s ON %s %s"
+                .formatted(
+                    each.kind().isUnique() ? "UNIQUE " : "", label, readable(name), definition));
+      } else {
+        lines.add("  CONSTRAINT " + label + " " + definition);
+      }
+    }
     return "CREATE TABLE "
         + readable(name)
         + " (\n"
         + String.join(",\n", lines)
         + "\n)"
-        + clauses(table);
+        + clauses(table)
+        + indexes;
   }
 
   /** Returns the CREATE statement of a dynamic table, given its TARGET_LAG and CLUSTER clauses. */

@@ -6,6 +6,7 @@ import dev.weir.engine.analyzer.command.ColumnCommand;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.TableCommand.ColumnDefinition;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.write.table.ConstraintDefinitions;
 import dev.weir.engine.write.table.IcebergCatalogCalls;
 import dev.weir.types.IcebergTypeMapping;
 import java.util.List;
@@ -32,6 +33,7 @@ record FieldChange(Table table, NestedField parent) {
           "the default of the column " + column.name() + " depends on its fields",
           "Run ALTER COLUMN … DROP DEFAULT first.");
     }
+    ConstraintDefinitions.requireUnconstrained(table, column.name());
     FieldChange fields = new FieldChange(table, findStruct(column, change.parent()));
     return switch (change.change()) {
       case ColumnCommand.AddColumn add -> fields.add(add.column(), add.ifNotExists());

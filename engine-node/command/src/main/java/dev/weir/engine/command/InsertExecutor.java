@@ -44,7 +44,7 @@ record InsertExecutor(
         access.require(written.table(), RelationKind.TABLE, Privilege.INSERT, context);
     DataCommand.Insert insert = InsertColumns.byPosition(written, sessions, context);
     if (insert.conflict() != null) {
-      return new UpsertExecutor(writer.commits(), new RowReplacement(writer), catalogs, sessions)
+      return new UpsertExecutor(writer, catalogs, access, sessions)
           .run(insert, relation, rows, context, progress);
     }
     if (insert.orReplace()) {

@@ -16,7 +16,9 @@ import dev.weir.engine.write.maintenance.Vacuum;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.storage.ObjectStore;
+import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import java.io.IOException;
+import org.apache.iceberg.io.FileIO;
 
 /** Assembles the write path of a process, and owns its staging directory. Thread-safe. */
 public final class WriteServices implements AutoCloseable {
@@ -89,6 +91,10 @@ public final class WriteServices implements AutoCloseable {
    */
   public Vacuum vacuum() {
     return new Vacuum(store, catalogs, access);
+  }
+
+  FileIO io() {
+    return new ObjectStoreFileIO(store);
   }
 
   TableWriter writer() {

@@ -41,6 +41,10 @@ public enum ErrorCode {
   PRIMARY_KEY_DUPLICATE(409),
   /** A row has NULL in a NOT NULL column. */
   NULL_NOT_ALLOWED(400),
+  /** A row does not satisfy a CHECK constraint. */
+  CHECK_VIOLATION(400),
+  /** Two rows have the same values in the columns of a UNIQUE constraint or index. */
+  UNIQUE_VIOLATION(409),
   /** An input file is not valid in its declared format. Reports the row if it is known. */
   BAD_INPUT_FILE(400),
   /** A data file of a table is missing or damaged. */

@@ -29,6 +29,9 @@ final class AlterParser {
       return new TableCommand.DropNamespace(
           namespace, ifExists, dependents(reader) == Dependents.CASCADE);
     }
+    if (reader.accept("INDEX")) {
+      return ConstraintParser.dropIndex(reader);
+    }
     if (MacroParser.acceptKeyword(reader)) {
       boolean unused = reader.peek(1).isName() && reader.accept("TABLE");
       boolean ifExists = reader.accept("IF", "EXISTS");
@@ -49,7 +52,7 @@ final class AlterParser {
         reader,
         keyword,
         "DROP " + keyword.upper() + " is not supported",
-        "DROP supports NAMESPACE, TABLE, VIEW, MACRO, ROLE and USER.");
+        "DROP supports NAMESPACE, TABLE, VIEW, INDEX, MACRO, ROLE and USER.");
   }
 
   private static List<TableIdentifier> droppedNames(TokenCursor reader) {
@@ -175,11 +178,10 @@ final class AlterParser {
     }
     if (!view && reader.accept("ADD")) {
       if (CreateParser.acceptKeyConstraint(reader)) {
-        throw CommandParser.notSupported(
-            reader,
-            keyword,
-            "a primary key cannot be added to an existing table",
-            "Copy the table: CREATE TABLE … PRIMARY KEY (…) AS SELECT.");
+        return new ConstraintCommand.AddPrimaryKey(name, reader.nameList("the name of a column"));
+      }
+      if (CreateParser.isConstraint(reader)) {
+        return new ConstraintCommand.AddConstraint(name, ConstraintParser.ofTable(reader), false);
       }
       reader.accept("COLUMN");
       boolean ifNotExists = reader.accept("IF", "NOT", "EXISTS");
@@ -190,6 +192,9 @@ final class AlterParser {
           new ColumnCommand.AddColumn(name, CreateParser.column(reader, null), ifNotExists));
     }
     if (!view && reader.accept("DROP")) {
+      if (reader.peek(1).isName() && reader.accept("CONSTRAINT")) {
+        return ConstraintParser.dropConstraint(reader, name);
+      }
       reader.accept("COLUMN");
       boolean ifExists = reader.accept("IF", "EXISTS");
       List<String> parent = parent(reader);
@@ -210,7 +215,7 @@ final class AlterParser {
         "ALTER " + (view ? "VIEW" : "TABLE") + " … " + keyword.value() + " is not supported",
         view
             ? "ALTER VIEW supports only RENAME TO."
-            : "ALTER TABLE supports ADD, DROP, RENAME and ALTER COLUMN, CREATE and DROP TAG, SET and RENAME TO.");
+            : "ALTER TABLE supports ADD, DROP, RENAME and ALTER COLUMN, ADD and DROP CONSTRAINT, CREATE and DROP TAG, SET and RENAME TO.");
   }
 
   /** Consumes the parts of a dotted name before its last part. */

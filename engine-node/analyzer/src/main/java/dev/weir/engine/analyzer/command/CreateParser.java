@@ -6,6 +6,7 @@ import dev.weir.engine.analyzer.command.TableCommand.PartitionColumn;
 import dev.weir.engine.analyzer.command.TableCommand.SortColumn;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
 import dev.weir.sql.SqlSyntaxException;
+import dev.weir.sql.TableConstraint;
 import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;
 import dev.weir.sql.TokenCursor;
@@ -45,6 +46,12 @@ final class CreateParser {
     if (reader.accept("VIEW")) {
       return view(reader, orReplace, false);
     }
+    if (!orReplace && reader.accept("INDEX")) {
+      return ConstraintParser.createIndex(reader, TableConstraint.Kind.INDEX);
+    }
+    if (!orReplace && reader.accept("UNIQUE", "INDEX")) {
+      return ConstraintParser.createIndex(reader, TableConstraint.Kind.UNIQUE_INDEX);
+    }
     if (MacroParser.acceptKeyword(reader)) {
       return MacroParser.create(reader, orReplace);
     }
@@ -52,7 +59,7 @@ final class CreateParser {
         reader,
         keyword,
         "CREATE " + keyword.upper() + " is not supported",
-        "CREATE supports NAMESPACE, TABLE, VIEW, MACRO, ROLE, USER, STREAM and CONNECTION.");
+        "CREATE supports NAMESPACE, TABLE, VIEW, INDEX, MACRO, ROLE, USER, STREAM and CONNECTION.");
   }
 
   private static Command table(TokenCursor reader, boolean orReplace, boolean temporary) {
@@ -69,6 +76,8 @@ final class CreateParser {
       do {
         if (acceptKeyConstraint(reader)) {
           clauses.primaryKey(reader);
+        } else if (isConstraint(reader)) {
+          clauses.constraints.add(ConstraintParser.ofTable(reader));
         } else if (like == null && isLike(reader, columns.isEmpty())) {
           like = like(reader);
           likePosition = columns.size();
@@ -92,7 +101,7 @@ final class CreateParser {
           likePosition);
     }
     if (reader.accept("AS")) {
-      if (!columns.isEmpty()) {
+      if (!columns.isEmpty() || !clauses.constraints.isEmpty()) {
         throw reader.unexpected(
             "the end of the statement (CREATE TABLE AS takes its columns from the query)");
       }
@@ -122,11 +131,11 @@ final class CreateParser {
   }
 
   /**
-   * Consumes {@code [CONSTRAINT name] PRIMARY KEY} before a column list, and rejects other table
-   * constraints. The keywords are not reserved, so a column can have one as its name.
+   * Consumes {@code [CONSTRAINT name] PRIMARY KEY} before a column list. The keywords are not
+   * reserved, so a column can have one as its name.
    */
   static boolean acceptKeyConstraint(TokenCursor reader) {
-    int start = reader.peek().isWord("CONSTRAINT") && !isType(reader, 1) ? 2 : 0;
+    int start = constraintStart(reader);
     Token first = reader.peek(start);
     if (first.isWord("PRIMARY") && reader.peek(start + 1).isWord("KEY")) {
       if (reader.accept("CONSTRAINT")) {
@@ -134,17 +143,16 @@ final class CreateParser {
       }
       return reader.accept("PRIMARY", "KEY");
     }
-    boolean foreign = first.isWord("FOREIGN") && reader.peek(start + 1).isWord("KEY");
-    if (foreign
-        || ((first.isWord("UNIQUE") || first.isWord("CHECK"))
-            && reader.peek(start + 1).isSymbol('('))) {
-      throw CommandParser.notSupported(
-          reader,
-          first,
-          (foreign ? "FOREIGN KEY" : first.upper()) + " constraints are not supported",
-          "Weir enforces PRIMARY KEY and NOT NULL. Remove the constraint.");
-    }
     return false;
+  }
+
+  /** Returns whether a table constraint other than the primary key follows. */
+  static boolean isConstraint(TokenCursor reader) {
+    return ConstraintParser.isAhead(reader, constraintStart(reader));
+  }
+
+  private static int constraintStart(TokenCursor reader) {
+    return reader.peek().isWord("CONSTRAINT") && !isType(reader, 1) ? 2 : 0;
   }
 
   private static boolean isLike(TokenCursor reader, boolean first) {
@@ -184,7 +192,7 @@ final class CreateParser {
     return reader.accept("COMMENT") ? reader.string("the comment") : null;
   }
 
-  /** Parses {@code name TYPE [NOT NULL | NULL | DEFAULT value | PRIMARY KEY | COMMENT 'text']…}. */
+  /** Parses {@code name TYPE [NOT NULL | NULL | DEFAULT value | constraint | COMMENT 'text']…}. */
   static ColumnDefinition column(TokenCursor reader, @Nullable Clauses clauses) {
     String name = reader.name("the name of a column");
     TypeName type = reader.type();
@@ -192,6 +200,8 @@ final class CreateParser {
     String comment = null;
     String defaultSql = null;
     while (true) {
+      String constraint =
+          reader.accept("CONSTRAINT") ? reader.name("the name of the constraint") : "";
       Token option = reader.peek();
       if (reader.accept("NOT", "NULL")) {
         required = true;
@@ -201,16 +211,22 @@ final class CreateParser {
         comment = reader.string("the comment");
       } else if (defaultSql == null && reader.accept("DEFAULT")) {
         defaultSql = DefaultParser.read(reader);
-      } else if (reader.accept("CONSTRAINT")) {
-        reader.name("the name of the constraint");
+      } else if (clauses != null && ConstraintParser.isColumnOption(option)) {
+        clauses.constraints.add(ConstraintParser.ofColumn(reader, constraint, name));
       } else if (clauses != null && reader.accept("PRIMARY", "KEY")) {
         clauses.keyColumn(reader, option, name);
+      } else if (ConstraintParser.isColumnOption(option)) {
+        throw CommandParser.notSupported(
+            reader,
+            option,
+            option.upper() + " is not supported in ADD COLUMN",
+            "Add the column, and then the constraint with ALTER TABLE … ADD CONSTRAINT.");
       } else if (isUnsupportedOption(option)) {
         throw CommandParser.notSupported(
             reader,
             option,
             option.upper() + " is not supported for columns",
-            "A column definition supports a type, NOT NULL, DEFAULT and COMMENT.");
+            "A column definition supports a type, NOT NULL, DEFAULT, constraints and COMMENT.");
       } else {
         return new ColumnDefinition(name, type, required, comment, defaultSql);
       }
@@ -218,11 +234,7 @@ final class CreateParser {
   }
 
   static boolean isUnsupportedOption(Token option) {
-    return option.isWord("CHECK")
-        || option.isWord("UNIQUE")
-        || option.isWord("REFERENCES")
-        || option.isWord("COLLATE")
-        || option.isWord("GENERATED");
+    return option.isWord("COLLATE") || option.isWord("GENERATED");
   }
 
   private static Command view(TokenCursor reader, boolean orReplace, boolean temporary) {
@@ -266,6 +278,7 @@ final class CreateParser {
     private List<String> primaryKey = List.of();
     private final List<PartitionColumn> partitioning = new ArrayList<>();
     private final List<SortColumn> sortOrder = new ArrayList<>();
+    private final List<TableConstraint> constraints = new ArrayList<>();
     private final Map<String, String> options = new LinkedHashMap<>();
 
     void primaryKey(TokenCursor reader) {
@@ -336,7 +349,8 @@ final class CreateParser {
           List.copyOf(primaryKey),
           List.copyOf(partitioning),
           List.copyOf(sortOrder),
-          new LinkedHashMap<>(options));
+          new LinkedHashMap<>(options),
+          List.copyOf(constraints));
     }
   }
 }

@@ -121,7 +121,7 @@ final class DataParser {
           reader,
           target,
           "ON CONFLICT ON CONSTRAINT is not supported",
-          "List the primary key columns: ON CONFLICT (a, b).");
+          "List the constraint's columns: ON CONFLICT (a, b).");
     }
     List<String> key = target.isSymbol('(') ? reader.nameList("the name of a column") : List.of();
     reader.expect("DO");

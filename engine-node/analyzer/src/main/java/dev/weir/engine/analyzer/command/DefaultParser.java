@@ -26,7 +26,9 @@ final class DefaultParser {
   /** Called once for each token outside brackets, in order. */
   private boolean ends(Token token) {
     boolean option =
-        OPTIONS.stream().anyMatch(token::isWord) || CreateParser.isUnsupportedOption(token);
+        OPTIONS.stream().anyMatch(token::isWord)
+            || ConstraintParser.isColumnOption(token)
+            || CreateParser.isUnsupportedOption(token);
     if (token.isSymbol(',')
         || token.isSymbol(')')
         || (option && !expectsOperand && openCases == 0)) {

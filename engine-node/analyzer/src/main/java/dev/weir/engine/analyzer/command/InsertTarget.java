@@ -13,7 +13,7 @@ import java.util.List;
  * @param key the columns on which rows can collide; empty if the table has no primary key, or if a
  *     random default makes each key unique
  * @param predictable whether a row with valid values and a new key is certain to be accepted. It is
- *     not under a policy, or if an omitted column requires a value
+ *     not under a policy or a constraint, or if an omitted column requires a value
  */
 public record InsertTarget(
     String table,

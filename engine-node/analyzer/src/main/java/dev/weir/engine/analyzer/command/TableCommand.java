@@ -1,11 +1,13 @@
 package dev.weir.engine.analyzer.command;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weir.contracts.query.StatementEffect;
 import dev.weir.engine.analyzer.command.Descriptor.History;
 import dev.weir.engine.analyzer.command.Descriptor.InTransaction;
 import dev.weir.engine.analyzer.command.Descriptor.Retry;
 import dev.weir.engine.analyzer.command.Target.Backlog;
 import dev.weir.engine.analyzer.command.Target.Change;
+import dev.weir.sql.TableConstraint;
 import dev.weir.sql.TypeName;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface TableCommand extends WarehouseCommand {
   /** The statements that are declared in files of their own. */
   sealed interface Family extends TableCommand
-      permits ColumnCommand, MacroCommand, MaintenanceCommand {}
+      permits ColumnCommand, ConstraintCommand, MacroCommand, MaintenanceCommand {}
 
   /** A parsed {@code CREATE NAMESPACE} statement. */
   record CreateNamespace(Namespace namespace, boolean ifNotExists, @Nullable String comment)
@@ -88,7 +90,22 @@ public sealed interface TableCommand extends WarehouseCommand {
       List<String> primaryKey,
       List<PartitionColumn> partitioning,
       List<SortColumn> sortOrder,
-      Map<String, String> options) {}
+      Map<String, String> options,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TableConstraint> constraints) {
+    /** Accepts null constraints, because the JSON of a dynamic table's first refresh has none. */
+    public TableClauses {
+      constraints = constraints == null ? List.of() : constraints;
+    }
+
+    /** Creates clauses without constraints. */
+    public TableClauses(
+        List<String> primaryKey,
+        List<PartitionColumn> partitioning,
+        List<SortColumn> sortOrder,
+        Map<String, String> options) {
+      this(primaryKey, partitioning, sortOrder, options, List.of());
+    }
+  }
 
   /** A parsed {@code CREATE TABLE} statement with a column list. */
   record CreateTable(

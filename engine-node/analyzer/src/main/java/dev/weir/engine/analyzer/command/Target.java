@@ -35,6 +35,8 @@ public sealed interface Target {
     MATCHING_ROWS,
     /** Changes tags. */
     REFS,
+    /** Changes constraints or indexes, which no resource declares. */
+    CONSTRAINTS,
     RESTORE,
     CREATE,
     REPLACE,

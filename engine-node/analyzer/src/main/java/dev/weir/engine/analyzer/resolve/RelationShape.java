@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.resolve;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.sql.TableConstraint;
 import dev.weir.types.SqlTypeNames;
 import java.io.IOException;
 import java.util.List;
@@ -19,9 +20,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param comment the relation's comment
  * @param query the view's query; null for a table
+ * @param constraints a table's constraints and indexes
  */
 public record RelationShape(
-    List<Column> columns, @Nullable String comment, @Nullable String query) {
+    List<Column> columns,
+    @Nullable String comment,
+    @Nullable String query,
+    List<TableConstraint> constraints) {
+  /** Creates a shape without constraints. */
+  public RelationShape(List<Column> columns, @Nullable String comment, @Nullable String query) {
+    this(columns, comment, query, List.of());
+  }
 
   /**
    * A column of the relation.
@@ -42,7 +51,8 @@ public record RelationShape(
     return new RelationShape(
         columns(table.schema(), ColumnDefaults.of(table.schema(), table.properties())),
         table.properties().get("comment"),
-        null);
+        null,
+        StoredConstraints.list(table.schema(), table.properties()));
   }
 
   static RelationShape of(ViewMetadata view) {

@@ -70,7 +70,7 @@ final class FlightErrors {
   private static CallStatus status(ErrorCode code) {
     return switch (code) {
       case QUEUE_FULL, OUT_OF_MEMORY, DISK_FULL, RESULT_TOO_LARGE -> CallStatus.RESOURCE_EXHAUSTED;
-      case ALREADY_EXISTS, PRIMARY_KEY_DUPLICATE -> CallStatus.ALREADY_EXISTS;
+      case ALREADY_EXISTS, PRIMARY_KEY_DUPLICATE, UNIQUE_VIOLATION -> CallStatus.ALREADY_EXISTS;
       // Flight has no ABORTED status; UNAVAILABLE is the status that clients retry.
       case COMMIT_CONFLICT -> CallStatus.UNAVAILABLE;
       default ->

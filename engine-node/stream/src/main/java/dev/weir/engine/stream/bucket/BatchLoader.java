@@ -39,6 +39,8 @@ final class BatchLoader {
           ErrorCode.VALUE_ERROR,
           ErrorCode.PRIMARY_KEY_NULL,
           ErrorCode.NULL_NOT_ALLOWED,
+          ErrorCode.CHECK_VIOLATION,
+          ErrorCode.UNIQUE_VIOLATION,
           ErrorCode.TOO_MANY_COLUMNS,
           ErrorCode.BODY_TOO_LARGE);
 
@@ -181,7 +183,8 @@ final class BatchLoader {
       transaction.commit();
       return true;
     } catch (WeirException failure) {
-      if (failure.code() == ErrorCode.PRIMARY_KEY_DUPLICATE) {
+      if (failure.code() == ErrorCode.PRIMARY_KEY_DUPLICATE
+          || failure.code() == ErrorCode.UNIQUE_VIOLATION) {
         return false;
       }
       throw failure;

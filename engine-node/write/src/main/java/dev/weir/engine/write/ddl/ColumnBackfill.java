@@ -24,6 +24,7 @@ import dev.weir.engine.write.table.CommitFailures;
 import dev.weir.engine.write.table.DefaultExpressions;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
+import dev.weir.storage.iceberg.ConstraintRule;
 import dev.weir.types.SqlTypeNames;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -196,6 +197,7 @@ public final class ColumnBackfill {
     OverwriteFiles overwrite =
         change.newOverwrite().scanManifestsWith(ManifestExecutors.of(pinned));
     changes.added().forEach(overwrite::addFile);
+    ConstraintRule.markVerified(pinned, overwrite);
     if (current != null) {
       overwrite.deleteFiles(
           DataFileSet.of(changes.removed().stream().map(LiveFile::file).toList()),

@@ -4,8 +4,10 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.analyzer.resolve.StoredConstraints;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.file.TableWriter;
+import dev.weir.engine.write.table.ConstraintDefinitions;
 import dev.weir.engine.write.table.DefaultExpressions;
 import dev.weir.sql.ColumnReferences;
 import java.time.ZoneOffset;
@@ -69,6 +71,7 @@ public record ColumnConversion(NestedField old, Type type, String value) {
   /** Begins a transaction in which the table has the new field. */
   Transaction begin(Table table) {
     String name = old.name();
+    ConstraintDefinitions.requireUnconstrained(table, name);
     int position = table.schema().columns().indexOf(old);
     Transaction change = table.newTransaction();
     UpdateSchema replace = change.updateSchema().allowIncompatibleChanges().deleteColumn(name);
@@ -93,6 +96,8 @@ public record ColumnConversion(NestedField old, Type type, String value) {
                 properties.remove(from).set(to, table.properties().get(from));
               }
             });
+    StoredConstraints.toProperties(change.table().schema(), StoredConstraints.list(table))
+        .forEach(properties::set);
     properties.commit();
     return change;
   }

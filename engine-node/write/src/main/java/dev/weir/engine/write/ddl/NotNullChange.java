@@ -72,8 +72,7 @@ public final class NotNullChange {
     }
   }
 
-  private static void requireNoNulls(
-      WriteScope scope, List<LiveFile> files, Types.NestedField column)
+  static void requireNoNulls(WriteScope scope, List<LiveFile> files, Types.NestedField column)
       throws InterruptedException {
     if (NullSearch.finds(scope, files, column)) {
       throw new WeirException(

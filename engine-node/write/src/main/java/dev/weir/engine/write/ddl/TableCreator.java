@@ -2,6 +2,7 @@ package dev.weir.engine.write.ddl;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.analyzer.resolve.StoredConstraints;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.RowState;
 import dev.weir.engine.write.commit.VerifiedCommits;
@@ -119,12 +120,13 @@ public final class TableCreator {
       RowState.clear(replace);
     }
     Table table = replace.table();
-    Map<String, String> defaults = defaults(table.schema(), definition);
+    Map<String, String> defaults = fieldProperties(table.schema(), definition);
     List<String> stale =
         table.properties().keySet().stream()
             .filter(
                 name ->
                     name.startsWith(ColumnDefaults.PREFIX)
+                        || StoredConstraints.PROPERTIES.contains(name)
                         || definition.resets().contains(name)
                         || (name.equals(StreamOptions.VERSION_COLUMN) && !hasVersionColumn(table))
                         || (name.equals(StreamStateFiles.PROPERTY) && !rebuild))
@@ -147,8 +149,10 @@ public final class TableCreator {
     }
   }
 
-  private static Map<String, String> defaults(Schema schema, TableDefinition definition) {
-    Map<String, String> properties = new HashMap<>();
+  /** Returns the properties that contain field IDs. */
+  private static Map<String, String> fieldProperties(Schema schema, TableDefinition definition) {
+    Map<String, String> properties =
+        new HashMap<>(StoredConstraints.toProperties(schema, definition.constraints()));
     definition
         .defaults()
         .forEach(
@@ -179,7 +183,7 @@ public final class TableCreator {
         .withSortOrder(definition.sortOrder())
         .withProperties(definition.properties())
         // The catalog numbers the columns of a new table in order, as the definition does.
-        .withProperties(defaults(definition.schema(), definition));
+        .withProperties(fieldProperties(definition.schema(), definition));
   }
 
   private static Catalog.TableBuilder forCreation(

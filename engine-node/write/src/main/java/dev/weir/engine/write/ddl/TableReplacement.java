@@ -14,6 +14,7 @@ import dev.weir.engine.write.table.IcebergCatalogCalls;
 import dev.weir.engine.write.table.Isolation;
 import dev.weir.engine.write.table.RowConflictException;
 import dev.weir.engine.write.table.TableDefinition;
+import dev.weir.storage.iceberg.ConstraintRule;
 import dev.weir.storage.iceberg.StreamOptions;
 import java.util.function.Consumer;
 import org.apache.iceberg.BaseTable;
@@ -122,6 +123,13 @@ public final class TableReplacement {
                   commit.accept(replace);
                   return true;
                 });
+    if (loaded.properties().containsKey(ConstraintRule.PROPERTY)
+        && !draft.properties().containsKey(ConstraintRule.PROPERTY)) {
+      progress.warn(
+          "The new table "
+              + name
+              + " lacks the CHECK and UNIQUE constraints of the old one. ALTER TABLE … ADD CONSTRAINT adds them.");
+    }
     String version = loaded.properties().get(StreamOptions.VERSION_COLUMN);
     if (version != null
         && !draft.properties().containsKey(StreamOptions.VERSION_COLUMN)

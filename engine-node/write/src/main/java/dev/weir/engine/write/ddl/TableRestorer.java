@@ -5,9 +5,11 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationName;
+import dev.weir.engine.analyzer.resolve.StoredConstraints;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.ConstraintGuard;
 import dev.weir.engine.write.commit.RowState;
+import dev.weir.engine.write.file.ConstraintCheck;
 import dev.weir.engine.write.file.LiveFile;
 import dev.weir.engine.write.file.NullSearch;
 import dev.weir.engine.write.file.StagedWork;
@@ -16,6 +18,7 @@ import dev.weir.engine.write.file.TableWriter;
 import dev.weir.engine.write.file.WriteScope;
 import dev.weir.engine.write.table.CommitFailures;
 import dev.weir.sql.SqlText;
+import dev.weir.sql.TableConstraint;
 import dev.weir.storage.iceberg.CommitBase;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.StreamOptions;
@@ -89,6 +92,8 @@ public final class TableRestorer {
                     TableMetadata now = ((HasTableOperations) pinned).operations().current();
                     long present =
                         new Pin(target.snapshotId(), null).snapshotOf(name, now).snapshotId();
+                    requireConstraints(
+                        new WriteScope(writer, table, context, work), restored, target);
                     commit(((HasTableOperations) pinned).operations(), restored, target);
                     return present;
                   });
@@ -201,6 +206,29 @@ public final class TableRestorer {
             "Nothing was changed. Run ALTER TABLE … ALTER COLUMN "
                 + SqlText.readable(column.name())
                 + " DROP NOT NULL first.");
+      }
+    }
+  }
+
+  /** The message has no values, because a policy may hide them from the caller. */
+  private static void requireConstraints(WriteScope scope, Schema restored, Snapshot target)
+      throws InterruptedException {
+    Table table = scope.table();
+    List<TableConstraint> constraints =
+        StoredConstraints.listEnforced(table.schema(), table.properties());
+    if (!constraints.equals(StoredConstraints.listEnforced(restored, table.properties()))) {
+      throw incompatible("the columns of a constraint were different", target);
+    }
+    for (TableConstraint constraint : constraints) {
+      List<LiveFile> files = TableVersion.of(table, target, Expressions.alwaysTrue()).all();
+      if (new ConstraintCheck(scope, constraint).findViolation(files).isPresent()) {
+        throw new WeirException(
+            constraint.kind().isUnique() ? ErrorCode.UNIQUE_VIOLATION : ErrorCode.CHECK_VIOLATION,
+            "cannot restore the snapshot "
+                + target.snapshotId()
+                + ": its rows violate the constraint "
+                + constraint.name(),
+            "Nothing was changed. Run ALTER TABLE … DROP CONSTRAINT first.");
       }
     }
   }

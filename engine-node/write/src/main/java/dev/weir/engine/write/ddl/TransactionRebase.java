@@ -3,6 +3,7 @@ package dev.weir.engine.write.ddl;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.refresh.RowHistory;
+import dev.weir.engine.analyzer.resolve.StoredConstraints;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.CommitPriority;
 import dev.weir.engine.write.commit.ConstraintGuard;
@@ -10,7 +11,6 @@ import dev.weir.engine.write.commit.LoadHistory;
 import dev.weir.engine.write.commit.LoadRecord;
 import dev.weir.engine.write.commit.StagedAlterations;
 import dev.weir.engine.write.commit.WriteId;
-import dev.weir.engine.write.file.FileChanges;
 import dev.weir.engine.write.file.LiveFile;
 import dev.weir.engine.write.file.NullSearch;
 import dev.weir.engine.write.file.PendingRows;
@@ -29,6 +29,7 @@ import dev.weir.engine.write.table.TableLayout;
 import dev.weir.engine.write.table.WriteStep;
 import dev.weir.storage.iceberg.ThinnedHistory;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -135,6 +136,16 @@ public final class TransactionRebase {
     if (!sameRows && (migrates || own.stream().anyMatch(Isolation::isSerializable))) {
       throw new RowConflictException("changed the rows that the transaction read");
     }
+    boolean constrains =
+        StagedAlterations.of(staged.properties())
+            .filter(
+                altered ->
+                    !Collections.disjoint(altered.properties(), StoredConstraints.PROPERTIES))
+            .isPresent();
+    if (constrains && !sameRows) {
+      throw new RowConflictException(
+          "changed the table while the transaction changed its constraints");
+    }
     TableOperations operations = ((HasTableOperations) target).operations();
     StagedAlterations.of(staged.properties())
         .ifPresent(
@@ -149,6 +160,10 @@ public final class TransactionRebase {
       replay(scope, asTable(base, target), asTable(staged, target));
     }
     requireNoNulls(scope, base.schema());
+    if (constrains) {
+      // See StoredConstraints.replace for the purpose of the snapshot.
+      target.newFastAppend().commit();
+    }
   }
 
   private static boolean hasSameColumns(Schema before, Schema after) {
@@ -206,13 +221,7 @@ public final class TransactionRebase {
             removed,
             newKeys(scope, layout, added),
             PendingRows.OnNewKey.FAIL);
-    new RowCommit(scope, pending)
-        .commitStored(
-            new FileChanges(
-                added.stream().map(LiveFile::file).toList(),
-                added.stream().flatMap(file -> file.deletes().stream()).toList(),
-                List.of(),
-                List.of()));
+    new RowCommit(scope, pending).commitStored(added);
   }
 
   private static @Nullable String newKeys(

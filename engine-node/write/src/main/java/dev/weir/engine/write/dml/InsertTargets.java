@@ -20,6 +20,7 @@ import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.DynamicTableGuard;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableLayout;
+import dev.weir.storage.iceberg.ConstraintRule;
 import dev.weir.types.SqlTypeNames;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +39,8 @@ public record InsertTargets(TableWriter writer, CatalogProvider catalogs, TableA
   /**
    * Makes the checks of an execution that do not depend on its values.
    *
-   * @throws WeirException if every execution of the statement would fail
+   * @throws WeirException if every execution of the statement would fail, or if they cannot be
+   *     merged
    */
   public InsertTarget load(DataCommand.Insert insert, QueryContext context) {
     Relation relation =
@@ -60,6 +62,7 @@ public record InsertTargets(TableWriter writer, CatalogProvider catalogs, TableA
     }
     if (conflict != null) {
       TableAccess.requirePrivilege(relation, Privilege.SELECT, context.caller());
+      ConflictTargets.of(insert, table).requireBatchable();
       UpsertStatement.requireValid(insert, conflict, layout);
       var unused = ChangeStatement.values(assignments, layout);
     }
@@ -80,6 +83,7 @@ public record InsertTargets(TableWriter writer, CatalogProvider catalogs, TableA
         randomKey ? List.of() : columns(layout.keyColumns(), layout),
         relation.getPolicy().getRowFiltersCount() == 0
             && relation.getPolicy().getColumnMasksCount() == 0
+            && !table.properties().containsKey(ConstraintRule.PROPERTY)
             && omitted.stream().allMatch(column -> column.hasDefault() || !column.required()),
         keys -> findStored(table, layout, keys, restarted(context)));
   }

@@ -247,7 +247,7 @@ public final class RowChangeExecutor {
                     table, statement.apply(TableLayout.of(table)), check, context, progress));
   }
 
-  private WriteResult executeOnce(
+  WriteResult executeOnce(
       Table table,
       RowChanges statement,
       RowPolicyCheck check,

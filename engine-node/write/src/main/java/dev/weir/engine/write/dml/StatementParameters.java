@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
 
 /**
@@ -82,7 +83,14 @@ public final class StatementParameters {
     }
     known.putAll(assigned(ChangeStatement.values(insert.conflict().assignments(), layout), layout));
     UpsertStatement statement =
-        new UpsertStatement(target.name(), insert, insert.conflict(), columns, rows, layout);
+        new UpsertStatement(
+            target.name(),
+            insert,
+            insert.conflict(),
+            columns,
+            rows,
+            layout,
+            ConflictTargets.of(insert, target.table()));
     return inferTypes(statement.query(), known, context);
   }
 
@@ -129,12 +137,13 @@ public final class StatementParameters {
     return types;
   }
 
-  private record TargetTable(TableIdentifier name, TableLayout layout) {}
+  private record TargetTable(TableIdentifier name, Table table, TableLayout layout) {}
 
   private TargetTable target(TableIdentifier name, Privilege privilege, QueryContext context) {
     Relation relation = access.require(name, RelationKind.TABLE, privilege, context);
     TableIdentifier exact = TableAccess.identifier(relation);
-    return new TargetTable(exact, TableLayout.of(catalogs.loadTable(exact, context.caller())));
+    Table table = catalogs.loadTable(exact, context.caller());
+    return new TargetTable(exact, table, TableLayout.of(table));
   }
 
   private static String typeOf(String column, TableLayout layout) {

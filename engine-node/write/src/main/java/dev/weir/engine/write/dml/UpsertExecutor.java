@@ -14,6 +14,7 @@ import dev.weir.engine.write.file.CancellableSqlRunner;
 import dev.weir.engine.write.file.MappedSource;
 import dev.weir.engine.write.file.RowPolicyCheck;
 import dev.weir.engine.write.file.RowReplacement;
+import dev.weir.engine.write.file.TableWriter;
 import dev.weir.engine.write.file.WriteResult;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.Isolation;
@@ -33,16 +34,15 @@ import org.jspecify.annotations.Nullable;
 public final class UpsertExecutor {
   private final CommitLoop commits;
   private final RowReplacement replacement;
+  private final RowChangeExecutor changes;
   private final CatalogProvider catalogs;
   private final SessionOpener sessions;
 
   public UpsertExecutor(
-      CommitLoop commits,
-      RowReplacement replacement,
-      CatalogProvider catalogs,
-      SessionOpener sessions) {
-    this.commits = commits;
-    this.replacement = replacement;
+      TableWriter writer, CatalogProvider catalogs, TableAccess access, SessionOpener sessions) {
+    this.commits = writer.commits();
+    this.replacement = new RowReplacement(writer);
+    this.changes = new RowChangeExecutor(writer, catalogs, access, sessions);
     this.catalogs = catalogs;
     this.sessions = sessions;
   }
@@ -87,7 +87,10 @@ public final class UpsertExecutor {
       Progress progress)
       throws InterruptedException {
     TableLayout layout = TableLayout.of(table);
-    RowReplacement.requireKey(layout);
+    ConflictTargets targets = ConflictTargets.of(insert, table);
+    if (batch != null) {
+      targets.requireBatchable();
+    }
     List<String> columns = InsertColumns.of(insert, layout);
     InsertRows values = new InsertRows(insert, layout);
     ComposedSql rows = batch == null ? values.addTo(new ComposedSql()) : values.batchQuery(batch);
@@ -95,7 +98,11 @@ public final class UpsertExecutor {
     InsertColumns.requireMatching(columns, given);
     given.session().close();
     UpsertStatement statement =
-        new UpsertStatement(name, insert, insert.conflict(), columns, values, layout);
+        new UpsertStatement(name, insert, insert.conflict(), columns, values, layout, targets);
+    if (!targets.replacesByKey()) {
+      return changes.executeOnce(
+          table, new MatchingUpsert(statement), new RowPolicyCheck(name, ""), context, progress);
+    }
     ComposedSql text = statement.query(batch);
     QueryContext bound = text.bind(context);
     OpenQuery query = open(text, bound, progress);

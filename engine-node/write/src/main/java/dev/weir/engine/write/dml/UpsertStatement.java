@@ -8,11 +8,10 @@ import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
 import dev.weir.types.SqlTypeNames;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -31,7 +30,8 @@ record UpsertStatement(
     Conflict conflict,
     List<String> columns,
     InsertRows rows,
-    TableLayout layout) {
+    TableLayout layout,
+    ConflictTargets targets) {
 
   UpsertStatement {
     requireValid(insert, conflict, layout);
@@ -40,20 +40,10 @@ record UpsertStatement(
   /**
    * Checks the ON CONFLICT clause.
    *
-   * @throws WeirException STATEMENT_NOT_SUPPORTED if the conflict target is not the primary key, or
-   *     a key column is assigned
+   * @throws WeirException STATEMENT_NOT_SUPPORTED if a key column is assigned
    */
   static void requireValid(Insert insert, Conflict conflict, TableLayout layout) {
-    Set<String> key = Set.copyOf(layout.keyColumns());
-    Set<String> desired = new HashSet<>();
-    conflict.key().forEach(column -> desired.add(layout.column(column).name()));
-    if (!desired.isEmpty() && !desired.equals(key)) {
-      throw unsupported(
-          insert,
-          conflict.offset(),
-          "the ON CONFLICT target must be the primary key",
-          "Write ON CONFLICT (" + String.join(", ", layout.keyColumns()) + ").");
-    }
+
     conflict.assignments().stream()
         .filter(each -> layout.isKey(layout.column(each.column())))
         .findFirst()
@@ -69,14 +59,17 @@ record UpsertStatement(
             });
   }
 
-  private static WeirException unsupported(Insert insert, int offset, String message, String hint) {
+  static WeirException unsupported(Insert insert, int offset, String message, String hint) {
     return insert
         .query()
         .statement()
         .error(ErrorCode.STATEMENT_NOT_SUPPORTED, offset, 1, message, hint);
   }
 
-  /** Returns a query for the rows to write, with all table columns in order. */
+  /**
+   * Returns a query for the rows to write, with all table columns in order. For a {@link
+   * MatchingUpsert}, the action and the old row's identity precede them.
+   */
   ComposedSql query() {
     return query(null);
   }
@@ -100,11 +93,18 @@ record UpsertStatement(
     Function<Types.NestedField, String> value = field -> "weir_value_" + field.fieldId();
     List<Types.NestedField> fields = layout.schema().columns();
     boolean batch = query.rows() != null;
-    query.add("SELECT " + join(fields, value) + (batch ? ", weir_row" : "") + " FROM (SELECT ");
+    query.add(
+        select(Integer.toString(RowChanges.INSERT), column -> "NULL")
+            + join(fields, value)
+            + (batch ? ", weir_row" : "")
+            + " FROM (SELECT ");
     query.add(join(fields, field -> given(field) + " AS " + value.apply(field)));
     addRows(query.add(batch ? ", weir_row" : ", row_number() OVER () AS weir_row"));
-    query.add(") AS weir_new ANTI JOIN " + table() + " ON ");
-    query.add(sameKey(value));
+    query.add(") AS weir_new");
+    if (!targets.replacesByKey()) {
+      return addWithoutConflicts(query, value);
+    }
+    query.add(" ANTI JOIN " + table() + " ON " + sameKey(key(), value));
     if (batch) {
       // With row_number(), DuckDB 2.0 fails with an internal error for thousands of rows.
       return query.add(
@@ -115,11 +115,41 @@ record UpsertStatement(
         .add(" ORDER BY weir_row) = 1");
   }
 
+  /**
+   * NULL conflicts with no value. Rows that collide with each other only by a later key fail the
+   * statement.
+   */
+  private ComposedSql addWithoutConflicts(
+      ComposedSql query, Function<Types.NestedField, String> value) {
+    query.add(
+        targets.keys().stream()
+            .map(key -> sameKey(key.stream().map(layout::column).toList(), value))
+            .map(same -> "NOT EXISTS (SELECT 1 FROM " + table() + " WHERE " + same + ")")
+            .collect(Collectors.joining(" AND ", " WHERE ", " QUALIFY ")));
+    key().forEach(field -> query.add(value.apply(field) + " IS NULL OR "));
+    return query.add(
+        "weir_row = min(weir_row) OVER (PARTITION BY "
+            + join(key(), value)
+            + ") ORDER BY weir_row");
+  }
+
+  private String select(String action, UnaryOperator<String> oldValue) {
+    return targets.replacesByKey()
+        ? "SELECT "
+        : layout.identityColumns().stream()
+            .map(oldValue)
+            .collect(Collectors.joining(", ", "SELECT " + action + ", ", ", "));
+  }
+
   /** DO UPDATE: selects the new rows and the updated versions of existing rows. */
   private ComposedSql allRows(ComposedSql query) {
     Map<String, SqlSlice> values = ChangeStatement.values(conflict.assignments(), layout);
-    String isNew = alias() + "." + SqlText.name(layout.keyColumns().getFirst()) + " IS NULL";
-    String before = "SELECT ";
+    String isNew = alias() + "." + SqlText.name(key().getFirst().name()) + " IS NULL";
+    String before =
+        select(
+            "CASE WHEN %s THEN %s ELSE %s END"
+                .formatted(isNew, RowChanges.INSERT, RowChanges.UPDATE),
+            column -> alias() + "." + SqlText.name(column));
     for (Types.NestedField field : layout.schema().columns()) {
       SqlSlice value = values.get(field.name());
       // Without the casts, CASE would coerce its branches to a common type.
@@ -146,16 +176,19 @@ record UpsertStatement(
                 layout.schema().columns(),
                 field -> SqlText.name(field.name()) + " := " + given(field))
             + ") AS excluded");
+    if (!targets.replacesByKey()) {
+      query.add(", row_number() OVER () AS weir_row");
+    }
     addRows(query.add(batch == null ? "" : ", weir_row")).add(") AS weir_new");
     if (batch != null) {
       // The assignments may have parameters too.
       query.add(" JOIN " + batch.placeholder() + " ON weir_new.weir_row = " + ParameterRows.NUMBER);
     }
-    query.add(" LEFT JOIN " + table() + " ON " + sameKey(this::excluded));
+    query.add(" LEFT JOIN " + table() + " ON " + sameKey(key(), this::excluded));
     if (conflict.where() != null) {
       query.add(" WHERE " + isNew + " OR (").add(conflict.where()).add("\n)");
     }
-    return query;
+    return targets.replacesByKey() ? query : query.add(" ORDER BY weir_new.weir_row");
   }
 
   /** Appends a FROM clause with the given rows. */
@@ -167,7 +200,7 @@ record UpsertStatement(
   }
 
   private List<Types.NestedField> key() {
-    return layout.keyColumns().stream().map(layout::column).toList();
+    return targets.first(columns).stream().map(layout::column).toList();
   }
 
   private String columnAliases() {
@@ -188,7 +221,9 @@ record UpsertStatement(
   private String given(Types.NestedField field) {
     int index = columns.indexOf(field.name());
     String value = index < 0 ? layout.defaultSql(field) : columnAlias(index);
-    return layout.isKey(field) || index < 0 || rows.isValuesList()
+    return targets.keys().stream().anyMatch(key -> key.contains(field.name()))
+            || index < 0
+            || rows.isValuesList()
         ? "CAST(" + value + " AS " + SqlTypeNames.of(field.type()) + ")"
         : value;
   }
@@ -205,8 +240,8 @@ record UpsertStatement(
     return SqlText.table(name.namespace().levels(), name.name()) + " AS " + alias();
   }
 
-  private String sameKey(Function<Types.NestedField, String> given) {
-    return key().stream()
+  private String sameKey(List<Types.NestedField> key, Function<Types.NestedField, String> given) {
+    return key.stream()
         .map(field -> alias() + "." + SqlText.name(field.name()) + " = " + given.apply(field))
         .collect(Collectors.joining(" AND "));
   }

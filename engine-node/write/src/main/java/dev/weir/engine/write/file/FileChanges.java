@@ -1,6 +1,7 @@
 package dev.weir.engine.write.file;
 
 import dev.weir.engine.write.commit.ManifestExecutors;
+import dev.weir.storage.iceberg.ConstraintRule;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -74,10 +75,12 @@ public record FileChanges(
     }
     if (addedDeletes.isEmpty()) {
       OverwriteFiles overwrite = table.newOverwrite().scanManifestsWith(executor);
+      ConstraintRule.markVerified(table, overwrite);
       added.forEach(overwrite::addFile);
       return overwrite.deleteFiles(DataFileSet.of(removedFiles), obsolete);
     }
     RowDelta delta = table.newRowDelta().scanManifestsWith(executor);
+    ConstraintRule.markVerified(table, delta);
     added.forEach(delta::addRows);
     addedDeletes.forEach(delta::addDeletes);
     removedFiles.forEach(delta::removeRows);

@@ -101,7 +101,7 @@ public final class KeyCheck {
         rows -> firstKey(rows, key));
   }
 
-  static WeirException duplicate(DuplicateKey key, boolean inTable) {
+  public static WeirException duplicate(DuplicateKey key, boolean inTable) {
     return new WeirException(
         ErrorCode.PRIMARY_KEY_DUPLICATE,
         inTable

@@ -5,15 +5,28 @@ import java.time.LocalDate;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Comparators;
+import org.apache.iceberg.types.Conversions;
+import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /** Builds an Iceberg predicate for the bounding box of a set of keys. */
 public final class KeyRange {
+
+  /** The types whose bounds have the same order in DuckDB and Iceberg. */
+  private static final Set<Type.TypeID> ORDERED =
+      Set.of(
+          Type.TypeID.INTEGER,
+          Type.TypeID.LONG,
+          Type.TypeID.DATE,
+          Type.TypeID.TIMESTAMP,
+          Type.TypeID.STRING);
 
   private KeyRange() {}
 
@@ -80,6 +93,33 @@ public final class KeyRange {
                 range,
                 Expressions.greaterThanOrEqual(field.name(), Collections.min(values, order)),
                 Expressions.lessThanOrEqual(field.name(), Collections.max(values, order)));
+      }
+    }
+    return range;
+  }
+
+  /** Like {@link #of}, for any columns of at least one stored file. It need not match NULL. */
+  static Expression ofStored(List<LiveFile> files, List<Types.NestedField> columns) {
+    Expression range = Expressions.alwaysTrue();
+    for (Types.NestedField column : columns) {
+      List<Object> bounds =
+          files.stream()
+              .flatMap(each -> Stream.of(each.file().lowerBounds(), each.file().upperBounds()))
+              .filter(
+                  byId ->
+                      byId != null
+                          && byId.containsKey(column.fieldId())
+                          && ORDERED.contains(column.type().typeId()))
+              .<Object>map(
+                  byId -> Conversions.fromByteBuffer(column.type(), byId.get(column.fieldId())))
+              .toList();
+      if (bounds.size() == 2 * files.size()) {
+        Comparator<Object> order = Comparators.forType(column.type().asPrimitiveType());
+        range =
+            Expressions.and(
+                range,
+                Expressions.greaterThanOrEqual(column.name(), Collections.min(bounds, order)),
+                Expressions.lessThanOrEqual(column.name(), Collections.max(bounds, order)));
       }
     }
     return range;

@@ -81,12 +81,18 @@ public final class RowCommit {
             this::written,
             () -> {
               published = scope.writer().publisher().publish(scope, files);
+              AddedRows added =
+                  new AddedRows(
+                      scope,
+                      published.stream().map(file -> new LiveFile(file, List.of())).toList());
+              // The bulk of the rows is verified while other writers can still commit.
+              added.verify(pending);
               var unused =
                   remover.remove(
                       pending.removed(),
                       pending.version(),
                       rewrites ? RowRemover.Rewrites.ALL : RowRemover.Rewrites.NONE);
-              FileChanges added = new FileChanges(published, List.of(), List.of(), List.of());
+
               boolean committed =
                   scope
                       .writer()
@@ -115,7 +121,8 @@ public final class RowCommit {
   }
 
   /** Commits the removal together with files that are already stored and are never deleted here. */
-  public void commitStored(FileChanges added) throws InterruptedException {
+  public void commitStored(List<LiveFile> files) throws InterruptedException {
+    AddedRows added = new AddedRows(scope, files);
     scope
         .writer()
         .withdrawOnFailure(
@@ -136,12 +143,13 @@ public final class RowCommit {
                         }));
   }
 
-  private FileChanges rebased(FileChanges added, RowRemover.Rewrites rewrites)
+  private FileChanges rebased(AddedRows added, RowRemover.Rewrites rewrites)
       throws InterruptedException {
     isolation.validate(pending.version().snapshot(), scope.table());
     pending = pending.rebase(scope);
+    added.verify(pending);
     return FileChanges.of(
-        List.of(added, remover.remove(pending.removed(), pending.version(), rewrites)));
+        List.of(added.toChanges(), remover.remove(pending.removed(), pending.version(), rewrites)));
   }
 
   private List<String> written() {

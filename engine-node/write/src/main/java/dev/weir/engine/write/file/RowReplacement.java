@@ -107,9 +107,8 @@ public final class RowReplacement {
     if (layout.keyColumns().isEmpty()) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "cannot replace rows: the table was created by another engine and has no "
-              + "primary key",
-          "Copy it to a table with a key: CREATE TABLE … PRIMARY KEY (…) AS SELECT * " + "FROM ….");
+          "cannot replace rows: the table has no primary key",
+          "Add one with ALTER TABLE … ADD PRIMARY KEY (…).");
     }
   }
 }

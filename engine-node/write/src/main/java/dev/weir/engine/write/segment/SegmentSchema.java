@@ -1,6 +1,9 @@
 package dev.weir.engine.write.segment;
 
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.analyzer.resolve.StoredConstraints;
 import dev.weir.storage.iceberg.StreamOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,10 +77,16 @@ public final class SegmentSchema {
   /**
    * Reads the constraints from a table's schema and properties.
    *
-   * @throws WeirException STATEMENT_NOT_SUPPORTED for a type that Weir cannot write, BAD_REQUEST
-   *     for an invalid version column
+   * @throws WeirException STATEMENT_NOT_SUPPORTED for a constraint or a type that Weir cannot
+   *     stream, BAD_REQUEST for an invalid version column
    */
   public static SegmentSchema of(Schema schema, Map<String, String> properties) {
+    if (!StoredConstraints.listEnforced(schema, properties).isEmpty()) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "cannot stream rows into a table with CHECK or UNIQUE constraints, because rows are acknowledged before they could be checked",
+          "Write with INSERT, MERGE or COPY, or run ALTER TABLE … DROP CONSTRAINT.");
+    }
     return new SegmentSchema(schema, properties);
   }
 

@@ -9,6 +9,7 @@ import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.engine.execution.duckdb.FunctionInstaller;
+import dev.weir.sql.ColumnReferences;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.TokenSpan;
 import dev.weir.sql.UserFunctions;
@@ -46,6 +47,10 @@ public final class DefaultExpressions {
   private static final Cache<Typed, String> VALID =
       Caffeine.newBuilder().maximumSize(CACHED_MAX).build();
 
+  /** Like {@link #VALID}, by the types of the columns that a condition reads. */
+  private static final Cache<Typed, String> CONDITIONS =
+      Caffeine.newBuilder().maximumSize(CACHED_MAX).build();
+
   private DefaultExpressions() {}
 
   /**
@@ -75,15 +80,48 @@ public final class DefaultExpressions {
    * has the limits of a default, but can read the columns of its row.
    */
   public static String conversion(List<Types.NestedField> columns, Type type, String expression) {
-    String row =
-        columns.stream()
-            .map(column -> SqlText.name(column.name()) + " " + SqlTypeNames.of(column.type()))
-            .collect(Collectors.joining(", "));
+    try {
+      return overRow(rowOf(columns), type, expression);
+    } catch (WeirException failure) {
+      throw invalidConversion(failure);
+    }
+  }
+
+  /** Like {@link #conversion}, for the condition of a CHECK constraint over the given columns. */
+  public static String condition(List<Types.NestedField> columns, String expression) {
+    try {
+      return CONDITIONS.get(
+          new Typed(expression, rowOf(columns)),
+          typed -> overRow(typed.type(), Types.BooleanType.get(), expression));
+    } catch (WeirException cause) {
+      throw new WeirException(
+          cause.code(),
+          "the CHECK constraint is invalid: " + cause.getMessage(),
+          "CHECK takes an expression of constants, built-in functions and the columns of one row.",
+          cause);
+    }
+  }
+
+  private static String rowOf(List<Types.NestedField> columns) {
+    return columns.stream()
+        .map(column -> SqlText.name(column.name()) + " " + SqlTypeNames.of(column.type()))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String overRow(String row, Type type, String expression) {
     try (SandboxedDuckDb duck = SandboxedDuckDb.start();
         Statement statement = duck.connection().createStatement()) {
       requireSingleExpression(expression);
       ParsedStatement parsed = duck.parse("SELECT " + enclosed(expression));
       requireSelfContained(parsed.root(), true);
+      for (Expr.Column column : parsed.root().findAll(Expr.Column.class)) {
+        // current_user and similar functions parse as column references.
+        String name = ColumnReferences.fold(column.path().getLast());
+        if ((SESSION_FUNCTIONS.contains(name) || UserFunctions.contains(name))
+            && !ColumnReferences.mentions(row, name)) {
+          throw notAllowed("the function " + name);
+        }
+      }
       String sql = parsed.selectedSql();
       var unused =
           new FunctionInstaller(duck.connection().unwrap(DuckDBConnection.class)).installFor(sql);
@@ -93,9 +131,7 @@ public final class DefaultExpressions {
           "FROM probe WHERE CAST(" + sql + " AS " + SqlTypeNames.of(type) + ") IS NULL");
       return sql;
     } catch (SQLException failure) {
-      throw invalidConversion(rejected(failure));
-    } catch (WeirException failure) {
-      throw invalidConversion(failure);
+      throw rejected(failure);
     }
   }
 

@@ -6,6 +6,7 @@ import dev.weir.engine.analyzer.command.TableCommand.ColumnDefinition;
 import dev.weir.engine.analyzer.command.TableCommand.PartitionColumn;
 import dev.weir.engine.analyzer.command.TableCommand.SortColumn;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
+import dev.weir.sql.TableConstraint;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.StreamOptions;
 import dev.weir.types.IcebergTypeMapping;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param properties the Iceberg table properties
  * @param defaults the validated default expressions, by column name
  * @param resets the properties that a replaced table must not retain
+ * @param constraints the validated constraints and indexes
  */
 public record TableDefinition(
     Schema schema,
@@ -45,7 +47,8 @@ public record TableDefinition(
     SortOrder sortOrder,
     Map<String, String> properties,
     Map<String, String> defaults,
-    Set<String> resets) {
+    Set<String> resets,
+    List<TableConstraint> constraints) {
   /** Maximum number of columns in a table. */
   public static final int COLUMNS_MAX = 2_000;
 
@@ -101,7 +104,19 @@ public record TableDefinition(
               + formatVersion
               + ". Omit the option, or create another table.");
     }
-    return new TableDefinition(schema, partitioning, sortOrder, all, defaults, resets);
+    return new TableDefinition(schema, partitioning, sortOrder, all, defaults, resets, constraints);
+  }
+
+  /** Returns this definition with the constraints that a statement declares for the named table. */
+  public TableDefinition withConstraints(String table, List<TableConstraint> declared) {
+    return new TableDefinition(
+        schema,
+        partitioning,
+        sortOrder,
+        properties,
+        defaults,
+        resets,
+        ConstraintDefinitions.add(table, schema, constraints, declared));
   }
 
   /**
@@ -131,7 +146,7 @@ public record TableDefinition(
       id++;
       boolean isKey = key.contains(column.name());
       if (isKey) {
-        requireKeyType(column);
+        requireKeyType(column.name(), column.type());
         keyIds.add(id);
       }
       fields.add(
@@ -148,7 +163,8 @@ public record TableDefinition(
         sortOrder(schema, key, clauses, columns),
         TableOptions.properties(clauses),
         Map.copyOf(defaults),
-        ResettableOption.resets(clauses.options()));
+        ResettableOption.resets(clauses.options()),
+        List.of());
   }
 
   /**
@@ -169,15 +185,17 @@ public record TableDefinition(
     }
   }
 
-  private static void requireKeyType(Column column) {
-    TypeID type = column.type().typeId();
-    if (!column.type().isPrimitiveType() || type == TypeID.FLOAT || type == TypeID.DOUBLE) {
+  /** Checks that a column of this type can be part of a primary key. */
+  public static void requireKeyType(String column, Type type) {
+    if (!type.isPrimitiveType()
+        || type.typeId() == TypeID.FLOAT
+        || type.typeId() == TypeID.DOUBLE) {
       throw new WeirException(
           ErrorCode.TYPE_MISMATCH,
           "the column "
-              + column.name()
+              + column
               + " is "
-              + SqlTypeNames.of(column.type())
+              + SqlTypeNames.of(type)
               + ", which cannot be part of a primary key",
           "Use a key of an integer, decimal, string, date, time, timestamp, UUID, "
               + "BOOLEAN or BLOB type.");

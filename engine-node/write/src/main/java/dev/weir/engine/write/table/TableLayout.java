@@ -130,8 +130,10 @@ public record TableLayout(
         schema, partitioning, keyColumns, orderBy, fileBytes, rows, pageVersion, defaults);
   }
 
-  // Iceberg stores the key columns as a set, so their order is taken from the sort order.
-  private static List<String> keyColumns(Schema schema, SortOrder order) {
+  /**
+   * Returns the primary key. Iceberg stores it as a set, so its order is that of the sort order.
+   */
+  public static List<String> keyColumns(Schema schema, SortOrder order) {
     Set<Integer> ids = schema.identifierFieldIds();
     List<String> columns = new ArrayList<>();
     for (SortField field : order.fields()) {

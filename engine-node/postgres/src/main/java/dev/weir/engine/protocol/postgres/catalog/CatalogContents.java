@@ -8,6 +8,7 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.RelationShape;
+import dev.weir.sql.TableConstraint;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,6 +38,9 @@ final class CatalogContents {
   /** Follows the name of a table in the name of its primary key. */
   static final String INDEX_SUFFIX = "_pkey";
 
+  /** The kind of a CHECK or foreign key constraint, which is no relation. */
+  static final char CONSTRAINT = 'k';
+
   /** PostgreSQL reserves smaller OIDs for its own objects, and clients rely on that. */
   private static final int USER_OID_MIN = 16_384;
 
@@ -47,11 +51,11 @@ final class CatalogContents {
   record Schema(long oid, String name, @Nullable String comment) {}
 
   /**
-   * A table, a view, or the index that stands for a primary key.
+   * A table, a view, an index, or a constraint without an index.
    *
-   * @param kind {@code pg_class.relkind}
-   * @param shape for an index, the key columns
-   * @param table for an index, the OID of its table; otherwise 0
+   * @param kind {@code pg_class.relkind}, or {@link #CONSTRAINT}
+   * @param shape for an index or constraint, its columns and its definition
+   * @param table for an index or constraint, the OID of its table; otherwise 0
    */
   record Entry(
       long oid,
@@ -60,7 +64,12 @@ final class CatalogContents {
       char kind,
       RelationShape shape,
       List<Privilege> privileges,
-      long table) {}
+      long table) {
+    /** Returns the definition of an index or constraint; empty for a primary key, table or view. */
+    Optional<TableConstraint> constraint() {
+      return table == 0 ? Optional.empty() : shape.constraints().stream().findFirst();
+    }
+  }
 
   private final List<Schema> schemas;
   private final List<Entry> entries;
@@ -74,7 +83,9 @@ final class CatalogContents {
     this.entries = entries;
     for (Entry entry : entries) {
       byOid.put(entry.oid(), entry);
-      byName.putIfAbsent(entry.name(), entry);
+      if (entry.kind() != CONSTRAINT) {
+        byName.putIfAbsent(entry.name(), entry);
+      }
     }
   }
 
@@ -111,8 +122,26 @@ final class CatalogContents {
         RelationShape shape = new RelationShape(key, null, null);
         entries.add(new Entry(oid, table.schema(), name, 'i', shape, List.of(), table.oid()));
       }
+      table.shape().constraints().forEach(each -> entries.add(entryOf(each, table, used)));
     }
     return new CatalogContents(List.copyOf(schemas.values()), entries, filter);
+  }
+
+  private static Entry entryOf(TableConstraint constraint, Entry table, Set<Long> used) {
+    List<RelationShape.Column> columns =
+        constraint.columns().stream()
+            .flatMap(
+                name ->
+                    table.shape().columns().stream().filter(column -> column.name().equals(name)))
+            .toList();
+    return new Entry(
+        oid("constraint " + table.name() + " " + constraint.name(), used),
+        table.schema(),
+        new RelationName(table.name().namespace(), constraint.name()),
+        constraint.kind().isUnique() || constraint.kind().isIndex() ? 'i' : CONSTRAINT,
+        new RelationShape(columns, null, null, List.of(constraint)),
+        List.of(),
+        table.oid());
   }
 
   private static Map<String, Schema> schemas(
@@ -204,6 +233,12 @@ final class CatalogContents {
         .map(schema -> byName.get(new RelationName(schema, path.getFirst())))
         .filter(Objects::nonNull)
         .findFirst();
+  }
+
+  /** Returns whether a table has a foreign key, whose row describes another table too. */
+  boolean hasForeignKey() {
+    return entries.stream()
+        .anyMatch(entry -> entry.constraint().map(TableConstraint::reference).isPresent());
   }
 
   Optional<Schema> findSchema(Predicate<Schema> condition) {

@@ -60,9 +60,19 @@ final class CatalogSource {
     NameFilter filter = new NameFilter(names, selection.patterns());
     ListRelationsResponse listed = retain(meta.listRelations(caller, filter), filter);
     CatalogContents contents = contentsOf(listed, dialect, filter);
-    return oids.record(contents) && selection.oids().stream().allMatch(contents::covers)
+    return oids.record(contents)
+            && selection.oids().stream().allMatch(contents::covers)
+            && !contents.hasForeignKey()
+            && (selection.isFoundIn(contents) || !selectsConstraint(caller, filter))
         ? contents
         : load(caller, dialect);
+  }
+
+  /** A name that no table has may be that of an index or constraint of any table. */
+  private boolean selectsConstraint(Caller caller, NameFilter filter) {
+    return SchemaRows.shapes(meta.listRelations(caller), metadata).values().stream()
+        .flatMap(shape -> shape.constraints().stream())
+        .anyMatch(each -> filter.matches(each.name()));
   }
 
   private CatalogContents contentsOf(

@@ -3,11 +3,13 @@ package dev.weir.engine.protocol.postgres.catalog;
 import dev.weir.engine.analyzer.resolve.RelationShape;
 import dev.weir.engine.protocol.postgres.catalog.CatalogContents.Entry;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
+import dev.weir.sql.TableConstraint;
 import dev.weir.types.PgType;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Optional;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
 
@@ -19,7 +21,9 @@ final class CatalogTables {
       CREATE TEMP TABLE weir_schemas (oid BIGINT, name VARCHAR, remark VARCHAR);
       CREATE TEMP TABLE weir_relations (oid BIGINT, schema_oid BIGINT, schema_name VARCHAR,
         name VARCHAR, kind VARCHAR, table_oid BIGINT, column_count INTEGER, has_key BOOLEAN,
-        key_numbers VARCHAR, privileges VARCHAR, remark VARCHAR, query VARCHAR);
+        key_numbers VARCHAR, privileges VARCHAR, remark VARCHAR, query VARCHAR,
+        check_count INTEGER, constraint_kind VARCHAR, target_oid BIGINT, target_numbers VARCHAR,
+        on_update VARCHAR, on_delete VARCHAR);
       CREATE TEMP TABLE weir_columns (relation_oid BIGINT, number INTEGER, name VARCHAR,
         type_oid INTEGER, modifier INTEGER, engine_type VARCHAR, required BOOLEAN, remark VARCHAR,
         default_sql VARCHAR)""";
@@ -76,6 +80,7 @@ final class CatalogTables {
       }
       for (Entry entry : contents.entries()) {
         appendRelation(relations, entry, contents.find(entry.table()).orElse(entry));
+        appendConstraint(relations, entry, contents);
         appendColumns(columns, entry);
       }
       schemas.flush();
@@ -84,25 +89,58 @@ final class CatalogTables {
     }
   }
 
-  /** Appends a relation; {@code table} is the table of an index, or else the relation itself. */
+  /**
+   * Begins the row of a relation; {@code table} is the table of an index, or else the relation
+   * itself.
+   */
   private static void appendRelation(DuckDBAppender rows, Entry entry, Entry table)
       throws SQLException {
-    List<RelationShape.Column> columns = table.shape().columns();
     List<Integer> key =
-        IntStream.rangeClosed(1, columns.size())
-            .filter(number -> columns.get(number - 1).key())
-            .boxed()
-            .toList();
+        numbers(
+            table,
+            entry.shape().columns().stream()
+                .filter(column -> entry.table() != 0 || column.key())
+                .map(RelationShape.Column::name)
+                .toList());
+    List<TableConstraint.Kind> kinds =
+        entry.shape().constraints().stream().map(TableConstraint::kind).toList();
+    boolean indexed =
+        !key.isEmpty() || kinds.stream().anyMatch(kind -> kind.isUnique() || kind.isIndex());
     rows.beginRow().append(entry.oid()).append(entry.schema()).append(entry.name().namespace());
     rows.append(entry.name().name()).append(String.valueOf(entry.kind())).append(entry.table());
-    rows.append(entry.shape().columns().size()).append(entry.kind() == 'r' && !key.isEmpty());
+    rows.append(entry.shape().columns().size()).append(entry.kind() == 'r' && indexed);
     rows.append(key.toString())
         .append(entry.privileges().stream().map(Enum::name).toList().toString());
-    rows.append(entry.shape().comment()).append(entry.shape().query()).endRow();
+    rows.append(entry.shape().comment()).append(entry.shape().query());
+    rows.append(Collections.frequency(kinds, TableConstraint.Kind.CHECK));
+  }
+
+  /** Ends the row of a relation. The target of a foreign key may be hidden or gone. */
+  private static void appendConstraint(DuckDBAppender rows, Entry entry, CatalogContents contents)
+      throws SQLException {
+    Optional<TableConstraint.Reference> reference =
+        entry.constraint().map(TableConstraint::reference);
+    Optional<Entry> target = reference.flatMap(each -> contents.find(each.table(), ""));
+    rows.append(entry.constraint().map(each -> each.kind().name()).orElse("PRIMARY_KEY"));
+    rows.append((long) target.map(Entry::oid).orElse(0L));
+    rows.append(
+        target
+            .map(each -> numbers(each, reference.orElseThrow().columns()).toString())
+            .orElse(null));
+    rows.append(reference.map(each -> each.onUpdate().sql()).orElse(null));
+    rows.append(reference.map(each -> each.onDelete().sql()).orElse(null)).endRow();
+  }
+
+  private static List<Integer> numbers(Entry table, List<String> columns) {
+    List<String> all = table.shape().columns().stream().map(RelationShape.Column::name).toList();
+    return columns.stream().map(name -> all.indexOf(name) + 1).toList();
   }
 
   private static void appendColumns(DuckDBAppender rows, Entry entry) throws SQLException {
     boolean index = entry.kind() == 'i';
+    if (entry.kind() == CatalogContents.CONSTRAINT) {
+      return;
+    }
     int number = 0;
     for (RelationShape.Column column : entry.shape().columns()) {
       PgColumn typed = CatalogTypes.column(column.name(), column.type());

@@ -5,6 +5,7 @@ import dev.weir.contracts.meta.v1.Namespace;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.analyzer.resolve.RelationShape;
+import dev.weir.sql.TableConstraint;
 import dev.weir.sql.TranslatedSql;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,7 @@ record DialectListing(SqlDialect dialect) {
         : Optional.empty();
   }
 
-  /** Replaces a translated query and translated defaults with the text that the user wrote. */
+  /** Replaces a translated query, defaults and conditions with the text that the user wrote. */
   RelationShape asWritten(RelationShape shape) {
     if (dialect == SqlDialect.DUCKDB) {
       return shape;
@@ -59,7 +60,20 @@ record DialectListing(SqlDialect dialect) {
                         column.comment(),
                         asWritten(column.defaultSql())))
             .toList();
-    return new RelationShape(columns, shape.comment(), asWritten(shape.query()));
+    return new RelationShape(
+        columns,
+        shape.comment(),
+        asWritten(shape.query()),
+        shape.constraints().stream().map(this::asWritten).toList());
+  }
+
+  private TableConstraint asWritten(TableConstraint constraint) {
+    TableConstraint.Reference target = constraint.reference();
+    return target != null && target.table().size() == 2
+        ? constraint.withTarget(
+            List.of(dialect.shownName(target.table().getFirst()), target.table().getLast()),
+            target.columns())
+        : constraint.withCondition(TranslatedSql.written(constraint.condition()));
   }
 
   private static @Nullable String asWritten(@Nullable String sql) {

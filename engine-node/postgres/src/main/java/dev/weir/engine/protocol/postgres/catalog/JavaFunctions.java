@@ -85,7 +85,7 @@ final class JavaFunctions {
       case "is_visible" -> view.isVisible(relation);
       case "comment" -> comment(relation.shape(), Integer.parseInt(arguments.get(1)));
       case "query" -> relation.shape().query();
-      case "key" -> index ? view.keyDefinition(relation) : null;
+      case "key" -> relation.table() != 0 ? view.keyDefinition(relation) : null;
       case "index" ->
           index
               ? view.indexDefinition(

@@ -39,6 +39,9 @@ final class RelationPruning {
   private static final Set<String> OID_COLUMNS =
       QueryTranslator.words("adrelid attrelid conindid conrelid indexrelid indrelid objoid");
 
+  /** These columns have values only for a foreign key, with which all relations are loaded. */
+  private static final Set<String> FOREIGN_COLUMNS = Set.of("confrelid", "unique_constraint_name");
+
   private static final Set<String> OWN_OID = Set.of("pg_class", "pg_constraint");
 
   /** The pattern in which psql puts a name. */
@@ -153,6 +156,11 @@ final class RelationPruning {
     return scopes
         .resolve(expression, scope)
         .filter(column -> identifier(column) != Identifier.NONE)
+        // The row of a foreign key belongs to another table than its target.
+        .filter(
+            column ->
+                !(column.relation().startsWith("constraint_") && column.name().equals("table_name"))
+                    && !column.name().equals("conindid"))
         .filter(column -> QueryScopes.leaves(filtered).contains(column.table()));
   }
 
@@ -171,6 +179,8 @@ final class RelationPruning {
     if (!provided.getOrDefault(source.relation(), Set.of()).contains(source.name())) {
       // The source, such as reltoastrelid, never identifies a relation.
       bind(target, List.of());
+    } else if (FOREIGN_COLUMNS.contains(source.name())) {
+      equalities.add(new Equality(target.table(), source.table()));
     } else if (identifier(source) == identifier(target)
         && identifier(source) != Identifier.RELATION_NAME) {
       equalities.add(new Equality(target.table(), source.table()));

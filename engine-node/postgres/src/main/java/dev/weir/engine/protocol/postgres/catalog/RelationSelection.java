@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,16 @@ record RelationSelection(Set<String> names, Set<String> patterns, Set<Long> oids
       }
     }
     return Optional.of(selection);
+  }
+
+  /** Returns whether each name and pattern matches one of the loaded objects. */
+  boolean isFoundIn(CatalogContents contents) {
+    Set<String> loaded =
+        contents.entries().stream().map(entry -> entry.name().name()).collect(Collectors.toSet());
+    return loaded.containsAll(names)
+        && patterns.stream()
+            .allMatch(
+                pattern -> loaded.stream().anyMatch(name -> NameFilter.matches(pattern, name)));
   }
 
   private boolean add(RelationKey.Kind kind, String value) {

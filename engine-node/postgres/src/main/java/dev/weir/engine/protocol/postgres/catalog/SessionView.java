@@ -3,6 +3,7 @@ package dev.weir.engine.protocol.postgres.catalog;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.protocol.postgres.catalog.CatalogContents.Entry;
 import dev.weir.engine.protocol.postgres.session.PgSession;
+import dev.weir.sql.TableConstraint;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -146,9 +147,21 @@ final class SessionView {
     return isVisible(relation) ? quote(relation.name().name()) : qualified(relation);
   }
 
-  /** Implements {@code pg_get_constraintdef} for a primary key. */
+  /** Implements {@code pg_get_constraintdef}. */
   String keyDefinition(Entry index) {
-    return "PRIMARY KEY (" + String.join(", ", columnNames(index)) + ")";
+    return index
+        .constraint()
+        .map(each -> withShortTarget(each).definition(this::quote))
+        .orElseGet(() -> "PRIMARY KEY (" + String.join(", ", columnNames(index)) + ")");
+  }
+
+  /** Omits the namespace of a visible target, as tools that compare schemas expect. */
+  private TableConstraint withShortTarget(TableConstraint constraint) {
+    TableConstraint.Reference target = constraint.reference();
+    return target != null
+            && contents().find(target.table(), namespace()).filter(this::isVisible).isPresent()
+        ? constraint.withTarget(List.of(target.table().getLast()), target.columns())
+        : constraint;
   }
 
   /** Implements {@code pg_get_indexdef}; a {@code column} of 0 selects the whole definition. */
@@ -158,8 +171,9 @@ final class SessionView {
       return column > 0 && column <= columns.size() ? columns.get(column - 1) : "";
     }
     Entry table = contents().find(index.table()).orElseThrow();
-    return "CREATE UNIQUE INDEX %s ON %s USING btree (%s)"
+    return "CREATE %sINDEX %s ON %s USING btree (%s)"
         .formatted(
+            index.constraint().map(each -> each.kind().isUnique()).orElse(true) ? "UNIQUE " : "",
             quote(index.name().name()),
             pretty ? print(table) : qualified(table),
             String.join(", ", columns));

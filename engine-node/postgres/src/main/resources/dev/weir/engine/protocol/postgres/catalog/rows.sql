@@ -70,8 +70,8 @@ CREATE VIEW catalog_rows.pg_class AS
   SELECT oid, name AS relname, schema_oid AS relnamespace, 10 AS relowner,
     CASE kind WHEN 'r' THEN 2 WHEN 'i' THEN 403 ELSE 0 END AS relam, -1 AS reltuples, has_key AS relhasindex,
     CASE schema_name WHEN 'pg_temp' THEN 't' ELSE 'p' END AS relpersistence, kind AS relkind, column_count AS relnatts,
-    true AS relispopulated, CASE kind WHEN 'r' THEN 'd' ELSE 'n' END AS relreplident
-  FROM weir_relations;
+    true AS relispopulated, CASE kind WHEN 'r' THEN 'd' ELSE 'n' END AS relreplident, check_count AS relchecks
+  FROM weir_relations WHERE kind <> 'k';
 
 CREATE VIEW catalog_rows.pg_attribute AS
   SELECT relation_oid AS attrelid, c.name AS attname, type_oid AS atttypid, -1 AS attstattarget, typlen AS attlen,
@@ -89,27 +89,44 @@ CREATE VIEW catalog_rows.pg_description AS
   UNION ALL SELECT relation_oid, 1259, number, remark FROM weir_columns WHERE remark IS NOT NULL
   UNION ALL SELECT oid, 2615, 0, remark FROM weir_schemas WHERE remark IS NOT NULL;
 
--- A primary key is an index and a constraint with the same OID.
+-- Indexes and constraints. A primary key or UNIQUE constraint is both, with the same OID.
 CREATE VIEW weir_keys AS
   SELECT i.oid, i.schema_oid, i.schema_name, i.name, i.table_oid, t.name AS table_name, i.column_count,
-    i.key_numbers::SMALLINT[] AS numbers
+    i.key_numbers::SMALLINT[] AS numbers, i.kind, i.constraint_kind, i.target_oid, i.target_numbers::SMALLINT[] AS target_numbers,
+    i.on_update, i.on_delete
   FROM weir_relations i JOIN weir_relations t ON t.oid = i.table_oid;
 
+-- index_oid is the constraint's own index, or the index that a foreign key refers to.
+CREATE VIEW weir_constraints AS
+  SELECT k.*, CASE k.kind WHEN 'i' THEN k.oid ELSE coalesce(u.oid, 0) END AS index_oid
+  FROM weir_keys k LEFT JOIN (
+    SELECT table_oid, list_sort(key_numbers::SMALLINT[]) AS numbers, min(oid) AS oid
+    FROM weir_relations WHERE kind = 'i' AND constraint_kind <> 'INDEX' GROUP BY ALL
+  ) u ON u.table_oid = k.target_oid AND u.numbers = list_sort(k.target_numbers)
+  WHERE k.constraint_kind NOT IN ('INDEX', 'UNIQUE_INDEX');
+
+CREATE MACRO weir_action_code(keywords) AS CASE keywords
+  WHEN 'NO ACTION' THEN 'a' WHEN 'RESTRICT' THEN 'r' WHEN 'CASCADE' THEN 'c' WHEN 'SET NULL' THEN 'n' WHEN 'SET DEFAULT' THEN 'd'
+  ELSE ' ' END;
+
 CREATE VIEW catalog_rows.pg_index AS
-  SELECT oid AS indexrelid, table_oid AS indrelid, column_count AS indnatts, column_count AS indnkeyatts, true AS indisunique,
-    true AS indisprimary, true AS indimmediate, true AS indisvalid, true AS indisready, true AS indislive, numbers AS indkey,
+  SELECT oid AS indexrelid, table_oid AS indrelid, column_count AS indnatts, column_count AS indnkeyatts,
+    constraint_kind <> 'INDEX' AS indisunique, constraint_kind = 'PRIMARY_KEY' AS indisprimary,
+    true AS indimmediate, true AS indisvalid, true AS indisready, true AS indislive, numbers AS indkey,
     list_transform(numbers, lambda number: 0) AS indcollation, indcollation AS indclass, indcollation AS indoption
-  FROM weir_keys;
+  FROM weir_keys WHERE kind = 'i';
 
 CREATE VIEW catalog_rows.pg_constraint AS
-  SELECT oid, name AS conname, schema_oid AS connamespace, 'p' AS contype, true AS convalidated, table_oid AS conrelid,
-    oid AS conindid, ' ' AS confupdtype, ' ' AS confdeltype, ' ' AS confmatchtype, true AS conislocal, true AS connoinherit,
-    numbers AS conkey
-  FROM weir_keys;
+  SELECT oid, name AS conname, schema_oid AS connamespace, lower(left(constraint_kind, 1)) AS contype,
+    contype <> 'f' AS convalidated, table_oid AS conrelid, index_oid AS conindid, target_oid AS confrelid,
+    weir_action_code(on_update) AS confupdtype, weir_action_code(on_delete) AS confdeltype,
+    CASE contype WHEN 'f' THEN 's' ELSE ' ' END AS confmatchtype, true AS conislocal, contype <> 'c' AS connoinherit,
+    numbers AS conkey, target_numbers AS confkey
+  FROM weir_constraints;
 
 CREATE VIEW catalog_rows.pg_indexes AS
   SELECT schema_name AS schemaname, table_name AS tablename, name AS indexname, pg$pg_get_indexdef(oid) AS indexdef
-  FROM weir_keys;
+  FROM weir_keys WHERE kind = 'i';
 
 CREATE VIEW catalog_rows.pg_tables AS
   SELECT schema_name AS schemaname, name AS tablename, 'weir' AS tableowner, has_key AS hasindexes, false AS hasrules,
@@ -124,7 +141,7 @@ CREATE VIEW catalog_rows.pg_views AS
 CREATE VIEW weir_tables AS
   SELECT *, java('database') AS table_catalog, schema_name AS table_schema, name AS table_name,
     CASE WHEN kind = 'r' AND oid >= 16384 THEN 'YES' ELSE 'NO' END AS writable
-  FROM weir_relations WHERE kind <> 'i';
+  FROM weir_relations WHERE table_oid = 0;
 
 CREATE VIEW catalog_rows.schemata AS
   SELECT java('database') AS catalog_name, name AS schema_name, 'weir' AS schema_owner FROM weir_schemas;
@@ -159,17 +176,41 @@ CREATE VIEW catalog_rows.columns AS
 
 CREATE VIEW catalog_rows.table_constraints AS
   SELECT oid, java('database') AS constraint_catalog, schema_name AS constraint_schema, name AS constraint_name,
-    java('database') AS table_catalog, schema_name AS table_schema, table_name, 'PRIMARY KEY' AS constraint_type,
-    'NO' AS is_deferrable, 'NO' AS initially_deferred, 'YES' AS enforced
-  FROM weir_keys;
+    java('database') AS table_catalog, schema_name AS table_schema, table_name, replace(constraint_kind, '_', ' ') AS constraint_type,
+    'NO' AS is_deferrable, 'NO' AS initially_deferred, CASE constraint_kind WHEN 'FOREIGN_KEY' THEN 'NO' ELSE 'YES' END AS enforced,
+    table_oid, numbers, index_oid, target_oid, target_numbers, on_update, on_delete
+  FROM weir_constraints;
+
+CREATE VIEW catalog_rows.check_constraints AS
+  SELECT constraint_catalog, constraint_schema, constraint_name, substr(pg$pg_get_constraintdef(oid), 7) AS check_clause
+  FROM catalog_rows.table_constraints WHERE constraint_type = 'CHECK';
+
+CREATE VIEW catalog_rows.referential_constraints AS
+  SELECT constraint_catalog, constraint_schema, constraint_name, constraint_catalog AS unique_constraint_catalog,
+    u.schema_name AS unique_constraint_schema, u.name AS unique_constraint_name, 'NONE' AS match_option,
+    k.on_update AS update_rule, k.on_delete AS delete_rule
+  FROM catalog_rows.table_constraints k LEFT JOIN weir_relations u ON u.oid = k.index_oid
+  WHERE constraint_type = 'FOREIGN KEY';
 
 CREATE VIEW catalog_rows.key_column_usage AS
-  SELECT k.*, c.name AS column_name, number AS ordinal_position
-  FROM catalog_rows.table_constraints k JOIN weir_columns c ON relation_oid = k.oid;
+  SELECT k.*, c.name AS column_name, list_position(numbers, number) AS ordinal_position,
+    list_position(u.key_numbers::SMALLINT[], k.target_numbers[ordinal_position]) AS position_in_unique_constraint
+  FROM catalog_rows.table_constraints k JOIN weir_columns c ON relation_oid = k.table_oid AND list_contains(numbers, number)
+    LEFT JOIN weir_relations u ON u.oid = k.index_oid
+  WHERE constraint_type <> 'CHECK';
 
-CREATE VIEW catalog_rows.constraint_column_usage AS FROM catalog_rows.key_column_usage;
+-- A foreign key uses the table and the columns that it refers to.
+CREATE VIEW weir_constraint_usage AS
+  SELECT constraint_catalog, constraint_schema, constraint_name, constraint_type, t.table_catalog, t.table_schema, t.table_name,
+    t.oid AS used_oid, coalesce(k.target_numbers, numbers) AS used_numbers
+  FROM catalog_rows.table_constraints k
+    JOIN weir_tables t ON t.oid = CASE constraint_type WHEN 'FOREIGN KEY' THEN k.target_oid ELSE k.table_oid END;
 
-CREATE VIEW catalog_rows.constraint_table_usage AS FROM catalog_rows.table_constraints;
+CREATE VIEW catalog_rows.constraint_column_usage AS
+  SELECT k.*, c.name AS column_name
+  FROM weir_constraint_usage k JOIN weir_columns c ON relation_oid = used_oid AND list_contains(used_numbers, number);
+
+CREATE VIEW catalog_rows.constraint_table_usage AS FROM weir_constraint_usage WHERE constraint_type <> 'CHECK';
 
 -- The caller's effective privileges, and the grants to roles. Weir does not record grantors, so an administrator, who can revoke
 -- every grant, appears as the grantor of all of them.

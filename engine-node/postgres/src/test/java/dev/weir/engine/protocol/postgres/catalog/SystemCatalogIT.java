@@ -128,6 +128,42 @@ class SystemCatalogIT {
   }
 
   @Test
+  void shouldDescribeConstraintsAndIndexesLikePostgres() throws SQLException {
+    for (String sql :
+        List.of(
+            "CREATE TABLE shop.owners (id INT PRIMARY KEY, a INT CHECK (a > 0), b INT, UNIQUE (b, a))",
+            "CREATE TABLE shop.pets (x INT, y INT, FOREIGN KEY (x, y) REFERENCES shop.owners (a, b) ON DELETE SET NULL)",
+            "CREATE INDEX by_b ON shop.owners (b, id)")) {
+      node.administer(sql);
+      execute(postgres, sql);
+    }
+    try {
+      for (String sql :
+          List.of(
+              "SELECT conname, contype, conkey, confkey, confdeltype, conindid::regclass::text, pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'pets'::regclass",
+              "SELECT conname, contype, conkey FROM pg_constraint WHERE conrelid = 'owners'::regclass AND contype <> 'n' ORDER BY 1",
+              "SELECT t.relname FROM pg_constraint c JOIN pg_class t ON t.oid = c.confrelid WHERE c.conrelid = 'pets'::regclass",
+              "SELECT relkind, pg_get_indexdef(oid) FROM pg_class WHERE relname = 'by_b'",
+              "SELECT indexdef FROM pg_indexes WHERE tablename = 'owners' ORDER BY 1",
+              "SELECT column_name, ordinal_position, position_in_unique_constraint FROM information_schema.key_column_usage WHERE table_name = 'pets' ORDER BY 1",
+              "SELECT constraint_name FROM information_schema.constraint_column_usage WHERE table_name = 'owners' AND column_name = 'a' ORDER BY 1",
+              "SELECT unique_constraint_name, delete_rule FROM information_schema.referential_constraints WHERE constraint_name = 'pets_x_y_fkey'")) {
+        assertThat(query(weir, sql)).as(sql).hasSizeGreaterThan(1).isEqualTo(query(postgres, sql));
+      }
+      try (ResultSet keys = weir.getMetaData().getExportedKeys(null, "shop", "owners")) {
+        assertThat(keys.next()).isTrue();
+        assertThat(keys.getString("FKCOLUMN_NAME") + keys.getString("PKCOLUMN_NAME"))
+            .isEqualTo("xa");
+      }
+    } finally {
+      for (String sql : List.of("DROP TABLE shop.pets", "DROP TABLE shop.owners")) {
+        node.administer(sql);
+        execute(postgres, sql);
+      }
+    }
+  }
+
+  @Test
   void shouldFindARelationByAnOidThatAnotherGatewayReported() throws SQLException {
     node.administer("CREATE TABLE \"Back-Office\".unseen (id INTEGER PRIMARY KEY)");
     try {

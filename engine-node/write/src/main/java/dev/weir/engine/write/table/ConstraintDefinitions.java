@@ -1,0 +1,139 @@
+package dev.weir.engine.write.table;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.resolve.StoredConstraints;
+import dev.weir.sql.ColumnReferences;
+import dev.weir.sql.TableConstraint;
+import dev.weir.sql.TableConstraint.Kind;
+import dev.weir.sql.TranslatedSql;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.types.Types.NestedField;
+
+/** Validates and names the constraints that a statement declares. Stateless. */
+public final class ConstraintDefinitions {
+  /** Maximum number of constraints and indexes of a table. Each can cost a query in every write. */
+  private static final int CONSTRAINTS_MAX = 100;
+
+  private static final int NAME_LENGTH_MAX = 255;
+
+  private ConstraintDefinitions() {}
+
+  /**
+   * Returns the existing constraints, followed by the declared ones with a name and exact column
+   * names.
+   */
+  public static List<TableConstraint> add(
+      String table, Schema schema, List<TableConstraint> existing, List<TableConstraint> declared) {
+    if (existing.size() + declared.size() > CONSTRAINTS_MAX) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "a table has at most " + CONSTRAINTS_MAX + " constraints and indexes",
+          "Combine CHECK constraints with AND, or omit indexes.");
+    }
+    Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    existing.forEach(each -> names.add(each.name()));
+    declared.stream()
+        .map(TableConstraint::name)
+        .filter(name -> !name.isEmpty())
+        .forEach(name -> reserve(name, names));
+    List<TableConstraint> all = new ArrayList<>(existing);
+    for (TableConstraint each : declared) {
+      TableConstraint bound =
+          each.withColumns(
+              each.kind() == Kind.CHECK
+                  ? validateCondition(schema, each.condition())
+                  : exactNames(schema, each.columns()));
+      all.add(each.name().isEmpty() ? bound.withName(generateName(table, bound, names)) : bound);
+    }
+    return all;
+  }
+
+  /** Returns the names as the schema spells them, and rejects unknown and repeated names. */
+  public static List<String> exactNames(Schema schema, List<String> columns) {
+    TableDefinition.requireDistinct(columns);
+    List<String> all = schema.columns().stream().map(NestedField::name).toList();
+    return columns.stream()
+        .map(
+            name ->
+                all.stream()
+                    .filter(name::equalsIgnoreCase)
+                    .findFirst()
+                    .orElseThrow(() -> NearestName.unknownColumn(name, all)))
+        .toList();
+  }
+
+  /** Rejects a change of a column's values or fields that a constraint may not survive. */
+  public static void requireUnconstrained(Table table, String column) {
+    for (TableConstraint each : StoredConstraints.list(table)) {
+      if (each.kind().isEnforced() && each.columns().contains(column)) {
+        throw new WeirException(
+            ErrorCode.IN_USE,
+            "the constraint " + each.name() + " depends on the type of the column " + column,
+            "Drop the constraint, change the column, and add the constraint again.");
+      }
+    }
+  }
+
+  /** Returns the columns that a valid condition reads. */
+  private static List<String> validateCondition(Schema schema, String condition) {
+    Set<String> mentioned = ColumnReferences.of(condition);
+    List<NestedField> columns =
+        schema.columns().stream()
+            .filter(column -> mentioned.contains(ColumnReferences.fold(column.name())))
+            .toList();
+    if (columns.isEmpty()) {
+      throw new WeirException(
+          ErrorCode.COLUMN_NOT_FOUND,
+          "the CHECK constraint reads no column of the table",
+          "Check the column names in its condition.");
+    }
+    if (!TranslatedSql.isFragment(condition)) {
+      throw new WeirException(
+          ErrorCode.SYNTAX_ERROR,
+          "the CHECK constraint is not a single standard expression",
+          "Quote names with double quotes.");
+    }
+    var unused = DefaultExpressions.condition(columns, condition);
+    return columns.stream().map(NestedField::name).toList();
+  }
+
+  private static void reserve(String name, Set<String> names) {
+    if (name.length() > NAME_LENGTH_MAX) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "the name of a constraint or index has at most " + NAME_LENGTH_MAX + " characters",
+          "Choose a shorter name.");
+    }
+    if (!names.add(name)) {
+      throw new WeirException(
+          ErrorCode.ALREADY_EXISTS,
+          "the table already has a constraint or index " + name,
+          "Choose another name.");
+    }
+  }
+
+  /** Follows PostgreSQL's convention, because migrations drop constraints by those names. */
+  private static String generateName(String table, TableConstraint constraint, Set<String> names) {
+    String columns = "_" + String.join("_", constraint.columns());
+    String full =
+        table
+            + switch (constraint.kind()) {
+              case CHECK -> (constraint.columns().size() == 1 ? columns : "") + "_check";
+              case UNIQUE -> columns + "_key";
+              case INDEX, UNIQUE_INDEX -> columns + "_idx";
+              case FOREIGN_KEY -> columns + "_fkey";
+            };
+    String base = (full + CONSTRAINTS_MAX).length() > NAME_LENGTH_MAX ? "constraint" : full;
+    String name = base;
+    for (int number = 1; !names.add(name); number++) {
+      name = base + number;
+    }
+    return name;
+  }
+}

@@ -1,0 +1,147 @@
+package dev.weir.server.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.query.Caller;
+import dev.weir.engine.write.segment.SegmentSchema;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests constraints together with other features. {@link PostgresDialectIT} compares their results
+ * with PostgreSQL.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(120)
+class ConstraintsIT {
+  private TestingWarehouse warehouse;
+  private TestingSqlSession admin;
+
+  @BeforeAll
+  void start(@TempDir Path root) throws IOException {
+    warehouse = new TestingWarehouse(root);
+    admin = warehouse.admin();
+  }
+
+  @AfterAll
+  void stop() throws Exception {
+    warehouse.close();
+  }
+
+  @Test
+  void shouldAcceptOneOfSeveralConcurrentInsertsOfAValue() throws Exception {
+    admin.run("CREATE TABLE raced (id INT PRIMARY KEY, code VARCHAR UNIQUE) PARTITION BY (code)");
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      IntStream.range(0, 4)
+          .forEach(
+              id ->
+                  threads.execute(
+                      () -> admin.submit("INSERT INTO raced VALUES (" + id + ", 'a')")));
+    }
+    TestingSqlSession late = warehouse.admin().run("BEGIN", "INSERT INTO raced VALUES (5, 'b')");
+    TestingSqlSession other =
+        warehouse
+            .admin()
+            .run(
+                "BEGIN",
+                "INSERT INTO raced VALUES (6, 'b'), (7, 'c')",
+                "DELETE FROM raced WHERE id = 6");
+    admin.run("INSERT INTO raced VALUES (8, 'b')");
+    late.fails("COMMIT", ErrorCode.UNIQUE_VIOLATION);
+    other.run("COMMIT");
+    assertThat(admin.rows("SELECT code FROM raced ORDER BY 1")).isEqualTo("[[a],[b],[c]]");
+  }
+
+  @Test
+  void shouldNotMissRowsThatCommitBesideANewConstraint() {
+    admin.run("CREATE TABLE ages (n INT)");
+    TestingSqlSession writer = warehouse.admin().run("BEGIN", "INSERT INTO ages VALUES (-1)");
+    admin.run("ALTER TABLE ages ADD CHECK (n > 0)");
+    writer.fails("COMMIT", ErrorCode.CHECK_VIOLATION);
+    TestingSqlSession author = warehouse.admin().run("BEGIN", "ALTER TABLE ages ADD CHECK (n < 9)");
+    admin.run("INSERT INTO ages VALUES (9)");
+    author.fails("COMMIT", ErrorCode.COMMIT_CONFLICT);
+  }
+
+  @Test
+  void shouldRefuseTheWritePathsThatCannotEnforceAConstraint() {
+    admin.run(
+        "CREATE TABLE guarded (id INT PRIMARY KEY, n INT)",
+        "INSERT INTO guarded VALUES (1, 1), (2, 1)");
+    long duplicates = warehouse.currentSnapshot("guarded");
+    admin.run("DELETE FROM guarded WHERE id = 2", "ALTER TABLE guarded ADD UNIQUE (n)");
+    long valid = warehouse.currentSnapshot("guarded");
+    admin.fails("RESTORE TABLE guarded TO VERSION " + duplicates, ErrorCode.UNIQUE_VIOLATION);
+    admin.fails("INSERT OR REPLACE INTO guarded VALUES (3, 1)", ErrorCode.UNIQUE_VIOLATION);
+    admin.fails("ALTER TABLE guarded ALTER n TYPE INT USING 0", ErrorCode.IN_USE);
+    admin.run(
+        "INSERT OR REPLACE INTO guarded VALUES (1, 2), (3, 1)",
+        "OPTIMIZE TABLE guarded",
+        "RESTORE TABLE guarded TO VERSION " + valid);
+
+    Table table = warehouse.rest().catalog().loadTable(TableIdentifier.of("default", "guarded"));
+    DataFile file = table.snapshot(duplicates).addedDataFiles(table.io()).iterator().next();
+    assertThatThrownBy(table.newAppend().appendFile(file)::commit)
+        .hasMessageContaining("constraints");
+    assertThatThrownBy(table.manageSnapshots().rollbackTo(duplicates)::commit)
+        .hasMessageContaining("constraints");
+    assertThatThrownBy(() -> SegmentSchema.of(table)).hasMessageContaining("cannot stream");
+    assertThat(admin.rows("FROM guarded")).isEqualTo("[[1,1]]");
+  }
+
+  @Test
+  void shouldRecordDefinitionsAndWarnOfThoseWithoutEffect() {
+    assertThat(
+            warnings(
+                "CREATE TABLE tree (id INT PRIMARY KEY, up INT REFERENCES tree, CHECK (up < id))"))
+        .contains("foreign key on (up) is recorded but has no effect");
+    assertThat(warnings("CREATE INDEX by_up ON tree (UP)")).contains("has no effect");
+    admin.run(
+        "CREATE INDEX IF NOT EXISTS by_up ON tree (id)",
+        "ALTER TABLE tree RENAME up TO parent",
+        "CREATE TABLE forest (LIKE tree)");
+    assertThat(admin.rows("SHOW CREATE TABLE tree"))
+        .contains("tree_up_fkey FOREIGN KEY (parent)", "CREATE INDEX by_up")
+        .doesNotContain("up < id");
+    admin.fails("INSERT INTO forest VALUES (1, 1)", ErrorCode.CHECK_VIOLATION);
+    assertThat(warnings("CREATE OR REPLACE TABLE forest AS SELECT 1 AS id, 1 AS parent"))
+        .contains("lacks the CHECK");
+    admin.fails("ALTER TABLE tree ADD CHECK (id > (SELECT 1))", ErrorCode.STATEMENT_NOT_SUPPORTED);
+    admin.fails(
+        "ALTER TABLE tree ADD CHECK (id > len(current_user))", ErrorCode.STATEMENT_NOT_SUPPORTED);
+    admin.fails(
+        "ALTER TABLE tree ADD CHECK (id > len(getenv('HOME')))", ErrorCode.FUNCTION_NOT_ALLOWED);
+  }
+
+  @Test
+  void shouldNotRevealHiddenRowsThroughANewConstraint() {
+    admin.run("CREATE TABLE salaries AS SELECT 1 AS id, 900 AS pay");
+    Caller clerk = warehouse.createUser("clerk");
+    warehouse.putRole(
+        "clerks",
+        clerk,
+        TestingWarehouse.select("salaries").addPrivileges(Privilege.ALTER).setRowFilter("id = 2"));
+    warehouse
+        .open(clerk)
+        .fails("ALTER TABLE salaries ADD CHECK (pay < 0)", ErrorCode.PERMISSION_DENIED);
+  }
+
+  private String warnings(String sql) {
+    return admin.submit(sql).status().warnings().toString();
+  }
+}
