@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.write.segment.SegmentSchema;
@@ -23,8 +24,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests constraints together with other features. {@link PostgresDialectIT} compares their results
- * with PostgreSQL.
+ * Tests constraints, identity columns and RETURNING together with other features. {@link
+ * PostgresDialectIT} compares their results with PostgreSQL.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
@@ -139,6 +140,55 @@ class ConstraintsIT {
     warehouse
         .open(clerk)
         .fails("ALTER TABLE salaries ADD CHECK (pay < 0)", ErrorCode.PERMISSION_DENIED);
+  }
+
+  @Test
+  void shouldGiveConcurrentTransactionsDifferentValues() {
+    admin.run("CREATE TABLE events (id INT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, n INT)");
+    TestingSqlSession first = warehouse.admin().run("BEGIN", "INSERT INTO events (n) VALUES (1)");
+    warehouse.admin().run("BEGIN", "INSERT INTO events (n) VALUES (2)", "COMMIT");
+    first.run("COMMIT");
+    admin.run(
+        "ALTER TABLE events RENAME TO happenings",
+        "INSERT INTO happenings (n) FROM range(3, 300001)");
+    assertThat(admin.rows("SELECT count(*) FROM happenings WHERE id = n")).isEqualTo("[[300000]]");
+    admin.fails("INSERT INTO happenings VALUES (0, 0)", ErrorCode.BAD_REQUEST);
+    admin.fails("UPDATE happenings SET id = 0 WHERE id = 1", ErrorCode.BAD_REQUEST);
+    admin.run("ALTER TABLE happenings ALTER id RESTART WITH 1");
+    admin.fails(
+        "INSERT INTO happenings (n) VALUES (0) ON CONFLICT DO NOTHING",
+        ErrorCode.PRIMARY_KEY_DUPLICATE);
+    admin.run("ALTER TABLE happenings ALTER id RESTART WITH 2147483648");
+    admin.fails("INSERT INTO happenings (n) VALUES (0)", ErrorCode.VALUE_ERROR);
+    admin.run("CREATE TABLE copies (LIKE happenings)");
+    assertThat(admin.rows("INSERT INTO copies DEFAULT VALUES RETURNING id")).isEqualTo("[[1]]");
+  }
+
+  @Test
+  void shouldApplyPoliciesAndLimitsToReturnedRows() {
+    admin.run(
+        "CREATE TABLE notes (id INT, secret VARCHAR DEFAULT 's')",
+        "INSERT INTO notes (id) VALUES (1), (1), (2)");
+    Caller writer = warehouse.createUser("writer");
+    TestingSqlSession session = warehouse.open(writer);
+    Grant.Builder grant =
+        TestingWarehouse.select("notes")
+            .addPrivileges(Privilege.INSERT)
+            .addPrivileges(Privilege.DELETE)
+            .setRowFilter("id = 1");
+    warehouse.putRole("writers", writer, grant);
+    assertThat(session.rows("DELETE FROM notes RETURNING id, (SELECT max(id) FROM notes)"))
+        .isEqualTo("[[1,1],[1,1]]");
+    session.fails("INSERT INTO notes (id) VALUES (2) RETURNING *", ErrorCode.PERMISSION_DENIED);
+    session.fails(
+        "INSERT INTO notes (id) VALUES (1) RETURNING getenv('HOME')",
+        ErrorCode.FUNCTION_NOT_ALLOWED);
+    warehouse.putRole("writers", writer, grant.putColumnMasks("secret", "'x'"));
+    session.fails(
+        "INSERT INTO notes (id) VALUES (1) RETURNING secret", ErrorCode.PERMISSION_DENIED);
+    admin.fails("DELETE FROM notes RETURNING repeat(secret, 9000000)", ErrorCode.RESULT_TOO_LARGE);
+    admin.fails("DELETE FROM notes RETURNING unnest([1, 2])", ErrorCode.STATEMENT_NOT_SUPPORTED);
+    assertThat(admin.rows("FROM notes")).isEqualTo("[[2,s]]");
   }
 
   private String warnings(String sql) {

@@ -20,6 +20,8 @@ import dev.weir.engine.write.file.TableWriter;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.DefaultExpressions;
 import dev.weir.engine.write.table.IcebergCatalogCalls;
+import dev.weir.engine.write.table.IdentityCounters;
+import dev.weir.engine.write.table.MetaCounters;
 import dev.weir.engine.write.table.NearestName;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableDefinition;
@@ -74,6 +76,7 @@ final class ColumnStatements {
       case ColumnCommand.SetDefault set -> setDefault(set, context);
       case ColumnCommand.ChangeField change -> changeField(change, context);
       case ColumnCommand.SetType set -> setType(set, context, progress);
+      case ColumnCommand.RestartIdentity restart -> restartIdentity(restart, context);
       case ColumnCommand.SetRequired set -> setRequired(set, context);
       case ColumnCommand.CommentColumn comment ->
           new CommentStatements(catalogs, access).column(comment, context);
@@ -275,6 +278,15 @@ final class ColumnStatements {
         });
     return CommandOutput.status(
         "default of column " + field.name() + (expression == null ? " dropped" : " set"));
+  }
+
+  private CommandOutput restartIdentity(
+      ColumnCommand.RestartIdentity restart, QueryContext context) {
+    Table table = load(restart.table(), context);
+    Types.NestedField field = requireColumn(table.schema(), restart.column());
+    new MetaCounters(access)
+        .restart(context.caller(), IdentityCounters.Counter.of(table, field), restart.next());
+    return CommandOutput.status("column " + field.name() + " continues with " + restart.next());
   }
 
   private CommandOutput changeField(ColumnCommand.ChangeField change, QueryContext context) {

@@ -8,6 +8,7 @@ import dev.weir.contracts.owner.Ownership;
 import dev.weir.contracts.owner.OwnershipStore;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.RemovalWarnings;
+import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementEffect;
 import dev.weir.engine.analyzer.command.AccessCommand;
 import dev.weir.engine.analyzer.command.Command;
@@ -197,6 +198,13 @@ public final class CommandDispatcher implements CommandRunner {
   }
 
   @Override
+  public List<ResultColumn> resultColumns(Command command, QueryContext context) {
+    return command instanceof DataCommand.Returning returning
+        ? parameters.resolve(returning, context).describe()
+        : command.descriptor().result().columns();
+  }
+
+  @Override
   public boolean refreshColumns(Resolution resolution, QueryContext context) {
     return columnRefresher.refresh(resolution, context);
   }
@@ -287,6 +295,8 @@ public final class CommandDispatcher implements CommandRunner {
   private CommandOutput dispatch(WarehouseCommand command, QueryContext context, Progress progress)
       throws InterruptedException {
     return switch (command) {
+      case DataCommand.Returning change ->
+          new CommandOutput(List.of(), writes.run(change, context, progress).rows());
       case DataCommand change -> toOutput(writes.run(change, context, progress));
       case TableCommand change -> catalog.run(change, context, progress);
       case ShowCommand showCommand -> show.run(showCommand, context, progress);

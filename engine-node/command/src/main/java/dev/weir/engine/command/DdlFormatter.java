@@ -4,6 +4,7 @@ import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.analyzer.resolve.StoredConstraints;
 import dev.weir.engine.write.table.ResettableOption;
 import dev.weir.engine.write.table.TableOptions;
+import dev.weir.sql.Identity;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.TableConstraint;
 import dev.weir.storage.iceberg.RowExpiration;
@@ -159,7 +160,9 @@ public final class DdlFormatter {
         + " "
         + SqlTypeNames.of(field.type())
         + (field.isRequired() ? " NOT NULL" : "")
-        + (defaultSql == null ? "" : " DEFAULT " + defaultSql)
+        + (defaultSql == null
+            ? ""
+            : (Identity.find(defaultSql).isPresent() ? " " : " DEFAULT ") + defaultSql)
         + comment(field.doc());
   }
 

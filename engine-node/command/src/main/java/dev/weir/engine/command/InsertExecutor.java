@@ -17,6 +17,7 @@ import dev.weir.engine.write.dml.ParameterRows;
 import dev.weir.engine.write.dml.QuerySource.OpenQuery;
 import dev.weir.engine.write.dml.StagedQuery;
 import dev.weir.engine.write.dml.UpsertExecutor;
+import dev.weir.engine.write.file.ChangedRows;
 import dev.weir.engine.write.file.MappedSource;
 import dev.weir.engine.write.file.RowPolicyCheck;
 import dev.weir.engine.write.file.RowReplacement;
@@ -33,7 +34,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Executes INSERT in this process. Thread-safe. */
 record InsertExecutor(
-    TableWriter writer, CatalogProvider catalogs, TableAccess access, SessionOpener sessions) {
+    TableWriter writer,
+    CatalogProvider catalogs,
+    TableAccess access,
+    SessionOpener sessions,
+    ChangedRows receiver) {
   WriteResult run(
       DataCommand.Insert written,
       @Nullable ParameterRows rows,
@@ -44,7 +49,7 @@ record InsertExecutor(
         access.require(written.table(), RelationKind.TABLE, Privilege.INSERT, context);
     DataCommand.Insert insert = InsertColumns.byPosition(written, sessions, context);
     if (insert.conflict() != null) {
-      return new UpsertExecutor(writer, catalogs, access, sessions)
+      return new UpsertExecutor(writer, catalogs, access, sessions, receiver)
           .run(insert, relation, rows, context, progress);
     }
     if (insert.orReplace()) {
@@ -78,7 +83,7 @@ record InsertExecutor(
       OpenQuery query = StagedQuery.open(writer, sessions, bound, text, progress);
       InsertColumns.requireMatching(columns, query);
       try (MappedSource source =
-          query.mapTo(columns, Isolation.of(query.session().countReferences(name) > 0))) {
+          query.mapTo(columns, Isolation.of(query.session().countReferences(name) > 0), receiver)) {
         query.reportLineage(progress, name, false, columns);
         return insert.orReplace()
             ? new RowReplacement(writer).replace(table, source, LoadRecord.NONE, bound, progress)

@@ -128,6 +128,9 @@ record StatementTables(TableAccess access, SessionOpener sessions) {
     sources.expressions().stream()
         .filter(each -> !each.isDefault())
         .forEach(each -> query.add(", (").add(each).add("\n)"));
+    if (sources.returned() != null) {
+      query.add(", ").add(sources.returned()).add("\n");
+    }
     return (sources.from() == null ? query : query.add(" FROM ").add(sources.from())).text();
   }
 }

@@ -24,8 +24,10 @@ import dev.weir.engine.write.apply.ChangeSet;
 import dev.weir.engine.write.apply.ReadBudget;
 import dev.weir.engine.write.ddl.TableCreator;
 import dev.weir.engine.write.dml.ParameterRows;
+import dev.weir.engine.write.dml.ReturningQuery;
 import dev.weir.engine.write.dml.RowChangeExecutor;
 import dev.weir.engine.write.file.CancellableSqlRunner;
+import dev.weir.engine.write.file.ChangedRows;
 import dev.weir.engine.write.file.RowReplacement;
 import dev.weir.engine.write.file.StagedWork;
 import dev.weir.engine.write.file.TableWriter;
@@ -51,9 +53,10 @@ public final class WriteExecutor {
   private final TableWriter writer;
   private final SessionOpener sessions;
   private final UploadDirectory uploads;
-  private final InsertExecutor inserts;
+  private final CatalogProvider catalogs;
+  private final TableAccess access;
   private final CopyExecutor copies;
-  private final RowChangeExecutor changes;
+
   private final CreateAsExecutor creations;
   private final TableRefresher refresher;
   private final Compaction compaction;
@@ -75,9 +78,10 @@ public final class WriteExecutor {
     this.writer = writer;
     this.sessions = sessions;
     this.uploads = uploads;
-    this.inserts = new InsertExecutor(writer, catalogs, access, sessions);
+    this.catalogs = catalogs;
+    this.access = access;
     this.copies = new CopyExecutor(loader, uploads, new BucketObjects(store, uploads), config);
-    this.changes = new RowChangeExecutor(writer, catalogs, access, sessions);
+
     this.creations = new CreateAsExecutor(writer, creation, access, sessions);
     this.refresher = new TableRefresher(writer, creation, catalogs, sessions);
     this.compaction = new Compaction(writer, catalogs, access);
@@ -133,7 +137,7 @@ public final class WriteExecutor {
       throws InterruptedException {
     String rows = context.request().parameterRows();
     return rows == null
-        ? run(command, null, context, progress)
+        ? run(command, null, ChangedRows.NONE, context, progress)
         : runForRows(command, rows, context, progress);
   }
 
@@ -157,7 +161,7 @@ public final class WriteExecutor {
         columns = new ParquetReader(run, lease.connection(), file).columns();
       }
       List<String> types = columns.stream().map(Map.Entry::getValue).toList();
-      return run(command, new ParameterRows(file, types), context, progress);
+      return run(command, new ParameterRows(file, types), ChangedRows.NONE, context, progress);
     } catch (IOException failure) {
       throw SqlFailures.of(failure);
     } catch (SQLException failure) {
@@ -166,15 +170,31 @@ public final class WriteExecutor {
   }
 
   private WriteResult run(
-      DataCommand command, @Nullable ParameterRows rows, QueryContext context, Progress progress)
+      DataCommand command,
+      @Nullable ParameterRows rows,
+      ChangedRows receiver,
+      QueryContext context,
+      Progress progress)
       throws InterruptedException {
+    RowChangeExecutor changes = new RowChangeExecutor(writer, catalogs, access, sessions, receiver);
     return switch (command) {
-      case DataCommand.Insert insert -> inserts.run(insert, rows, context, progress);
+      case DataCommand.Insert insert ->
+          new InsertExecutor(writer, catalogs, access, sessions, receiver)
+              .run(insert, rows, context, progress);
       case DataCommand.Copy copy -> copies.run(copy, context, progress);
       case DataCommand.Delete delete -> changes.delete(delete, rows, context, progress);
       case DataCommand.Update update -> changes.update(update, rows, context, progress);
       case DataCommand.Merge merge -> changes.merge(merge, context, progress);
       case DataCommand.Truncate truncate -> changes.truncate(truncate, context);
+      case DataCommand.Returning returning -> {
+        ReturningQuery query = new ReturningQuery(returning, catalogs, access, sessions, context);
+        WriteResult result =
+            run(returning.change(), rows, file -> query.report(file, progress), context, progress);
+        if (result.rows() == 0) {
+          query.report(null, progress);
+        }
+        yield result;
+      }
     };
   }
 }

@@ -135,7 +135,9 @@ final class WritePlanner {
 
   private static boolean isSmallInsert(
       WriteCommand command, QueryContext context, List<Upload> files) {
-    if (!(command instanceof DataCommand.Insert insert)) {
+    WriteCommand change =
+        command instanceof DataCommand.Returning returning ? returning.change() : command;
+    if (!(change instanceof DataCommand.Insert)) {
       return false;
     }
     String sql = context.request().sql();
@@ -144,7 +146,7 @@ final class WritePlanner {
             + context.request().parameters().stream().mapToLong(WritePlanner::sizeOf).sum()
             + files.stream().mapToLong(Upload::bytes).sum();
     return bytes <= GATEWAY_INSERT_BYTES_MAX
-        && !insert.descriptor().execution().sources().mayQueryTables();
+        && !command.descriptor().execution().sources().mayQueryTables();
   }
 
   private static long sizeOf(@Nullable Object value) {

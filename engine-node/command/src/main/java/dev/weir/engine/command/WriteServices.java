@@ -14,6 +14,8 @@ import dev.weir.engine.write.file.WriteEnginePool;
 import dev.weir.engine.write.maintenance.OrphanSweep;
 import dev.weir.engine.write.maintenance.Vacuum;
 import dev.weir.engine.write.table.CatalogProvider;
+import dev.weir.engine.write.table.IdentityCounters;
+import dev.weir.engine.write.table.MetaCounters;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
@@ -40,7 +42,8 @@ public final class WriteServices implements AutoCloseable {
       TableAccess access,
       SessionOpener sessions,
       UploadDirectory uploads,
-      WriteScheduler scheduler) {
+      WriteScheduler scheduler,
+      IdentityCounters counters) {
     this.config = config;
     this.store = store;
     this.staging = staging;
@@ -48,7 +51,8 @@ public final class WriteServices implements AutoCloseable {
     this.access = access;
     this.sessions = sessions;
     this.writer =
-        new TableWriter(new WriteEnginePool(config, sessions::connect), staging, store, sessions);
+        new TableWriter(
+            new WriteEnginePool(config, sessions::connect), staging, store, sessions, counters);
     this.executor = new WriteExecutor(config, writer, store, catalogs, access, sessions, uploads);
     this.scheduled =
         new ScheduledWrites(executor, new WritePlanner(catalogs, access, uploads), scheduler);
@@ -69,9 +73,24 @@ public final class WriteServices implements AutoCloseable {
       UploadDirectory uploads,
       WriteScheduler scheduler)
       throws IOException {
+    return open(
+        config, store, catalogs, access, sessions, uploads, scheduler, new MetaCounters(access));
+  }
+
+  /** Opens the services of a process that cannot reach the counters in the meta service. */
+  public static WriteServices open(
+      WriteConfig config,
+      ObjectStore store,
+      CatalogProvider catalogs,
+      TableAccess access,
+      SessionOpener sessions,
+      UploadDirectory uploads,
+      WriteScheduler scheduler,
+      IdentityCounters counters)
+      throws IOException {
     StagingArea staging = StagingArea.open(config.stagingFolder());
     return new WriteServices(
-        config, staging, store, catalogs, access, sessions, uploads, scheduler);
+        config, staging, store, catalogs, access, sessions, uploads, scheduler, counters);
   }
 
   /**

@@ -2,10 +2,13 @@ package dev.weir.engine.compute;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.WriteConfig;
+import dev.weir.contracts.engine.v1.GatewayRequest;
+import dev.weir.contracts.engine.v1.ReserveIdentity;
 import dev.weir.contracts.engine.v1.WriteStart;
 import dev.weir.contracts.files.FileTrees;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.WriteCommand;
@@ -23,6 +26,7 @@ import dev.weir.engine.write.apply.AppliedChanges;
 import dev.weir.engine.write.apply.ChangeSet;
 import dev.weir.engine.write.apply.ReadBudget;
 import dev.weir.engine.write.file.StagingArea;
+import dev.weir.engine.write.table.IdentityCounters;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.StorageFailures;
@@ -83,7 +87,8 @@ public final class NodeWrites implements AutoCloseable {
               new TableAccess(new MetaServiceCalls(GatewayMeta.stub())),
               sessions,
               uploads,
-              WriteScheduler.DIRECT);
+              WriteScheduler.DIRECT,
+              NodeWrites::reserve);
       return new NodeWrites(services, uploads, metrics);
     } catch (IOException e) {
       throw ScratchDirectory.unusable(scratch, e);
@@ -143,6 +148,20 @@ public final class NodeWrites implements AutoCloseable {
                             beforeCommit));
     writes.inc();
     return outcome;
+  }
+
+  private static long reserve(Caller caller, IdentityCounters.Counter counter, long count) {
+    ReserveIdentity.Builder request =
+        ReserveIdentity.newBuilder()
+            .setTableUuid(counter.tableUuid())
+            .setFieldId(counter.fieldId())
+            .setStart(counter.start())
+            .setIncrement(counter.increment())
+            .setCount(count);
+    return GatewayLink.CURRENT
+        .get()
+        .call(GatewayRequest.newBuilder().setReserveIdentity(request))
+        .getFirstValue();
   }
 
   private static @Nullable ClusterDefinition clusterOf(WriteStart start) {

@@ -1,5 +1,6 @@
 package dev.weir.engine.compute;
 
+import com.google.protobuf.ByteString;
 import dev.weir.contracts.engine.v1.WriteEvent;
 import dev.weir.contracts.engine.v1.WriteInput;
 import dev.weir.contracts.engine.v1.WriteProgress;
@@ -111,6 +112,11 @@ final class WriteEndpoint extends WriteServiceGrpc.WriteServiceImplBase {
     @Override
     public void reportLineage(Derivation target, List<Derivation> views) {
       events.post(WriteEvent.newBuilder().setLineage(WriteMessages.message(target, views)).build());
+    }
+
+    @Override
+    public void returned(byte[] rows) {
+      events.post(WriteEvent.newBuilder().setReturned(ByteString.copyFrom(rows)).build());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandResult;
@@ -11,12 +12,14 @@ import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.SettingCommand;
 import dev.weir.engine.analyzer.command.WarehouseCommand;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.result.BufferedResult;
 import dev.weir.engine.result.CommandRows;
 import dev.weir.engine.result.ResultSpool;
 import dev.weir.engine.result.ResultSpool.ResultWriter;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.task.AdmissionController;
+import dev.weir.types.ArrowTypeMapping;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ScheduledFuture;
@@ -63,19 +66,18 @@ final class CommandExecution {
     try {
       applyBacklogs(query, statement);
       // A write is admitted by its scheduler, once it is known where the write runs.
-      CommandResult result =
+      Outcome outcome =
           statement.execution().isScheduled()
               ? runCommand(query, command)
               : admitAndRun(query, command);
       if (sink != null) {
-        CommandRows.write(result, allocator, sink);
-        query.columns(result.columns());
+        query.columns(write(outcome, sink, query));
         query.succeed(null);
         return;
       }
       try (ResultWriter writer = spool.open(query.id(), config.result().bytesMax())) {
-        CommandRows.write(result, allocator, writer);
-        query.meter().returned(result.rows().size(), 0);
+        query.meter().returned(outcome.result().rows().size(), 0);
+        var unused = write(outcome, writer, query);
         query.succeed(writer.finish(false));
       }
     } catch (IOException e) {
@@ -83,6 +85,22 @@ final class CommandExecution {
     } finally {
       deadline.cancel(false);
     }
+  }
+
+  /** The result of a command, and the rows of its RETURNING clause, if any. */
+  private record Outcome(CommandResult result, byte @Nullable [] returned) {}
+
+  private List<ResultColumn> write(Outcome outcome, BatchSink sink, TrackedQuery query)
+      throws IOException {
+    if (outcome.returned() == null) {
+      CommandRows.write(outcome.result(), allocator, sink);
+      return outcome.result().columns();
+    }
+    List<ResultColumn> columns =
+        ArrowTypeMapping.columnsOf(BufferedResult.replay(outcome.returned(), allocator, sink));
+    query.meter().returned(outcome.result().affectedRows(), outcome.returned().length);
+    sink.end();
+    return columns;
   }
 
   /** Calls {@link CommandRunner#applyBacklogs} as a wait that can be cancelled. */
@@ -111,24 +129,26 @@ final class CommandExecution {
     }
   }
 
-  private CommandResult admitAndRun(TrackedQuery query, Command command) {
+  private Outcome admitAndRun(TrackedQuery query, Command command) {
     try (AdmissionController.Permit permit = QueryWaits.admit(query, clusters.commands(), null)) {
       query.moveTo(QueryState.RUNNING);
       return runCommand(query, command);
     }
   }
 
-  private CommandResult runCommand(TrackedQuery query, Command command) {
+  private Outcome runCommand(TrackedQuery query, Command command) {
     CommandProgress progress = new CommandProgress(query);
     try {
       query.canceller().enterWait();
-      return switch (command) {
-        case SettingCommand setting ->
-            settings
-                .run(setting, query.context(), progress)
-                .toResult(setting.descriptor().result());
-        case WarehouseCommand other -> commands.run(other, contextOf(query, other), progress);
-      };
+      CommandResult result =
+          switch (command) {
+            case SettingCommand setting ->
+                settings
+                    .run(setting, query.context(), progress)
+                    .toResult(setting.descriptor().result());
+            case WarehouseCommand other -> commands.run(other, contextOf(query, other), progress);
+          };
+      return new Outcome(result, progress.returnedRows());
     } catch (InterruptedException e) {
       throw QueryWaits.interrupted(query.canceller());
     } finally {
@@ -153,7 +173,14 @@ final class CommandExecution {
 
   StatementDescription describe(QueryContext context, Command command) {
     beforeDescribe(context, command.descriptor());
-    return describe(command.descriptor(), commands.parameterTypes(command, context));
+    Descriptor statement = command.descriptor();
+    return new StatementDescription(
+        statement.kind(),
+        commands.resultColumns(command, context),
+        commands.parameterTypes(command, context),
+        List.of(),
+        null,
+        statement.effect());
   }
 
   static StatementDescription describe(Descriptor statement, List<String> parameterTypes) {

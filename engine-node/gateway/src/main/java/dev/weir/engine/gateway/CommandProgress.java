@@ -7,6 +7,7 @@ import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.session.QueueWait;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Records the progress reports of a command in its status and statistics. */
 final class CommandProgress implements CommandRunner.Progress {
@@ -15,6 +16,7 @@ final class CommandProgress implements CommandRunner.Progress {
   private long queuedNanos;
   private long queuedSinceNanos;
   private boolean waiting;
+  private byte @Nullable [] returned;
 
   CommandProgress(TrackedQuery query) {
     this.query = query;
@@ -34,6 +36,16 @@ final class CommandProgress implements CommandRunner.Progress {
   @Override
   public void warn(String warning) {
     query.warn(warning);
+  }
+
+  @Override
+  public void returned(byte[] rows) {
+    returned = rows;
+  }
+
+  /** Returns the result of RETURNING; null for any other command. */
+  byte @Nullable [] returnedRows() {
+    return returned;
   }
 
   @Override

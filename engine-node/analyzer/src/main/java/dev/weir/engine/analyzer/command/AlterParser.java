@@ -244,6 +244,10 @@ final class AlterParser {
     if (reader.accept("DROP", "DEFAULT")) {
       return new ColumnCommand.SetDefault(table, column, null);
     }
+    if (reader.accept("RESTART")) {
+      reader.accept("WITH");
+      return new ColumnCommand.RestartIdentity(table, column, IdentityParser.integer(reader));
+    }
     if (reader.accept("SET", "NOT", "NULL")) {
       return new ColumnCommand.SetRequired(table, column, true);
     }
@@ -254,7 +258,7 @@ final class AlterParser {
         && !reader.accept("SET", "DATA", "TYPE")
         && !reader.accept("SET", "TYPE")) {
       throw reader.unexpected(
-          "TYPE, SET DEFAULT, DROP DEFAULT, SET NOT NULL, DROP NOT NULL or COMMENT");
+          "TYPE, SET DEFAULT, DROP DEFAULT, SET NOT NULL, DROP NOT NULL, RESTART WITH or COMMENT");
     }
     TypeName type = reader.type();
     String using =

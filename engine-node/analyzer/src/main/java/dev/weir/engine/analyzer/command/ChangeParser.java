@@ -57,7 +57,8 @@ final class ChangeParser {
     TableIdentifier table = target(reader, with);
     String alias = alias(reader);
     SqlSlice using = reader.accept("USING") ? tables(reader) : null;
-    return new DataCommand.Delete(table, alias, using, where(reader), with);
+    return DataParser.returning(
+        reader, alias, new DataCommand.Delete(table, alias, using, where(reader), with));
   }
 
   static Command update(TokenCursor reader, @Nullable With with) {
@@ -67,7 +68,10 @@ final class ChangeParser {
     reader.expect("SET");
     List<Assignment> assignments = assignments(reader);
     SqlSlice from = reader.accept("FROM") ? tables(reader) : null;
-    return new DataCommand.Update(table, alias, assignments, from, where(reader), with);
+    return DataParser.returning(
+        reader,
+        alias,
+        new DataCommand.Update(table, alias, assignments, from, where(reader), with));
   }
 
   /** Parses the name of the table whose rows are changed, which the WITH clause must not hide. */
@@ -206,11 +210,8 @@ final class ChangeParser {
   }
 
   private static @Nullable SqlSlice where(TokenCursor reader) {
-    SqlSlice where =
-        reader.accept("WHERE")
-            ? SqlSlice.readUntil(reader, "a condition", DataParser::isReturning)
-            : null;
-    DataParser.rejectReturning(reader);
-    return where;
+    return reader.accept("WHERE")
+        ? SqlSlice.readUntil(reader, "a condition", DataParser::isReturning)
+        : null;
   }
 }

@@ -114,6 +114,15 @@ public sealed interface ColumnCommand extends TableCommand.Family {
     }
   }
 
+  /** A parsed {@code ALTER COLUMN … RESTART WITH}. A counter is not transactional. */
+  record RestartIdentity(TableIdentifier table, String column, long next) implements ColumnCommand {
+    @Override
+    public Descriptor descriptor() {
+      return Descriptor.immediateDdl(
+          "ALTER TABLE", Audit.TEXT, new Target.Table(table, Change.CONSTRAINTS, Backlog.OPTIONAL));
+    }
+  }
+
   private static Descriptor alter(
       TableIdentifier table, Change change, Backlog backlog, Retry retry) {
     return Descriptor.transactionalDdl(

@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.command;
 
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Derivation;
+import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.session.QueryContext;
@@ -36,6 +37,11 @@ public interface CommandRunner {
    *     only if the statement has parameters
    */
   List<String> parameterTypes(Command command, QueryContext context);
+
+  /** Returns the command's result columns, without running the command. */
+  default List<ResultColumn> resultColumns(Command command, QueryContext context) {
+    return command.descriptor().result().columns();
+  }
 
   /**
    * Returns whether the command can run for a batch of parameter rows in a single commit, with the
@@ -132,6 +138,12 @@ public interface CommandRunner {
      * succeeds.
      */
     default void warn(String warning) {}
+
+    /**
+     * Reports the result of RETURNING, as an Arrow IPC stream. The last report counts if the
+     * command succeeds.
+     */
+    default void returned(byte[] rows) {}
 
     /** Reports that a write has begun to wait for a slot. A retry waits again. */
     default void queued() {}

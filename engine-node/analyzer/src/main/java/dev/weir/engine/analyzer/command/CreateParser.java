@@ -5,6 +5,7 @@ import dev.weir.engine.analyzer.command.TableCommand.ColumnDefinition;
 import dev.weir.engine.analyzer.command.TableCommand.PartitionColumn;
 import dev.weir.engine.analyzer.command.TableCommand.SortColumn;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
+import dev.weir.sql.Identity;
 import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.TableConstraint;
 import dev.weir.sql.Token;
@@ -195,10 +196,11 @@ final class CreateParser {
   /** Parses {@code name TYPE [NOT NULL | NULL | DEFAULT value | constraint | COMMENT 'text']…}. */
   static ColumnDefinition column(TokenCursor reader, @Nullable Clauses clauses) {
     String name = reader.name("the name of a column");
-    TypeName type = reader.type();
+    TypeName serial = IdentityParser.acceptSerial(reader);
+    TypeName type = serial == null ? reader.type() : serial;
     boolean required = false;
     String comment = null;
-    String defaultSql = null;
+    String defaultSql = serial == null ? null : Identity.SERIAL.sql();
     while (true) {
       String constraint =
           reader.accept("CONSTRAINT") ? reader.name("the name of the constraint") : "";
@@ -211,6 +213,8 @@ final class CreateParser {
         comment = reader.string("the comment");
       } else if (defaultSql == null && reader.accept("DEFAULT")) {
         defaultSql = DefaultParser.read(reader);
+      } else if (defaultSql == null && option.isWord("GENERATED")) {
+        defaultSql = IdentityParser.generated(reader).sql();
       } else if (clauses != null && ConstraintParser.isColumnOption(option)) {
         clauses.constraints.add(ConstraintParser.ofColumn(reader, constraint, name));
       } else if (clauses != null && reader.accept("PRIMARY", "KEY")) {
@@ -228,7 +232,8 @@ final class CreateParser {
             option.upper() + " is not supported for columns",
             "A column definition supports a type, NOT NULL, DEFAULT, constraints and COMMENT.");
       } else {
-        return new ColumnDefinition(name, type, required, comment, defaultSql);
+        return new ColumnDefinition(
+            name, type, required || Identity.find(defaultSql).isPresent(), comment, defaultSql);
       }
     }
   }

@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.command;
 
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.query.StatementEffect;
 import dev.weir.engine.analyzer.command.Target.Backlog;
 import dev.weir.engine.analyzer.command.Target.Change;
 import java.util.EnumSet;
@@ -215,6 +216,40 @@ public sealed interface DataCommand extends WarehouseCommand, WriteCommand {
         }
       }
       return privileges;
+    }
+  }
+
+  /**
+   * An INSERT, UPDATE, DELETE or MERGE with a RETURNING clause. It is not deduplicated, because a
+   * repeated execution could not return the rows.
+   *
+   * @param alias the name by which the list refers to the table
+   * @param list the select list over the changed rows
+   */
+  record Returning(DataCommand change, String alias, SqlSlice list) implements DataCommand {
+    @Override
+    public TableIdentifier table() {
+      return change.table();
+    }
+
+    @Override
+    public Descriptor descriptor() {
+      Descriptor write = change.descriptor();
+      Sources sources = write.execution().sources();
+      return new Descriptor(
+          write.kind(),
+          new ResultShape(List.of(), List.of(), true, write.result().tag()),
+          StatementEffect.UNREPEATABLE,
+          write.transaction(),
+          write.audit(),
+          write.history(),
+          write.target(),
+          write.retry(),
+          Execution.nativeOnly(
+              "RETURNING",
+              write.execution().writePrivileges(),
+              new Sources(
+                  sources.with(), sources.from(), sources.expressions(), sources.tables(), list)));
     }
   }
 

@@ -84,16 +84,18 @@ final class DataParser {
       }
       conflict = conflict(reader);
     }
-    rejectReturning(reader);
-    return new DataCommand.Insert(
-        table,
+    return returning(
+        reader,
         alias,
-        columns,
-        orReplace,
-        slice,
-        conflict,
-        defaults ? Mapping.DEFAULT_VALUES : mapping,
-        with);
+        new DataCommand.Insert(
+            table,
+            alias,
+            columns,
+            orReplace,
+            slice,
+            conflict,
+            defaults ? Mapping.DEFAULT_VALUES : mapping,
+            with));
   }
 
   /** Parses an optional BY NAME or BY POSITION. */
@@ -146,14 +148,20 @@ final class DataParser {
     return token.isWord("RETURNING");
   }
 
-  static void rejectReturning(TokenCursor reader) {
-    if (reader.peek().isWord("RETURNING")) {
-      throw CommandParser.notSupported(
-          reader,
-          reader.peek(),
-          "RETURNING is not supported",
-          "Query the rows with a separate SELECT.");
+  /**
+   * Parses an optional RETURNING clause, whose list cannot add clauses to the query that it becomes
+   * part of.
+   */
+  static DataCommand returning(TokenCursor reader, @Nullable String alias, DataCommand change) {
+    if (!reader.accept("RETURNING")) {
+      return change;
     }
+    SqlSlice list =
+        SqlSlice.readUntil(
+            reader,
+            "the values to return",
+            ClauseEnd.ofTables(token -> token.isWord("FROM") || token.isWord("INTO")));
+    return new DataCommand.Returning(change, alias == null ? change.table().name() : alias, list);
   }
 
   static Command copy(TokenCursor reader) {

@@ -11,7 +11,7 @@ import java.util.List;
  * @param columns the column of each value in a row
  * @param assigned the column of each assignment of ON CONFLICT DO UPDATE
  * @param key the columns on which rows can collide; empty if the table has no primary key, or if a
- *     random default makes each key unique
+ *     counter or a random default makes each key unique
  * @param predictable whether a row with valid values and a new key is certain to be accepted. It is
  *     not under a policy or a constraint, or if an omitted column requires a value
  */

@@ -35,9 +35,11 @@ final class MergeParser {
     do {
       clauses.add(clause(reader, clauses));
     } while (reader.peek().isWord("WHEN"));
-    DataParser.rejectReturning(reader);
-    return new DataCommand.Merge(
-        table, alias, source, condition, using, List.copyOf(clauses), with);
+
+    return DataParser.returning(
+        reader,
+        alias,
+        new DataCommand.Merge(table, alias, source, condition, using, List.copyOf(clauses), with));
   }
 
   /** Recognizes the ON or USING of the MERGE, which follows those of any joins in the source. */

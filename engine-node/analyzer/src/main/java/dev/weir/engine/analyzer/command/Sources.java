@@ -11,13 +11,23 @@ import org.jspecify.annotations.Nullable;
  * @param from the items of a FROM clause
  * @param expressions queries and expressions
  * @param tables the tables that are named outside any query
+ * @param returned the select list of a RETURNING clause
  */
 public record Sources(
     DataCommand.@Nullable With with,
     @Nullable SqlSlice from,
     List<SqlSlice> expressions,
-    List<TableIdentifier> tables) {
+    List<TableIdentifier> tables,
+    @Nullable SqlSlice returned) {
   public static final Sources NONE = new Sources(null, null, List.of(), List.of());
+
+  Sources(
+      DataCommand.@Nullable With with,
+      @Nullable SqlSlice from,
+      List<SqlSlice> expressions,
+      List<TableIdentifier> tables) {
+    this(with, from, expressions, tables, null);
+  }
 
   static Sources of(SqlSlice query) {
     return of(null, null, Stream.of(query));
@@ -43,6 +53,9 @@ public record Sources(
 
   /** Returns false only if there certainly is no query other than VALUES. */
   public boolean mayQueryTables() {
-    return with != null || from != null || expressions.stream().anyMatch(SqlSlice::mayReadTables);
+    return with != null
+        || from != null
+        || (returned != null && returned.mayReadTables())
+        || expressions.stream().anyMatch(SqlSlice::mayReadTables);
   }
 }

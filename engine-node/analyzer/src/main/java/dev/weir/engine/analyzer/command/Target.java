@@ -35,7 +35,7 @@ public sealed interface Target {
     MATCHING_ROWS,
     /** Changes tags. */
     REFS,
-    /** Changes constraints or indexes, which no resource declares. */
+    /** Changes constraints, indexes or counters, which no resource declares. */
     CONSTRAINTS,
     RESTORE,
     CREATE,

@@ -60,7 +60,7 @@ public final class ModelQueries {
    */
   public static List<String> listIn(Command command, String sql) {
     SqlSlice main =
-        switch (command) {
+        switch (command instanceof DataCommand.Returning returning ? returning.change() : command) {
           case DataCommand.Insert insert -> insert.query();
           case TableCommand.CreateTableAs create -> create.query();
           case ShowCommand.DescribeQuery describe -> describe.query();

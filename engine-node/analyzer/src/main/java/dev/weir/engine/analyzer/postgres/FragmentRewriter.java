@@ -36,7 +36,8 @@ final class FragmentRewriter {
 
   FragmentRewriter(PostgresRewriter rewriter, Command command) {
     this.rewriter = rewriter;
-    this.command = command;
+    this.command =
+        command instanceof DataCommand.Returning returning ? returning.change() : command;
     this.sources = command.descriptor().execution().sources();
   }
 
@@ -59,6 +60,9 @@ final class FragmentRewriter {
       }
       if (sources.from() != null && sources.from().offset() == offset) {
         return tablesOf(rewriter.rewriteQuery("SELECT 1 FROM " + text));
+      }
+      if (sources.returned() != null && sources.returned().offset() == offset) {
+        return listOf(rewriter.rewriteQuery("SELECT " + text + " FROM weir_rows"));
       }
       if (isAtom(head)) {
         return text;
@@ -119,6 +123,18 @@ final class FragmentRewriter {
       case ShowCommand.DescribeQuery describe -> describe.query();
       default -> null;
     };
+  }
+
+  private static String listOf(String query) {
+    TokenSpan tokens = TokenSpan.of(query);
+    int from = tokens.size() - 2;
+    if (!tokens.is(0, "SELECT") || !tokens.is(from, "FROM")) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "this RETURNING list is not supported in PostgreSQL's dialect",
+          "Return one value per row in each column.");
+    }
+    return query.substring(tokens.getFirst().end(), tokens.get(from).start());
   }
 
   private static String tablesOf(String query) {

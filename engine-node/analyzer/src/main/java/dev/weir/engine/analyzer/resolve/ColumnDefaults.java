@@ -1,10 +1,12 @@
 package dev.weir.engine.analyzer.resolve;
 
+import dev.weir.sql.Identity;
 import dev.weir.sql.SqlText;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.transforms.Transforms;
 import org.apache.iceberg.types.Type;
@@ -64,5 +66,10 @@ public record ColumnDefaults(Map<Integer, String> expressions) {
   /** Returns the expression that Weir stored for the column, or null. */
   public @Nullable String find(Types.NestedField field) {
     return expressions.get(field.fieldId());
+  }
+
+  /** Returns the definition of an identity column; empty for any other column. */
+  public Optional<Identity> findIdentity(Types.NestedField field) {
+    return Identity.find(find(field));
   }
 }

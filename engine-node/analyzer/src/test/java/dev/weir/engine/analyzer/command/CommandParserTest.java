@@ -221,12 +221,11 @@ class CommandParserTest {
         "ALTER TABLE t ADD a INT UNIQUE",
         "ALTER TABLE t DROP a, ADD b INT DEFAULT 1",
         "ALTER TABLE t RENAME TO u, DROP a",
-        "INSERT INTO t VALUES (1) RETURNING a",
+        "CREATE TABLE t (a INT, b INT GENERATED ALWAYS AS (a + 1))",
         "UPDATE t SET (a, b) = (SELECT 1, 2)",
         "WITH t AS (SELECT 1) DELETE FROM t",
         "SHOW ALL",
-        "VACUUM",
-        "MERGE INTO t USING s ON a = b WHEN MATCHED THEN DELETE RETURNING a"
+        "VACUUM"
       })
   void shouldRejectUnsupportedStatementWithHint(String sql) {
     assertThatThrownBy(() -> CommandParser.parse(sql))

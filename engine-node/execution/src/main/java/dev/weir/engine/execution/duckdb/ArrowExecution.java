@@ -4,6 +4,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.execution.memory.MemoryGuard;
 import dev.weir.engine.result.ArrowDrain;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.result.BufferedResult;
 import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -11,6 +12,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.memory.RootAllocator;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.ipc.ArrowReader;
 import org.apache.arrow.vector.types.pojo.Schema;
@@ -25,6 +27,12 @@ public final class ArrowExecution {
    * Rows per batch: large enough to reach 7 million rows per second, small enough for streaming.
    */
   private static final long BATCH_ROWS = 65_536;
+
+  /** Smaller, so that an oversized result is refused before much of it is in memory. */
+  private static final long BUFFERED_BATCH_ROWS = 2_048;
+
+  /** A Flight SQL client receives a buffered result in one message, so it must stay small. */
+  private static final int BUFFERED_BYTES_MAX = 8 << 20;
 
   /** The generic message that the JDBC driver reports in place of the real error. */
   private static final String MASKED_ERROR_MESSAGE = "Invalid result set";
@@ -66,6 +74,26 @@ public final class ArrowExecution {
         throw e;
       }
       throw session.failure(new SQLException(e.getMessage(), e));
+    }
+  }
+
+  /**
+   * Reads a small result, and returns it as an Arrow IPC stream.
+   *
+   * @throws WeirException RESULT_TOO_LARGE
+   */
+  public static byte[] buffer(ResultSet result) throws SQLException {
+    BufferedResult buffer = new BufferedResult(BUFFERED_BYTES_MAX);
+    try (BufferAllocator allocator = new RootAllocator();
+        ArrowReader reader =
+            (ArrowReader)
+                result
+                    .unwrap(DuckDBResultSet.class)
+                    .arrowExportStream(allocator, BUFFERED_BATCH_ROWS)) {
+      ArrowDrain.drain(reader, typeNames(result.getMetaData()), allocator, buffer);
+      return buffer.toBytes();
+    } catch (IOException e) {
+      throw new SQLException(e.getMessage(), e);
     }
   }
 

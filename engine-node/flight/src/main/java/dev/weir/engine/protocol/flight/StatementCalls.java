@@ -22,6 +22,7 @@ import dev.weir.engine.protocol.driver.FirstValue;
 import dev.weir.engine.protocol.driver.UpdateCount;
 import dev.weir.engine.protocol.flight.PreparedStatementRegistry.PreparedStatement;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.result.BufferedResult;
 import dev.weir.sql.SqlText;
 import dev.weir.types.ArrowTypeMapping;
 import java.util.List;
@@ -247,7 +248,12 @@ final class StatementCalls {
     }
     if (!SESSION_KINDS.contains(parsed.kind())) {
       scope.beforeUpdate(parsed, sql);
-      return update(request.get());
+      if (parsed.execution().sources().returned() == null) {
+        return update(request.get());
+      }
+      BufferedResult returned = new BufferedResult(config.messageBytesMax());
+      QueryStatus unused = runInCall(request.get(), returned);
+      return returned.rows();
     }
     SessionMiddleware client = scope.client();
     client.requireCookies();
@@ -357,7 +363,7 @@ final class StatementCalls {
     try (run) {
       try {
         if (ticket.sql().isEmpty()) {
-          InlineResult.replay(ticket, allocator, sink);
+          BufferedResult.replay(ticket.parameters(), allocator, sink);
         } else {
           List<@Nullable Object> parameters =
               FlightParameters.unpack(ticket.parameters(), allocator);
@@ -401,9 +407,13 @@ final class StatementCalls {
       return new FlightInfo(new Schema(List.of()), descriptor, List.of(), -1, rows);
     }
     scope.beforeUpdate(parsed, sql);
-    InlineResult result = new InlineResult();
+    // The statement must run exactly once, so its ticket carries the rows instead of the statement.
+    BufferedResult result = new BufferedResult(config.messageBytesMax());
     List<ResultColumn> columns = runInCall(request.get(), result).columns();
-    return info(result.toTicket(scope.session()), ArrowTypeMapping.schemaOf(columns), descriptor);
+    return info(
+        StatementTicket.of("", scope.session(), result.toBytes()),
+        ArrowTypeMapping.schemaOf(columns),
+        descriptor);
   }
 
   private Descriptor parse(QueryRequest request) {

@@ -24,7 +24,7 @@ import org.apache.arrow.flight.sql.impl.FlightSql.TicketStatementQuery;
  *
  * @param id identifies the run, for cancellation and for attaching to a run that has already
  *     started
- * @param sql a single statement; empty if {@code parameters} holds an {@link InlineResult}
+ * @param sql a single statement; empty if {@code parameters} holds a buffered result
  * @param session the settings of the client that requested the ticket
  * @param parameters an Arrow IPC stream with one row; empty if there are no parameters
  */

@@ -7,6 +7,7 @@ import dev.weir.contracts.engine.v1.GatewayRequest;
 import dev.weir.contracts.engine.v1.GatewayResponse;
 import dev.weir.contracts.engine.v1.NamespaceLevels;
 import dev.weir.contracts.engine.v1.ReadUpload;
+import dev.weir.contracts.engine.v1.ReserveIdentity;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.TableName;
@@ -18,6 +19,8 @@ import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.task.wire.WriteMessages;
 import dev.weir.engine.write.file.WriteResult;
 import dev.weir.engine.write.table.CommitFailures;
+import dev.weir.engine.write.table.IdentityCounters;
+import dev.weir.engine.write.table.MetaCounters;
 import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -101,6 +104,7 @@ final class GatewayRequests {
         task.access().requireCreate(namespace, task.context());
         task.catalogs().namespaces(caller).createNamespace(namespace);
       }
+      case RESERVE_IDENTITY -> response.setFirstValue(reserve(request.getReserveIdentity()));
       case READ_UPLOAD -> response.setChunk(read(request.getReadUpload()));
       case REQUEST_NOT_SET ->
           throw new WeirException(
@@ -115,6 +119,20 @@ final class GatewayRequests {
   private void refresh(TableName table) {
     String name = SqlText.table(table.getNamespaceList().toArray(String[]::new), table.getName());
     sessions.openEmpty(task.context(), "SELECT 1 FROM " + name).close();
+  }
+
+  private long reserve(ReserveIdentity request) {
+    if (!tables.isLoaded(request.getTableUuid()) || request.getCount() < 1) {
+      throw tables.notTheTarget("a counter of the table " + request.getTableUuid());
+    }
+    var counter =
+        new IdentityCounters.Counter(
+            request.getTableUuid(),
+            request.getFieldId(),
+            request.getStart(),
+            request.getIncrement());
+    return new MetaCounters(task.access())
+        .reserve(task.context().caller(), counter, request.getCount());
   }
 
   private Namespace own(NamespaceLevels levels) {

@@ -134,6 +134,7 @@ final class RemoteWrite {
           progress.report(now.getRows(), now.getBytes(), now.getPercent());
         }
         case WARNING -> progress.warn(event.getWarning());
+        case RETURNED -> progress.returned(event.getReturned().toByteArray());
         case LINEAGE -> WriteMessages.reportLineage(event.getLineage(), progress);
         case PREPARED -> prepared = ApplyMessages.applied(event.getPrepared());
         case SUSPECTED -> suspected = event.getSuspected();

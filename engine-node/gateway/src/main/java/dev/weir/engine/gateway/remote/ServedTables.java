@@ -77,6 +77,12 @@ final class ServedTables {
         .build();
   }
 
+  boolean isLoaded(String uuid) {
+    return handles.values().stream()
+        .map(handle -> handle.operations().current())
+        .anyMatch(table -> table != null && table.uuid().equals(uuid));
+  }
+
   TableState stage(StageTable request) {
     TableIdentifier name = WriteMessages.identifier(request.getName());
     requireTarget(name);

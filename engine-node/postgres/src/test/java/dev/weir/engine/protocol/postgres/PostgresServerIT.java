@@ -247,7 +247,7 @@ class PostgresServerIT {
   void shouldRecordRefusedStatementsAsFailed() throws IOException {
     for (String sql :
         List.of(
-            "INSERT INTO t VALUES (1) RETURNING a",
+            "CREATE INDEX ON t (lower(a))",
             "LISTEN news",
             "DECLARE c SCROLL CURSOR FOR SELECT 1",
             "SET no_such = 1",

@@ -204,6 +204,7 @@ record ChangeStatement(
     Map<String, SqlSlice> values = new LinkedHashMap<>();
     for (Assignment assignment : assignments) {
       String column = layout.column(assignment.column()).name();
+      layout.requireAssignable(column);
       if (values.put(column, assignment.value()) != null) {
         throw assignment
             .value()

@@ -3,6 +3,7 @@ package dev.weir.engine.write.dml;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.analyzer.resolve.StoredConstraints;
 import dev.weir.engine.write.file.RowReplacement;
 import dev.weir.engine.write.table.TableLayout;
@@ -11,8 +12,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.types.Types;
 
 /**
  * The sets of columns by which an ON CONFLICT clause finds existing rows. Immutable.
@@ -54,7 +57,34 @@ record ConflictTargets(List<List<String>> keys, boolean replacesByKey) {
           "the ON CONFLICT target must be the primary key or a UNIQUE constraint",
           "Write ON CONFLICT (" + String.join(", ", all.getFirst()) + ").");
     }
-    return new ConflictTargets(keys, keys.equals(List.of(layout.keyColumns())));
+    InsertRows rows = new InsertRows(insert, layout);
+    List<Types.NestedField> generated =
+        layout.numberedColumns().stream().filter(field -> !rows.givesValue(field)).toList();
+    generated.forEach(field -> requireUnread(insert, conflict, field.name()));
+    return new ConflictTargets(
+        keys, generated.isEmpty() && keys.equals(List.of(layout.keyColumns())));
+  }
+
+  /** A value is generated only for a row that is inserted, so a conflicting row has none. */
+  private static void requireUnread(
+      DataCommand.Insert insert, DataCommand.Conflict conflict, String column) {
+    if (Stream.concat(
+            conflict.assignments().stream().map(DataCommand.Assignment::value),
+            Stream.ofNullable(conflict.where()))
+        .map(SqlSlice::tokens)
+        .anyMatch(
+            tokens ->
+                IntStream.range(0, tokens.size())
+                    .anyMatch(
+                        i ->
+                            tokens.get(i).isNamed("excluded")
+                                && tokens.at(i + 2).isNamed(column)))) {
+      throw UpsertStatement.unsupported(
+          insert,
+          conflict.offset(),
+          "ON CONFLICT cannot read the generated value excluded." + column,
+          "Give the column a value, or do not refer to it.");
+    }
   }
 
   /**

@@ -68,6 +68,17 @@ public final class InsertRows {
               ? !isUniform(values, column)
               : values.rows().getFirst().get(column).isDefault());
     }
+    layout.numberedColumns().stream()
+        .filter(this::givesValue)
+        .forEach(field -> layout.requireAssignable(field.name()));
+  }
+
+  /** Returns whether any row may have another value than DEFAULT for a column. */
+  boolean givesValue(Types.NestedField field) {
+    int column = targets.indexOf(field);
+    return column >= 0
+        && insert.mapping() != DataCommand.Mapping.DEFAULT_VALUES
+        && (values == null || !values.rows().stream().allMatch(row -> row.get(column).isDefault()));
   }
 
   /** Reports a row of the wrong length here if DuckDB would only complain about its DEFAULT. */

@@ -71,16 +71,19 @@ public record InsertTargets(TableWriter writer, CatalogProvider catalogs, TableA
             .filter(field -> !given.contains(field.name()))
             .map(field -> column(field.name(), layout))
             .toList();
-    boolean randomKey =
+    boolean generatedKey =
         layout.keyColumns().stream()
             .filter(column -> !given.contains(column))
-            .map(column -> layout.defaultSql(layout.column(column)))
-            .anyMatch(RANDOM_DEFAULT.asMatchPredicate());
+            .map(layout::column)
+            .anyMatch(
+                field ->
+                    layout.defaults().findIdentity(field).isPresent()
+                        || RANDOM_DEFAULT.matcher(layout.defaultSql(field)).matches());
     return new InsertTarget(
         table.uuid().toString(),
         columns(given, layout),
         columns(assignments.stream().map(DataCommand.Assignment::column).toList(), layout),
-        randomKey ? List.of() : columns(layout.keyColumns(), layout),
+        generatedKey ? List.of() : columns(layout.keyColumns(), layout),
         relation.getPolicy().getRowFiltersCount() == 0
             && relation.getPolicy().getColumnMasksCount() == 0
             && !table.properties().containsKey(ConstraintRule.PROPERTY)

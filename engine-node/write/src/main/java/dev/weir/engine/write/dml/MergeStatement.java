@@ -249,6 +249,9 @@ final class MergeStatement implements RowChanges {
       query.add(", c" + position++ + " := CAST(");
       SqlSlice value = values.get(field.name());
       String sourceColumn = copied.get(field.name());
+      if (value == null ? sourceColumn != null : !value.isDefault()) {
+        layout.requireAssignable(field.name());
+      }
       if (value != null) {
         query.addValue(value, field, layout);
       } else if (sourceColumn != null) {

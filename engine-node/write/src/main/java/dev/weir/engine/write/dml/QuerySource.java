@@ -8,6 +8,7 @@ import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.session.SqlSession;
 import dev.weir.engine.write.commit.CommitLoop;
 import dev.weir.engine.write.file.CancellableSqlRunner;
+import dev.weir.engine.write.file.ChangedRows;
 import dev.weir.engine.write.file.MappedSource;
 import dev.weir.engine.write.table.Isolation;
 import dev.weir.engine.write.table.RowConflictException;
@@ -108,6 +109,12 @@ public final class QuerySource {
 
     /** Like {@link #mapTo(List)}, for a query that may read the target table. */
     public MappedSource mapTo(List<String> tableColumns, Isolation isolation) {
+      return mapTo(tableColumns, isolation, ChangedRows.NONE);
+    }
+
+    /** Like {@link #mapTo(List, Isolation)}, for a statement that may return its rows. */
+    public MappedSource mapTo(
+        List<String> tableColumns, Isolation isolation, ChangedRows receiver) {
       Map<String, MappedSource.Column> mapped = new LinkedHashMap<>();
       for (int i = 0; i < tableColumns.size(); i++) {
         mapped.put(
@@ -128,6 +135,11 @@ public final class QuerySource {
         }
 
         @Override
+        public ChangedRows receiver() {
+          return receiver;
+        }
+
+        @Override
         public String rowNumber() {
           return numbered ? number : super.rowNumber();
         }
@@ -135,7 +147,7 @@ public final class QuerySource {
     }
 
     // Drop the error position: it refers to the wrapped query, not to the user's statement.
-    private static WeirException failure(SqlSession session, SQLException cause) {
+    static WeirException failure(SqlSession session, SQLException cause) {
       WeirException known = session.failure(cause);
       return new WeirException(
           known.code(), String.valueOf(known.getMessage()), known.hint(), cause);

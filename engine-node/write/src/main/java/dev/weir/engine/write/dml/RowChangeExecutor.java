@@ -16,8 +16,10 @@ import dev.weir.engine.write.commit.VerifiedCommits;
 import dev.weir.engine.write.commit.WriteId;
 import dev.weir.engine.write.dml.QuerySource.OpenQuery;
 import dev.weir.engine.write.file.CancellableSqlRunner;
+import dev.weir.engine.write.file.ChangedRows;
 import dev.weir.engine.write.file.DataFileWriter;
 import dev.weir.engine.write.file.DuplicateKey;
+import dev.weir.engine.write.file.GeneratedValues;
 import dev.weir.engine.write.file.KeyCheck;
 import dev.weir.engine.write.file.KeyRange;
 import dev.weir.engine.write.file.LiveFile;
@@ -28,6 +30,7 @@ import dev.weir.engine.write.file.RowLocator;
 import dev.weir.engine.write.file.RowPolicyCheck;
 import dev.weir.engine.write.file.RowPositions;
 import dev.weir.engine.write.file.StagedWork;
+import dev.weir.engine.write.file.StoredFiles;
 import dev.weir.engine.write.file.TableVersion;
 import dev.weir.engine.write.file.TableWriter;
 import dev.weir.engine.write.file.WriteResult;
@@ -38,6 +41,7 @@ import dev.weir.engine.write.table.CommitFailures;
 import dev.weir.engine.write.table.Isolation;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableLayout;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -64,9 +68,15 @@ public final class RowChangeExecutor {
   private final CatalogProvider catalogs;
   private final TableAccess access;
   private final SessionOpener sessions;
+  private final ChangedRows receiver;
 
   public RowChangeExecutor(
-      TableWriter writer, CatalogProvider catalogs, TableAccess access, SessionOpener sessions) {
+      TableWriter writer,
+      CatalogProvider catalogs,
+      TableAccess access,
+      SessionOpener sessions,
+      ChangedRows receiver) {
+    this.receiver = receiver;
 
     this.writer = writer;
 
@@ -88,7 +98,7 @@ public final class RowChangeExecutor {
       throws InterruptedException {
     Relation relation = require(delete.table(), Privilege.DELETE, context);
     boolean all = delete.where() == null && delete.using() == null && delete.with() == null;
-    if (all && relation.getPolicy().getRowFiltersCount() == 0) {
+    if (all && receiver == ChangedRows.NONE && relation.getPolicy().getRowFiltersCount() == 0) {
       return deleteAll(relation, false, context);
     }
     TableIdentifier name = TableAccess.identifier(relation);
@@ -262,6 +272,7 @@ public final class RowChangeExecutor {
     try (StagedWork work = writer.begin(context)) {
       Isolation isolation;
       Snapshot base;
+      Path inOrder = null;
       List<WrittenFile> rows;
       OpenQuery query = QuerySource.open(sessions, bound, text, run);
       try (MappedSource source =
@@ -270,9 +281,23 @@ public final class RowChangeExecutor {
         base = query.snapshotOf(check.table(), table);
         isolation = statement.isolation(table, query.session().countReferences(check.table()));
         try {
+          String changes = source.query(staged);
+          if (statement.changesKey()) {
+            changes =
+                GeneratedValues.addTo(
+                    changes,
+                    StagedChanges.IS_INSERT,
+                    layout,
+                    new WriteScope(writer, table, context, work, run),
+                    source.connection());
+          }
+          if (receiver != ChangedRows.NONE) {
+            inOrder = run.stage(source.connection(), changes, work);
+            changes = "FROM " + StoredFiles.writtenRelation(List.of(inOrder));
+          }
           rows =
               DataFileWriter.write(
-                  run, source.connection(), source.query(staged), staged, work.newPath("changes"));
+                  run, source.connection(), changes, staged, work.newPath("changes"));
         } catch (SQLException failure) {
           throw source.explain(run, staged, failure);
         }
@@ -285,7 +310,7 @@ public final class RowChangeExecutor {
           layout,
           base,
           statement,
-          new StagedChanges(layout, staged, rows),
+          new StagedChanges(layout, staged, rows, inOrder),
           check,
           isolation);
     }
@@ -337,6 +362,13 @@ public final class RowChangeExecutor {
     PendingRows pending =
         new PendingRows(layout, range, version, removed, newKeys, PendingRows.OnNewKey.CONFLICT);
     pending.requireNewKeysAbsent(scope);
+    if (receiver != ChangedRows.NONE) {
+      receiver.accept(
+          changes.stageAffectedRows(
+              scope,
+              statement.writesRows(),
+              removed.files().keySet().stream().map(version::require).toList()));
+    }
     files =
         writer.split(
             scope.run(),

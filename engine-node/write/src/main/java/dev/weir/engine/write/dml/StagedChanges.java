@@ -29,20 +29,28 @@ import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.TypeUtil;
 import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
 
 /** The result of a {@link RowChanges} query, in temporary files. Immutable. */
 final class StagedChanges {
   private static final String ACTION = "weir_action";
 
+  /** The condition that a row of the query is inserted. */
+  static final String IS_INSERT = ACTION + " = " + RowChanges.INSERT;
+
   private final TableLayout layout;
   private final List<WrittenFile> files;
+  private final @Nullable Path inOrder;
   private final List<Types.NestedField> identity;
 
   /**
    * @param staged the layout of the files; see {@link #layoutOf}
    * @param files at least one file
+   * @param inOrder the same rows in the order of the query; null unless they are returned
    */
-  StagedChanges(TableLayout layout, TableLayout staged, List<WrittenFile> files) {
+  StagedChanges(
+      TableLayout layout, TableLayout staged, List<WrittenFile> files, @Nullable Path inOrder) {
+    this.inOrder = inOrder;
     this.layout = layout;
     this.files = files;
     this.identity = staged.schema().columns().subList(1, 1 + layout.identityColumns().size());
@@ -188,6 +196,48 @@ final class StagedChanges {
       throws SQLException, InterruptedException {
     return DataFileWriter.write(
         scope.run(), connection, rows, output, scope.work().newPath("files"));
+  }
+
+  /**
+   * Stages the new values of the inserted and updated rows, followed by the deleted rows.
+   *
+   * @param changed the data files that contain the deleted rows
+   */
+  Path stageAffectedRows(WriteScope scope, boolean withRows, List<LiveFile> changed)
+      throws InterruptedException {
+    List<Types.NestedField> columns = layout.schema().columns();
+    List<String> names = columns.stream().map(Types.NestedField::name).toList();
+    String written =
+        withRows
+            ? "SELECT %s FROM %s WHERE %s <> %s UNION ALL "
+                .formatted(
+                    SqlText.names(names),
+                    StoredFiles.writtenRelation(List.of(inOrder)),
+                    ACTION,
+                    RowChanges.DELETE)
+            : "";
+    String deleted = where(ACTION + " = " + RowChanges.DELETE);
+    if (layout.keyColumns().isEmpty()) {
+      String rows =
+          "SELECT * FROM (SELECT %s FROM %s) AS weir_deleted(%s)"
+              .formatted(RowLocator.keyNames(names.size()), deleted, SqlText.names(names));
+      return scope.sql(connection -> scope.stage(connection, written + rows));
+    }
+    if (changed.isEmpty()) {
+      return inOrder;
+    }
+    RowMatch match = new RowMatch(scope, layout, layout.keyColumns(), deleted);
+    return scope.read(
+        changed,
+        columns,
+        (connection, rows) ->
+            scope.stage(
+                connection,
+                written
+                    + "SELECT "
+                    + SqlText.names(names)
+                    + " FROM "
+                    + match.rows(connection, rows)));
   }
 
   private String where(String condition) {

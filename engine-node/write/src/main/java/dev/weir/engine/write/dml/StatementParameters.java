@@ -51,12 +51,28 @@ public final class StatementParameters {
             case DataCommand.Update update -> update(update, context);
             case DataCommand.Delete delete -> delete(delete, context);
             case DataCommand.Merge merge -> merge(merge, context);
+            case DataCommand.Returning returning -> returning(returning, context);
             case DataCommand.Copy _, DataCommand.Truncate _ -> List.of();
           };
       case TableCommand.CreateTableAs create when !create.query().parameters().isEmpty() ->
           inferTypes(new ComposedSql().add(create.query()), Map.of(), context);
       default -> List.of();
     };
+  }
+
+  /** Resolves the RETURNING clause of a statement. */
+  public ReturningQuery resolve(DataCommand.Returning returning, QueryContext context) {
+    return new ReturningQuery(returning, catalogs, access, sessions, context);
+  }
+
+  private List<String> returning(DataCommand.Returning returning, QueryContext context) {
+    List<String> types = new ArrayList<>(types(returning.change(), context));
+    if (!returning.list().parameters().isEmpty()) {
+      inferTypes(resolve(returning, context).text(), Map.of(), context).stream()
+          .skip(types.size())
+          .forEach(types::add);
+    }
+    return types;
   }
 
   private static boolean hasParameters(QueryContext context) {
@@ -156,6 +172,9 @@ public final class StatementParameters {
   private List<String> inferTypes(
       ComposedSql query, Map<Integer, String> known, QueryContext context) {
     List<Integer> indexes = query.indexes();
+    if (indexes.isEmpty()) {
+      return List.of();
+    }
     Map<Integer, String> byNumber = new HashMap<>();
     for (int i = 0; i < indexes.size(); i++) {
       if (known.containsKey(indexes.get(i))) {

@@ -11,6 +11,7 @@ import dev.weir.engine.write.commit.CommitLoop;
 import dev.weir.engine.write.commit.VerifiedCommits;
 import dev.weir.engine.write.dml.QuerySource.OpenQuery;
 import dev.weir.engine.write.file.CancellableSqlRunner;
+import dev.weir.engine.write.file.ChangedRows;
 import dev.weir.engine.write.file.MappedSource;
 import dev.weir.engine.write.file.RowPolicyCheck;
 import dev.weir.engine.write.file.RowReplacement;
@@ -35,14 +36,20 @@ public final class UpsertExecutor {
   private final CommitLoop commits;
   private final RowReplacement replacement;
   private final RowChangeExecutor changes;
+  private final ChangedRows receiver;
   private final CatalogProvider catalogs;
   private final SessionOpener sessions;
 
   public UpsertExecutor(
-      TableWriter writer, CatalogProvider catalogs, TableAccess access, SessionOpener sessions) {
+      TableWriter writer,
+      CatalogProvider catalogs,
+      TableAccess access,
+      SessionOpener sessions,
+      ChangedRows receiver) {
+    this.receiver = receiver;
     this.commits = writer.commits();
     this.replacement = new RowReplacement(writer);
-    this.changes = new RowChangeExecutor(writer, catalogs, access, sessions);
+    this.changes = new RowChangeExecutor(writer, catalogs, access, sessions, receiver);
     this.catalogs = catalogs;
     this.sessions = sessions;
   }
@@ -109,7 +116,7 @@ public final class UpsertExecutor {
     List<String> all = layout.schema().columns().stream().map(Types.NestedField::name).toList();
     int generated = insert.conflict().assignments().isEmpty() ? 1 : 2;
     Isolation isolation = Isolation.of(query.session().countReferences(name) > generated);
-    try (MappedSource source = query.mapTo(all, isolation)) {
+    try (MappedSource source = query.mapTo(all, isolation, receiver)) {
       query.reportLineage(progress, name, false, all);
       return replacement.replaceIfUnchanged(
           table, query.snapshotOf(name, table), source, bound, progress);

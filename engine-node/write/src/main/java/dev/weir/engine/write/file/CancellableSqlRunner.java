@@ -8,6 +8,8 @@ import dev.weir.engine.execution.duckdb.FunctionInstaller;
 import dev.weir.engine.execution.duckdb.ParameterBinding;
 import dev.weir.engine.execution.duckdb.StreamingState;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.sql.SqlText;
+import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -62,6 +64,16 @@ public final class CancellableSqlRunner {
   public void execute(DuckDBConnection connection, String sql)
       throws SQLException, InterruptedException {
     run(connection, sql, PreparedStatement::execute, statement -> statement.execute(sql));
+  }
+
+  /** Writes the result of a query to a temporary Parquet file. */
+  public Path stage(DuckDBConnection connection, String query, StagedWork work)
+      throws SQLException, InterruptedException {
+    Path path = work.newPath("rows");
+    execute(
+        connection,
+        "COPY (%s) TO %s (FORMAT parquet)".formatted(query, SqlText.string(path.toString())));
+    return path;
   }
 
   /** Runs a statement that changes rows, and returns their number. */
@@ -167,7 +179,9 @@ public final class CancellableSqlRunner {
       if (failed.getCause() instanceof SQLException failure) {
         throw failure;
       }
-      throw new IllegalStateException(failed.getCause());
+      throw failed.getCause() instanceof WeirException known
+          ? known
+          : new IllegalStateException(failed.getCause());
     }
   }
 

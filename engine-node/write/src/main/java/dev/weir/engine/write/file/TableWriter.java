@@ -11,6 +11,7 @@ import dev.weir.engine.write.commit.ManifestExecutors;
 import dev.weir.engine.write.commit.WriteId;
 import dev.weir.engine.write.table.CommitFailures;
 import dev.weir.engine.write.table.DynamicTableGuard;
+import dev.weir.engine.write.table.IdentityCounters;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.engine.write.table.WriteStep;
@@ -42,9 +43,15 @@ public final class TableWriter {
   private final StoredFiles stored;
   private final FilePublisher publisher;
   private final CommitLoop commits;
+  private final IdentityCounters counters;
 
   public TableWriter(
-      WriteEnginePool engine, StagingArea staging, ObjectStore store, SessionOpener sessions) {
+      WriteEnginePool engine,
+      StagingArea staging,
+      ObjectStore store,
+      SessionOpener sessions,
+      IdentityCounters counters) {
+    this.counters = counters;
     this.engine = engine;
     this.staging = staging;
     this.stored = new StoredFiles(store, sessions);
@@ -54,6 +61,10 @@ public final class TableWriter {
 
   public CommitLoop commits() {
     return commits;
+  }
+
+  IdentityCounters counters() {
+    return counters;
   }
 
   StoredFiles stored() {
@@ -104,7 +115,7 @@ public final class TableWriter {
     DynamicTableGuard.check(table);
     TableLayout layout = TableLayout.of(table);
     try (StagedWork work = begin(context)) {
-      List<WrittenFile> files = write(source, layout, work, context, progress);
+      List<WrittenFile> files = write(source, layout, table, work, context, progress);
       requireVisible(check, files, layout, context);
       if (files.isEmpty()) {
         record.commitWithoutRows(table, context.queryId());
@@ -206,12 +217,43 @@ public final class TableWriter {
       QueryContext context,
       Progress progress)
       throws InterruptedException {
+    return write(source, layout, null, work, context, progress);
+  }
+
+  /**
+   * Like the other overload, and generates the missing values of identity columns.
+   *
+   * @param appendedTo null to generate none, as for rows that would replace a row with the
+   *     generated key
+   */
+  private List<WrittenFile> write(
+      WriteSource source,
+      TableLayout layout,
+      @Nullable Table appendedTo,
+      StagedWork work,
+      QueryContext context,
+      Progress progress)
+      throws InterruptedException {
     CancellableSqlRunner run = new CancellableSqlRunner(context, progress);
     List<WrittenFile> files;
     try {
-      files =
-          DataFileWriter.write(
-              run, source.connection(), source.query(layout), layout, work.newPath("files"));
+      String rows = source.query(layout);
+      if (appendedTo != null) {
+        rows =
+            GeneratedValues.addTo(
+                rows,
+                "true",
+                layout,
+                new WriteScope(this, appendedTo, context, work, run),
+                source.connection());
+      }
+      if (source.receiver() != ChangedRows.NONE) {
+        // Data files are sorted, but RETURNING retains the order of the statement's rows.
+        Path staged = run.stage(source.connection(), rows, work);
+        source.receiver().accept(staged);
+        rows = "FROM " + StoredFiles.writtenRelation(List.of(staged));
+      }
+      files = DataFileWriter.write(run, source.connection(), rows, layout, work.newPath("files"));
       source.checkLoss(layout, context, progress);
     } catch (SQLException failure) {
       throw source.explain(run, layout, failure);

@@ -90,11 +90,7 @@ public record WriteScope(
   /** Writes the result of a query to a temporary Parquet file. */
   public Path stage(DuckDBConnection connection, String query)
       throws SQLException, InterruptedException {
-    Path path = work.newPath("rows");
-    run.execute(
-        connection,
-        "COPY (%s) TO %s (FORMAT parquet)".formatted(query, SqlText.string(path.toString())));
-    return path;
+    return run.stage(connection, query, work);
   }
 
   /** Returns a query for the positions of a file's deleted rows, in one column. */

@@ -50,4 +50,9 @@ public interface WriteSource extends AutoCloseable {
   default Isolation isolation() {
     return Isolation.SNAPSHOT;
   }
+
+  /** Returns the receiver of the rows, with their defaults and generated values. */
+  default ChangedRows receiver() {
+    return ChangedRows.NONE;
+  }
 }

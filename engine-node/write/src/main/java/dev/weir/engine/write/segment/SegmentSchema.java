@@ -60,7 +60,7 @@ public final class SegmentSchema {
               field,
               schema.identifierFieldIds().contains(field.fieldId()),
               version.equals(Optional.of(field.fieldId())),
-              defaults.describe(field) != null);
+              defaults.describe(field) != null && defaults.findIdentity(field).isEmpty());
       all.add(column);
       byName.put(field.name(), column);
       byName.putIfAbsent(field.name().toLowerCase(Locale.ROOT), column);

@@ -10,6 +10,7 @@ import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.engine.execution.duckdb.FunctionInstaller;
 import dev.weir.sql.ColumnReferences;
+import dev.weir.sql.Identity;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.TokenSpan;
 import dev.weir.sql.UserFunctions;
@@ -72,6 +73,14 @@ public final class DefaultExpressions {
 
   /** Validates an expression like {@link #sql}. */
   public static void require(String column, Type type, String expression) {
+    if (Identity.find(expression).isPresent()) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "the identity column "
+              + column
+              + " needs an integer type, and can only be declared in CREATE TABLE",
+          "Create a table with such a column, and copy the rows with INSERT … SELECT.");
+    }
     var unused = sql(column, type, expression);
   }
 

@@ -6,6 +6,7 @@ import dev.weir.engine.analyzer.command.TableCommand.ColumnDefinition;
 import dev.weir.engine.analyzer.command.TableCommand.PartitionColumn;
 import dev.weir.engine.analyzer.command.TableCommand.SortColumn;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
+import dev.weir.sql.Identity;
 import dev.weir.sql.TableConstraint;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.StreamOptions;
@@ -66,7 +67,10 @@ public record TableDefinition(
       typed.add(new Column(column.name(), type, column.required(), column.comment()));
       String expression = column.defaultSql();
       if (expression != null) {
-        DefaultExpressions.require(column.name(), type, expression);
+        boolean integer = type.typeId() == TypeID.INTEGER || type.typeId() == TypeID.LONG;
+        if (!integer || Identity.find(expression).isEmpty()) {
+          DefaultExpressions.require(column.name(), type, expression);
+        }
         defaults.put(column.name(), expression);
       }
     }

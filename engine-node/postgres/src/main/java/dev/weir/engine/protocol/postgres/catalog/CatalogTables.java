@@ -3,6 +3,7 @@ package dev.weir.engine.protocol.postgres.catalog;
 import dev.weir.engine.analyzer.resolve.RelationShape;
 import dev.weir.engine.protocol.postgres.catalog.CatalogContents.Entry;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
+import dev.weir.sql.Identity;
 import dev.weir.sql.TableConstraint;
 import dev.weir.types.PgType;
 import java.sql.SQLException;
@@ -26,7 +27,7 @@ final class CatalogTables {
         on_update VARCHAR, on_delete VARCHAR);
       CREATE TEMP TABLE weir_columns (relation_oid BIGINT, number INTEGER, name VARCHAR,
         type_oid INTEGER, modifier INTEGER, engine_type VARCHAR, required BOOLEAN, remark VARCHAR,
-        default_sql VARCHAR)""";
+        default_sql VARCHAR, identity_kind VARCHAR)""";
 
   private static final String CREATE_SHARED =
       """
@@ -147,7 +148,10 @@ final class CatalogTables {
       rows.beginRow().append(entry.oid()).append(++number).append(column.name());
       rows.append(typed.type().oid()).append(typed.modifier()).append(column.type());
       rows.append(column.required() && !index).append(index ? null : column.comment());
-      rows.append(index ? null : column.defaultSql()).endRow();
+      String defaultSql = index ? null : column.defaultSql();
+      Optional<Identity> identity = Identity.find(defaultSql);
+      rows.append(identity.isPresent() ? null : defaultSql);
+      rows.append(identity.map(each -> each.always() ? "a" : "d").orElse("")).endRow();
     }
   }
 

@@ -76,7 +76,7 @@ CREATE VIEW catalog_rows.pg_class AS
 CREATE VIEW catalog_rows.pg_attribute AS
   SELECT relation_oid AS attrelid, c.name AS attname, type_oid AS atttypid, -1 AS attstattarget, typlen AS attlen,
     number AS attnum, typelem <> 0 AS attndims, -1 AS attcacheoff, modifier AS atttypmod, typbyval AS attbyval,
-    typalign AS attalign, typstorage AS attstorage, required AS attnotnull, default_sql IS NOT NULL AS atthasdef,
+    typalign AS attalign, typstorage AS attstorage, required AS attnotnull, default_sql IS NOT NULL AS atthasdef, identity_kind AS attidentity,
     true AS attislocal, typcollation AS attcollation
   FROM weir_columns c JOIN catalog_rows.pg_type t ON t.oid = type_oid;
 
@@ -171,7 +171,9 @@ CREATE VIEW catalog_rows.columns AS
     CASE WHEN t.name = 'numeric' THEN (modifier - 4) & 65535 WHEN t.name IN ('int2', 'int4', 'int8') THEN 0 END AS numeric_scale,
     CASE WHEN t.name = 'date' THEN 0 WHEN t.name LIKE 'time%' THEN 6 END AS datetime_precision,
     java('database') AS udt_catalog, 'pg_catalog' AS udt_schema, t.name AS udt_name, number AS dtd_identifier,
-    'NO' AS is_self_referencing, 'NO' AS is_identity, 'NO' AS identity_cycle, 'NEVER' AS is_generated, writable AS is_updatable
+    'NO' AS is_self_referencing, CASE identity_kind WHEN '' THEN 'NO' ELSE 'YES' END AS is_identity,
+    CASE identity_kind WHEN 'a' THEN 'ALWAYS' WHEN 'd' THEN 'BY DEFAULT' END AS identity_generation,
+    'NO' AS identity_cycle, 'NEVER' AS is_generated, writable AS is_updatable
   FROM weir_columns c JOIN weir_tables r ON r.oid = relation_oid JOIN weir_types t ON t.oid = type_oid;
 
 CREATE VIEW catalog_rows.table_constraints AS

@@ -1,0 +1,175 @@
+package dev.weir.engine.write.dml;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.contracts.query.ResultColumn;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.execution.duckdb.ArrowExecution;
+import dev.weir.engine.execution.duckdb.DuckSession;
+import dev.weir.engine.execution.duckdb.SessionDescription;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.session.SqlSession;
+import dev.weir.engine.write.file.CancellableSqlRunner;
+import dev.weir.engine.write.file.StoredFiles;
+import dev.weir.engine.write.table.CatalogProvider;
+import dev.weir.engine.write.table.TableAccess;
+import dev.weir.sql.SqlText;
+import dev.weir.sql.TokenSpan;
+import dev.weir.types.SqlTypeNames;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.types.Types;
+import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The RETURNING clause of a statement, as a query with the caller's privileges. It runs before the
+ * commit, so its failure writes nothing. The write itself ensures that its rows pass the caller's
+ * row filter. Immutable.
+ */
+public final class ReturningQuery {
+  private final DataCommand.Returning statement;
+  private final SessionOpener sessions;
+  private final QueryContext context;
+  private final TableIdentifier table;
+  private final List<Types.NestedField> columns;
+
+  /**
+   * Stands for the rows while the query is validated. It is random, so the user's text cannot
+   * contain it.
+   */
+  private final String placeholder;
+
+  /**
+   * Resolves the statement's table.
+   *
+   * @throws WeirException PERMISSION_DENIED unless the caller may read all of its columns
+   */
+  public ReturningQuery(
+      DataCommand.Returning statement,
+      CatalogProvider catalogs,
+      TableAccess access,
+      SessionOpener sessions,
+      QueryContext context) {
+    Relation relation =
+        access.require(statement.table(), RelationKind.TABLE, Privilege.SELECT, context);
+    this.table = TableAccess.identifier(relation);
+    if (relation.getPolicy().getColumnMasksCount() > 0) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "a column mask hides values of " + table + " from you, so you cannot use RETURNING",
+          "Query the rows with a separate SELECT.");
+    }
+    this.statement = statement;
+    this.sessions = sessions;
+    this.context = context;
+    this.columns = catalogs.loadTable(table, context.caller()).schema().columns();
+    this.placeholder = select(column -> "NULL") + " WHERE '" + UUID.randomUUID() + "' IS NULL";
+  }
+
+  /** Returns the result columns. */
+  public List<ResultColumn> describe() {
+    ComposedSql text = text();
+    try (SqlSession session = sessions.openEmpty(context, text.text())) {
+      return SessionDescription.describe((DuckSession) session).columns();
+    } catch (WeirException failure) {
+      throw text.mapPosition(failure);
+    }
+  }
+
+  /**
+   * Reports the result for the changed rows.
+   *
+   * @param rows see {@link dev.weir.engine.write.file.ChangedRows}; null if there are none
+   */
+  public void report(@Nullable Path rows, Progress progress) throws InterruptedException {
+    ComposedSql text = text();
+    QueryContext bound = text.bind(context);
+    CancellableSqlRunner run = new CancellableSqlRunner(bound, progress);
+    QuerySource.OpenQuery query = QuerySource.open(sessions, bound, text, run);
+    try (SqlSession session = query.session()) {
+      if (!query.sql().contains(placeholder)) {
+        throw new IllegalStateException("the query has lost the placeholder of its rows");
+      }
+      String changed =
+          rows == null
+              ? placeholder
+              : select(column -> SqlText.name(column.name()))
+                  + " FROM "
+                  + StoredFiles.writtenRelation(List.of(rows));
+      String sql = query.sql().replace(placeholder, changed);
+      try {
+        if (rows != null) {
+          requireSameCount(run, session.connection(), sql, rows);
+        }
+        progress.returned(run.query(session.connection(), sql, ArrowExecution::buffer));
+      } catch (SQLException failure) {
+        throw QuerySource.OpenQuery.failure(session, failure);
+      }
+    }
+  }
+
+  /**
+   * Drivers take the number of returned rows for the number of changed rows. COPY also evaluates
+   * every value, and reports the error that DuckDB's driver would lose in a streamed result.
+   */
+  private static void requireSameCount(
+      CancellableSqlRunner run, DuckDBConnection connection, String sql, Path rows)
+      throws SQLException, InterruptedException {
+    long returned =
+        run.update(
+            connection,
+            "COPY (SELECT hash(weir_result) FROM (%s) AS weir_result) TO %s (FORMAT parquet)"
+                .formatted(sql, SqlText.string(rows + ".hashes")));
+    String count = "SELECT count(*) FROM " + StoredFiles.writtenRelation(List.of(rows));
+    if (!run.query(connection, count, result -> result.next() && result.getLong(1) == returned)) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "RETURNING must yield one row for each changed row",
+          "Nothing was written. Remove aggregates, DISTINCT and UNNEST from the list.");
+    }
+  }
+
+  ComposedSql text() {
+    ComposedSql text =
+        new ComposedSql().add(statement.descriptor().execution().sources().with()).add("SELECT ");
+    SqlSlice list = statement.list();
+    TokenSpan tokens = list.tokens();
+    int copied = 0;
+    // The alias of a subquery has no namespace, so namespace.table.column loses its first part.
+    for (int i = 0; i < tokens.size(); i = tokens.startsQuery(i + 1) ? tokens.after(i) : i + 1) {
+      if (tokens.get(i).isNamed(table.namespace().toString())
+          && tokens.is(i + 1, ".")
+          && tokens.at(i + 2).isNamed(table.name())
+          && tokens.is(i + 3, ".")) {
+        text.add(list.subSlice(copied, tokens.get(i).start()));
+        copied = tokens.get(i + 2).start();
+      }
+    }
+    return text.add(list.subSlice(copied, list.text().length()))
+        .add("\nFROM (" + placeholder + ") AS " + SqlText.name(statement.alias()));
+  }
+
+  private String select(Function<Types.NestedField, String> value) {
+    return columns.stream()
+        .map(
+            column ->
+                "CAST(%s AS %s) AS %s"
+                    .formatted(
+                        value.apply(column),
+                        SqlTypeNames.of(column.type()),
+                        SqlText.name(column.name())))
+        .collect(Collectors.joining(", ", "SELECT ", ""));
+  }
+}
