@@ -8,6 +8,7 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.Removal;
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandRunner;
@@ -16,6 +17,7 @@ import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.InsertTarget;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.postgres.LockingClause;
 import dev.weir.engine.analyzer.resolve.RemovalPreview;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.execution.duckdb.DuckSession;
@@ -100,12 +102,17 @@ final class QueryExecution implements AutoCloseable {
   void execute(TrackedQuery query, @Nullable BatchSink sink) {
     query.canceller().check();
     query.moveTo(QueryState.PLANNING);
+    QueryRequest written = query.context().request();
     TrackedQuery unused =
         rewrite(
             query.context(),
             query.limits().isTrino(),
             expanded -> {
               query.rewritten(expanded);
+              if (written.dialect() != SqlDialect.DUCKDB
+                  && LockingClause.find(written.sql()).isPresent()) {
+                query.warn(LockingClause.WARNING);
+              }
               executeExpanded(query, sink);
               return query;
             });

@@ -64,7 +64,9 @@ public final class StatementTranslator {
   }
 
   private TranslatedStatement translateQuery(String sql) {
-    TranslatedStatement named = new TranslatedStatement(sql, EditedText.of(sql, names(sql)), true);
+    List<Edit> edits =
+        Stream.concat(names(sql).stream(), LockingClause.find(sql).stream()).toList();
+    TranslatedStatement named = new TranslatedStatement(sql, EditedText.of(sql, edits), true);
     String rewritten;
     try {
       rewritten = rewriter.rewriteQuery(named.sql());
