@@ -81,11 +81,41 @@ def use_sqlalchemy() -> None:
     expect(pandas.read_sql_table("orders", engine, schema="shop")["amount"].sum(), 111.5)
     frame = pandas.DataFrame({"city": ["Oslo", "Zürich"], "visits": [3, 4]})
     for _ in range(2):
-        frame.to_sql("visits", engine, schema="shop", index=False, if_exists="replace")
+        frame.to_sql("visits", engine, schema="shop", if_exists="replace")
     stored = pandas.read_sql("SELECT city, visits FROM shop.visits ORDER BY visits", engine)
     expect(stored.to_dict("list"), frame.to_dict("list"))
     with engine.begin() as connection:
         connection.exec_driver_sql("DROP TABLE shop.visits")
+    use_orm(sqlalchemy.create_engine(engine.url.set(database="postgres")))
+
+
+def use_orm(engine) -> None:
+    import sqlalchemy
+    from sqlalchemy.orm import DeclarativeBase, Mapped, Session, mapped_column
+
+    class Base(DeclarativeBase):
+        metadata = sqlalchemy.MetaData(schema="shop")
+
+    class Store(Base):
+        __tablename__ = "stores"
+        id: Mapped[int] = mapped_column(primary_key=True)
+        city: Mapped[str] = mapped_column(unique=True)
+        floors: Mapped[int] = mapped_column(server_default="2")
+        parent: Mapped[int | None] = mapped_column(sqlalchemy.ForeignKey("stores.id"))
+
+    Base.metadata.create_all(engine)
+    with Session(engine) as session:
+        stores = [Store(city="Oslo"), Store(city="Bern")]
+        session.add_all(stores)
+        session.commit()
+        expect([(store.id, store.city, store.floors) for store in stores], [(1, "Oslo", 2), (2, "Bern", 2)])
+        session.add(Store(city="Oslo"))
+        try:
+            session.commit()
+            raise AssertionError("the duplicate was accepted")
+        except sqlalchemy.exc.IntegrityError as failure:
+            expect(failure.orig.sqlstate, "23505")
+    Base.metadata.drop_all(engine)
 
 
 def use_odbc() -> None:

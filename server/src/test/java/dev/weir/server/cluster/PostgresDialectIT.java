@@ -144,7 +144,7 @@ class PostgresDialectIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"constraints.sql"})
+  @ValueSource(strings = {"constraints.sql", "generated-rows.sql"})
   void shouldAcceptAndRejectRowsLikePostgres(String script) throws Exception {
     SoftAssertions softly = new SoftAssertions();
     try (TestingPostgresDatabase database = TestingPostgresDatabase.create();
@@ -157,6 +157,16 @@ class PostgresDialectIT {
       }
     }
     softly.assertAll();
+  }
+
+  @Test
+  void shouldWarnThatForUpdateLocksNoRows() throws SQLException {
+    try (Statement statement = postgres.createStatement()) {
+      assertThat(statement.executeQuery("SELECT i / 2 FROM public.n FOR UPDATE").next()).isTrue();
+      assertThat(statement.getWarnings().getMessage()).contains("locks no rows");
+    }
+    assertThat(failure(postgres, "SELECT i FROM n FOR UPDATE SKIP LOCKED").getSQLState())
+        .isEqualTo("42601");
   }
 
   /** Returns a line with the result or the SQLSTATE, followed by the error's message. */

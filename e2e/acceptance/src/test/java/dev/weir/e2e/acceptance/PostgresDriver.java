@@ -120,6 +120,12 @@ final class PostgresDriver {
           "CREATE VIEW public.Halves AS SELECT id / 2 AS half FROM wired WHERE id = 7");
       assertThat(suite.admin.sql("SELECT half FROM halves")).hasToString("[[3]]");
       statement.execute("DROP VIEW halves");
+      statement.execute("CREATE TABLE seats (id serial, wire bigint UNIQUE CHECK (wire >= 0))");
+      String insert =
+          "INSERT INTO seats (wire) SELECT id FROM wired WHERE id IN (4, 7) ORDER BY id DESC";
+      assertThat(suite.admin.sql(insert + " RETURNING id, wire")).hasToString("[[1,7],[2,4]]");
+      assertThatThrownBy(() -> statement.execute(insert)).hasMessageContaining("seats_wire_key");
+      statement.execute("DROP TABLE seats");
     }
   }
 

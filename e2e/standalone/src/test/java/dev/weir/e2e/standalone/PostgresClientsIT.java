@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests unmodified PostgreSQL clients, and their recipes in the documentation. */
 @OnFlights
@@ -153,6 +154,19 @@ class PostgresClientsIT {
     String requirements = "arrow-requirements.txt";
     assertThat(clients.python(requirements, clients.recipe(heading))).contains("ORD", "166341");
     assertThat(clients.python(requirements, resource("postgres_session.py"), client))
+        .endsWith(PASSED);
+  }
+
+  @ParameterizedTest
+  @Tag("long") // installs dlt and SQLMesh
+  @ValueSource(strings = {"alembic", "dlt", "sqlmesh"})
+  void shouldServePipelinesWithTheirDefaults(String tool, @TempDir Path project) throws Exception {
+    assertThat(
+            clients.python(
+                "pipeline-requirements.txt",
+                resource("pipeline_session.py"),
+                tool,
+                project.toString()))
         .endsWith(PASSED);
   }
 

@@ -16,6 +16,7 @@ final class DialectOperations {
       List.of(
           new Operation("updateInPostgresDialect", 2, DialectOperations::update),
           new Operation("readInPostgresDialect", 2, DialectOperations::read),
+          new Operation("copyIntoConstrainedTable", 2, DialectOperations::copyWithConstraints),
           new Operation("shareViewBetweenDialects", 1, DialectOperations::shareView));
 
   /** The SQLSTATEs of a table that is closed or hidden. */
@@ -40,13 +41,45 @@ final class DialectOperations {
     Table table = world.table(choices);
     long key = choices.key();
     StreamOperations.maybeLeaveBacklog(world, table, choices);
-    run(
-            world.admin,
-            "UPDATE postgres.%s SET n = n + 3 / 2 WHERE id = %d / 2"
-                .formatted(table.sqlName(), 2 * key + 1))
-        .require();
+    Result updated =
+        run(
+                world.admin,
+                "UPDATE postgres.%s SET n = n + 3 / 2 WHERE id = %d / 2 RETURNING id"
+                    .formatted(table.sqlName(), 2 * key + 1))
+            .require();
+    Violation.checkRows(
+        updated.rows(),
+        ids(table).stream().filter(Long.toString(key)::equals).toList(),
+        "RETURNING differs from the model");
     table.state.increment(key);
     table.verify();
+  }
+
+  private static void copyWithConstraints(World world, Choices choices) {
+    Table table = world.table(choices);
+    StreamOperations.maybeLeaveBacklog(world, table, choices);
+    String copy = world.sandbox + ".constrained";
+    run(
+            world.admin,
+            "CREATE TABLE "
+                + copy
+                + " (place serial PRIMARY KEY CHECK (place > 0), id bigint UNIQUE)")
+        .require();
+    String insert = "INSERT INTO %s (id) SELECT id FROM %s".formatted(copy, table.sqlName());
+    Result first = run(world.admin, insert + " ON CONFLICT DO NOTHING RETURNING id").require();
+    Violation.checkRows(
+        first.rows(), ids(table).stream().distinct().toList(), "RETURNING differs from the model");
+    world.conclusive = !first.rows().isEmpty();
+    Result again = run(world.admin, insert);
+    Violation.check(
+        again.state().equals(world.conclusive ? "23505" : ""),
+        "a UNIQUE constraint is not enforced",
+        again.message());
+    world.admin.execute("DROP TABLE " + copy + " PURGE").require();
+  }
+
+  private static List<String> ids(Table table) {
+    return table.state.render(List.of("id"), row -> true);
   }
 
   private static void read(World world, Choices choices) {
