@@ -166,6 +166,21 @@ class SignInLinksIT {
   }
 
   @Test
+  void shouldNotRestoreAccessWhenTheAddressIsCleared() throws Exception {
+    admin.call("POST /users", "{'name': 'cleared@example.com', 'email': 'former@example.com'}");
+    admin.call("DELETE /users/cleared@example.com/tokens");
+    admin.call("PATCH /users/cleared@example.com", "{'email': ''}");
+
+    service(Duration.ZERO).request(new SignInLinkRequest("cleared@example.com"), client);
+    while (admin.audit("action=request-link&object=cleared").isEmpty()) {
+      Thread.sleep(20);
+    }
+
+    assertThat(admin.audit("action=request-link&outcome=FAILED&object=cleared")).isNotEmpty();
+    assertThat(mails).isEmpty();
+  }
+
+  @Test
   void shouldSendNoLinkToTheBuiltInAdministrator() throws Exception {
     admin.call("PATCH /users/admin", "{'email': 'built-in@example.com'}");
     try {

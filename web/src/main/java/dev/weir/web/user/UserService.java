@@ -128,6 +128,7 @@ public final class UserService {
     List<String> removed = editableRoles(caller, change.removeRoles());
     changeFields(caller, name, change);
     if (change.email() != null
+        && !change.email().isBlank()
         && !UserFields.email(change.email()).equalsIgnoreCase(user.getEmail())) {
       permitLinks(records.requireUser(caller.tenant(), name));
     }
