@@ -159,6 +159,11 @@ class JoinFiltersIT {
                     "SELECT count(seen::DATE) FROM ticks",
                     filter("ticks.seen", Operator.LE, "9999-12-31T23:59:59.999999"))))
         .isEqualTo("[[96]]");
+    assertResult(
+        run(
+            "SELECT count(seen::DATE) FROM ticks",
+            filter("ticks.seen", Operator.LT, "10000-01-01")),
+        "[[96]]");
   }
 
   @Test
@@ -249,6 +254,25 @@ class JoinFiltersIT {
         "WITH c AS (SELECT id FROM city GROUP BY id) "
             + "SELECT sum(v) FROM trip LEFT JOIN c a ON a.id = src LEFT JOIN c b ON b.id = dst";
     assertResult(run(sql, oslo(chosen(Effect.ROWS, "a", "b"))), sumWhere("src = 1 AND dst = 1"));
+  }
+
+  @Test
+  void shouldFollowChoiceOfRowsThroughGroupedRoleBesidePlainRole() {
+    String sql =
+        "SELECT sum(v) FROM trip JOIN city a ON a.id = src"
+            + " LEFT JOIN (SELECT id FROM city GROUP BY 1) b ON b.id = dst";
+    assertResult(run(sql, oslo(chosen(Effect.ROWS, "a", "b"))), sumWhere("src = 1 AND dst = 1"));
+  }
+
+  @Test
+  void shouldRetainRowsOutsideTheirOwnRankingUnderChoiceOfRows() {
+    String from = " FROM trip LEFT JOIN city ON id = src";
+    String ranking = "SELECT dst AS best" + from + " GROUP BY 1 ORDER BY sum(v) DESC LIMIT 1";
+    assertResult(
+        run(
+            "SELECT sum(v)" + from + " LEFT JOIN (" + ranking + ") ON best = dst",
+            oslo(chosen(Effect.ROWS))),
+        sumWhere("src = 1"));
   }
 
   @Test

@@ -3,7 +3,19 @@ package dev.weir.engine.trino;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.TableFilter;
+import dev.weir.engine.analyzer.resolve.Pin;
+import dev.weir.engine.analyzer.resolve.RelationName;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.session.QueryContext;
 import dev.weir.types.TimeScale;
+import java.time.Instant;
+import java.util.List;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.types.Types;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +30,27 @@ class TrinoTemporalTest {
   void shouldConvertTimestampsToUtc(String text, String utc) {
     assertThat(TimeScale.MICROS.timestamp(TrinoTemporal.timestamp(text, TimeScale.MICROS)))
         .hasToString(utc);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "date, DATE '+10000-01-01'",
+    "timestamp, TIMESTAMP '+10000-01-01 00:00:00.000000'",
+    "timestamptz, TIMESTAMP '+10000-01-01 00:00:00.000000 UTC'"
+  })
+  void shouldFilterByAFiveDigitYear(String type, String literal) {
+    Caller caller = new Caller("default", "ada", "Ada", List.of(), false);
+    QueryRequest request = QueryRequest.of(caller, "TABLE ticks", Origin.of(Origin.Kind.DASHBOARD));
+    TrinoFilters filters =
+        new TrinoFilters(new QueryContext("q", request, Instant.EPOCH, Instant.EPOCH));
+    Schema schema =
+        new Schema(Types.NestedField.optional(1, "seen", Types.fromPrimitiveString(type)));
+    ResolvedTable table =
+        new ResolvedTable(new RelationName("default", "ticks"), null, Pin.NOW, null, schema, null);
+    TableFilter filter =
+        new TableFilter("ticks", "seen", TableFilter.Operator.LT, List.of("10000-01-01"));
+
+    assertThat(filters.predicate(table, List.of(filter))).endsWith(" < " + literal + ")");
   }
 
   @ParameterizedTest

@@ -109,9 +109,17 @@ final class Propagation {
     if (modelJoin) {
       return restrict(side, join);
     }
+    // The choice of rows applies to a summary that lacks a table of the preserved side. A summary
+    // of
+    // all of them may be a ranking, whose unmatched rows form the group "Other".
+    boolean ownSummary =
+        details.contains(other)
+            && summaries.contains(side)
+            && (effect != Effect.ROWS
+                || in.listRelations(step.child()).containsAll(in.listRelations(preserved)));
     // A generated series, or a join of filtered rows with their own summary, needs no change.
     if (!in.readsRelation(preserved)
-        || (details.contains(other) && summaries.contains(side))
+        || ownSummary
         || (summaries.contains(other) && !hasUnfilteredRows(in, preserved))) {
       return false;
     }
