@@ -151,6 +151,7 @@ public final class ModelMentions {
     return tokens.is(index, "COLUMNS", "(")
         || (tokens.is(index, "*")
             && (tokens.at(index - 1).isSymbolIn(".,")
+                || endsDistinctOn(tokens, index - 1)
                 || tokens.at(index - 1).isWordIn(List.of("SELECT", "DISTINCT"))));
   }
 

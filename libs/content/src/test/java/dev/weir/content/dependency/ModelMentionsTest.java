@@ -35,6 +35,7 @@ class ModelMentionsTest {
           POSSIBLE | SELECT avg(amount) AS net FROM MODEL('m') GROUP BY id ORDER BY sum(net)
           POSSIBLE | SELECT amount AS net FROM MODEL('m') WHERE net > 0
           POSSIBLE | SELECT id FROM MODEL('m') WHERE id IN (SELECT net FROM t)
+          POSSIBLE | WITH c AS (SELECT DISTINCT ON (id) * FROM MODEL('m')) SELECT net FROM c
           POSSIBLE | WITH c AS (FROM MODEL('m')) SELECT net FROM c
           NONE     | SELECT sum(amount) AS net FROM MODEL('m') ORDER BY net
           NONE     | SELECT sum(amount) net FROM MODEL('m') ORDER BY net
