@@ -73,6 +73,14 @@ export function coveredLabel(data: ResultData, row: unknown[], at: number): stri
 const COMPARED_RANGES =
   /^Compares ([\d-]{10}) to ([\d-]{10}) with ([\d-]{10}) to ([\d-]{10}), or equal parts if the data ends earlier\.$/;
 
+/** Marks the range instead of a column if the notices report a compared range, whose result has no periods. */
+export function withComparedRange(notices: string[], data: ResultData): ResultData {
+  const { incomplete, ...rest } = data;
+  const [rangeThrough] = incomplete?.lastDays.values() ?? [];
+  const comparesRange = notices.some((notice) => notice.endsWith('or equal parts if the data ends earlier.'));
+  return comparesRange && rangeThrough !== undefined ? { ...rest, rangeThrough } : data;
+}
+
 const dayOfMonth = (time: number) => new Date(time).getUTCDate();
 const monthNumber = (time: number) => new Date(time).getUTCFullYear() * 12 + new Date(time).getUTCMonth();
 

@@ -2,7 +2,7 @@ import { exact, toNumber } from '../../ui/format.ts';
 import { inSentence } from '../../ui/labels.ts';
 import { type Encoded, encoded, measureName, numberAt, type RenderSpec, type ResultData } from './data.ts';
 import { isOther, isTotalRow, withGroupLabels } from './grouping.ts';
-import { rangeNotices } from './incomplete.ts';
+import { rangeNotices, withComparedRange } from './incomplete.ts';
 import { withColumnLabels, withFormats } from './measures.ts';
 
 /** A row of a chart plan. */
@@ -33,7 +33,7 @@ export interface PlanState {
 
 /** Starts a plan. Only tables show the rows with totals, which would count the other rows twice in a chart. */
 export function initialState(chart: RenderSpec, result: ResultData): PlanState {
-  const data = withColumnLabels(chart, withGroupLabels(result));
+  const data = withColumnLabels(chart, withComparedRange(chart.notices ?? [], withGroupLabels(result)));
   const spec = withFormats(chart, data);
   const showsTotals = spec.type === 'Table' || spec.type === 'PivotTable';
   const rows = data.rows.map((cells, source) => ({ cells, source }));

@@ -146,6 +146,28 @@ describe('an incomplete period', () => {
     expect(rangeNotices([notice], data)[0]).toBe(`The earlier range is ${read}.`);
   });
 
+  it('should not take a date measure for the period of a compared range', () => {
+    const latest = { aggregate: 'Max', field: 'order_date', name: 'latest' } as const;
+    const table = chart(
+      'Table',
+      {},
+      {
+        ...query({ dimensions: [], measures: [revenue, previous, latest] }),
+        notices: [
+          'Compares 1998-05-01 to 1998-05-31 with 1998-04-01 to 1998-04-30, or equal parts if the data ends earlier.',
+        ],
+      },
+    );
+    const data = result(
+      { revenue: 'DOUBLE', previous_revenue: 'DOUBLE', latest: 'DATE', _incomplete: 'VARCHAR' },
+      [[75, 100, '1998-05-06', '1998-05-06']],
+    );
+    expect(planChart(table, data).notices).toEqual([
+      `The earlier range is ${dayRange(Date.parse('1998-04-01'), Date.parse('1998-04-06'))}.`,
+      expect.stringContaining('so equal parts are compared'),
+    ]);
+  });
+
   it('should be dashed in a line, and lighter as a bar', () => {
     const line = draw(chart('Line', trend, query({})), months);
     expect(line.series.map(({ name, data }) => [name, ends(data)])).toEqual([
