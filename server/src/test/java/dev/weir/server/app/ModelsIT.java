@@ -165,6 +165,34 @@ class ModelsIT {
   }
 
   @Test
+  void shouldDrillIntoAnOpenComparedRangeThroughToday() {
+    setUp("ranged", "");
+    access.sql("INSERT INTO #_orders VALUES (91, 0, 1, DATE '2999-01-01')");
+    String query =
+        "`table`: `#_orders`, `measures`: [{`aggregate`: `Count`},"
+            + " {`aggregate`: `Count`, `name`: `change`, `calculation`: `Change`}]";
+    String chart = "{`name`: `range`, `type`: `Table`, `structuredQuery`: {" + query + "}},";
+    access.put(
+        admin,
+        "Dashboard",
+        "#",
+        CHARTS.replace("\"charts\": [", "\"charts\": [" + chart.replace('`', '"')));
+    String open = "{`filters`: {`day`: {`min`: `2024-03-01`}}}";
+    String closed = "{`filters`: {`day`: {`min`: `2024-03-01`, `max`: `2999-01-01`}}}";
+
+    assertThat(rows("range/data", open).at("/0/0").asInt()).isEqualTo(31);
+    assertThat(rows("range/drill/data", "{`rows`: true, `view`: " + open + "}")).hasSize(31);
+    assertThat(rows("range/drill/data", "{`rows`: true, `view`: " + closed + "}")).hasSize(32);
+
+    String unsaved =
+        "{`rows`: true, `chart`: {`query`: {"
+            + query
+            + ", `filters`: [{`field`: `ordered`, `operator`: `DateRange`, `min`: `2024-03-01`}]}}}";
+    JsonNode drilled = ok(post(admin, "/api/v1/structured-queries/drill", unsaved)).path("query");
+    assertThat(rows("/api/v1/structured-queries/data", "{`query`: " + drilled + "}")).hasSize(31);
+  }
+
+  @Test
   void shouldRefuseMultipliedMeasuresAndReportChangedTables() {
     setUp("broken", "");
     Map.of(

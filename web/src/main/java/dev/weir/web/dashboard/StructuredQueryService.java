@@ -94,10 +94,11 @@ public final class StructuredQueryService {
   public DrillResponse drill(Caller caller, @Nullable QueryDrillRequest request) {
     StructuredQueryRequest chart = request == null ? null : request.chart();
     QuerySource source = source(caller, chart);
-    ZoneId zone = calendar(caller, chart).now().getZone();
+    QueryCalendar calendar = calendar(caller, chart);
+    ZoneId zone = calendar.now().getZone();
     StructuredQuery query =
         Drills.query(
-            chart.query(),
+            chart.query().withFilters(QueryCompiler.impliedFilters(chart.query(), calendar)),
             source,
             new DrillRequest(null, request.steps(), request.rows()),
             marked ->

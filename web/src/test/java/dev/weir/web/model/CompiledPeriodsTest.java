@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CompiledPeriodsTest {
   private static final ResultOptions LINE = ResultOptions.forDisplay(ChartType.LINE);
   private static final ResultOptions TABLE = ResultOptions.forDisplay(ChartType.TABLE);
+  private static final QuerySource SOURCE = QuerySource.ofTable(new TableName("default", "t"));
   private static final String SUM = "{'aggregate': 'Sum', 'field': 'v'}";
   private static final String LAST = ", 'sort': [{'by': 'd', 'descending': true}], 'limit': 1";
 
@@ -175,6 +176,42 @@ class CompiledPeriodsTest {
     assertThat(column(actual, 1) + " " + column(actual, 2)).isEqualTo("0 2026-11-06");
   }
 
+  @ParameterizedTest
+  @CsvSource({"DATE", "TIMESTAMPTZ"})
+  void shouldMarkACurrentPeriodThatHasOnlyFutureRows(String type) {
+    today = LocalDate.of(2027, 1, 1);
+    zone = ZoneId.of("America/Los_Angeles");
+    createSeries("2026-01-01", "2026-12-31", "1 day", "true");
+    database.execute("INSERT INTO t VALUES ('2027-01-20', 10)");
+    database.execute("SET TimeZone = '%s'; ALTER TABLE t ALTER d TYPE %s".formatted(zone, type));
+    String change = calculated("PercentChange");
+    String range =
+        ", 'filters': [{'field': 'd', 'operator': 'DateRange', 'min': '%s', 'max': '2027-01-31'}]";
+
+    assertThat(run(by("Month"), change, LAST, TABLE).getFirst()).endsWith(0.0, "2027-01-01");
+    assertThat(run("", change, range.formatted("2027-01-01"), TABLE))
+        .hasToString("[[0.0, 2027-01-01]]");
+    assertThat(column(run("", change, range.formatted("2027-01-10"), TABLE), 1)).isEqualTo("null");
+  }
+
+  @Test
+  void shouldEndAnOpenComparedRangeToday() {
+    today = LocalDate.of(2026, 11, 6);
+    createSeries("2026-01-01", "2026-12-10", "1 day", "true");
+    String open = ", 'filters': [{'field': 'd', 'operator': 'DateRange', 'min': '2026-11-01'}]";
+
+    assertThat(run("", SUM + ", " + calculated("Change"), open, TABLE))
+        .hasToString("[[60.0, 0.0, 2026-11-06]]");
+    assertThat(run("", SUM, open, TABLE)).hasToString("[[400.0]]");
+    assertThat(
+            QueryCompiler.compile(
+                    query("", calculated("Change"), open), SOURCE, QueryCalendar.iso(today))
+                .notices())
+        .singleElement()
+        .asString()
+        .startsWith("Compares 2026-11-01 to 2026-11-06 with 2026-10-26 to 2026-10-31");
+  }
+
   @Test
   void shouldCompareARangeWithTheRangeBefore() {
     createSeries("2024-01-01", "2026-12-28", "1 day", "true");
@@ -283,14 +320,18 @@ class CompiledPeriodsTest {
 
   private List<List<Object>> run(
       String dimensions, String measures, String more, ResultOptions options) {
+    return database.run(
+        query(dimensions, measures, more),
+        SOURCE,
+        QueryCalendar.iso(today.atStartOfDay(zone)),
+        options);
+  }
+
+  private static StructuredQuery query(String dimensions, String measures, String more) {
     String json =
         "{'table': 't', 'dimensions': [%s], 'measures': [%s]%s}"
             .formatted(dimensions, measures, more);
-    return database.run(
-        TestingDuckDb.parse(json, StructuredQuery.class),
-        QuerySource.ofTable(new TableName("default", "t")),
-        QueryCalendar.iso(today.atStartOfDay(zone)),
-        options);
+    return TestingDuckDb.parse(json, StructuredQuery.class);
   }
 
   /** Returns the cells of a column, with numbers rounded. */

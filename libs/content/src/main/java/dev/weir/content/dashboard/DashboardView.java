@@ -21,6 +21,7 @@ import dev.weir.contracts.query.TableFilter;
 import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Filter;
+import dev.weir.crds.query.QueryFilter;
 import dev.weir.crds.query.StructuredQuery;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -192,6 +193,7 @@ public final class DashboardView {
     QuerySource source =
         disclosure.visiblePart(
             whole, filter(query, whole, conditions(chart, whole), output).query());
+    query = query.withFilters(impliedFilters(chart, query, whole));
     query = Drills.query(query, source, drill, marked -> marks(chart, source, marked));
     PreparedChart prepared = prepare(chart, query, source, output);
     boolean limited = request.rowsMax() != null;
@@ -236,13 +238,23 @@ public final class DashboardView {
         zone,
         ranking -> {
           QueryRequest lookup =
-              prepare(chart, ranking, source, Output.LOOKUP)
+              prepare(
+                      chart,
+                      ranking.withFilters(impliedFilters(chart, query, source)),
+                      source,
+                      Output.LOOKUP)
                   .request()
                   .withRowsMax(ChartQuery.ROWS_DEFAULT);
           List<@Nullable String> values = new ArrayList<>();
           JsonRows.read(gateway, lookup).forEach(row -> values.add(JsonRows.text(row.path(0))));
           return values;
         });
+  }
+
+  /** The dashboard's conditions can start or end the date range that a chart compares. */
+  private List<QueryFilter> impliedFilters(Chart chart, StructuredQuery query, QuerySource source) {
+    return QueryCompiler.impliedFilters(
+        filter(query, source, conditions(chart, source), Output.CHART).query(), calendar);
   }
 
   private PreparedChart prepare(Chart chart, Output output) {

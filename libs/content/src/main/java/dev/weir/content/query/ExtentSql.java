@@ -203,6 +203,7 @@ final class ExtentSql {
     String severalPerPeriod = periodDays <= 1 ? "" : " AND _gap_min < " + periodDays * 6 / 7;
     List<String> cases = new ArrayList<>();
     if (axis.isRange()) {
+      cases.addAll(onlyFutureRows(severalPerPeriod));
       cases.add("_last < %s OR _last >= %s THEN NULL".formatted(axis.bucket("_unit"), end));
     } else {
       cases.add(
@@ -225,7 +226,29 @@ final class ExtentSql {
     cases.add(
         "_unit < %1$s AND %1$s < %2$s%3$s THEN %4$s"
             .formatted(tomorrow, end, severalPerPeriod, TimeRange.before(tomorrow)));
+    if (!axis.isRange()) {
+      cases.addAll(onlyFutureRows(severalPerPeriod));
+    }
     return "CASE\n  WHEN " + String.join("\n  WHEN ", cases) + "\nEND";
+  }
+
+  /**
+   * Returns the case that ends the present today if the current period has no rows up to today.
+   * Empty if no period can contain both today and a later day.
+   */
+  private List<String> onlyFutureRows(String severalPerPeriod) {
+    LocalDateTime today = axis.calendar().today().atStartOfDay();
+    LocalDateTime tomorrow = today.plusDays(1);
+    TimeRange range = axis.range();
+    if (periodDays <= 1
+        || (axis.isRange()
+            && !(range.start().isBefore(tomorrow) && range.end().isAfter(tomorrow)))) {
+      return List.of();
+    }
+    return List.of(
+        "NOT _all AND _last < %s%s THEN %s"
+            .formatted(
+                axis.bucket(TimeRange.sql(today)), severalPerPeriod, TimeRange.before(tomorrow())));
   }
 
   /**

@@ -54,6 +54,14 @@ public final class QueryCompiler {
         && (QueryRules.findTimeAxis(query).isPresent() || QueryRules.looksBack(query));
   }
 
+  /**
+   * Returns the filters that a comparison adds to a query: an open date range ends today. A derived
+   * query without the comparison, such as a drill-down, needs them to read the same rows.
+   */
+  public static List<QueryFilter> impliedFilters(StructuredQuery query, QueryCalendar calendar) {
+    return TimeAxis.find(query, calendar).map(axis -> axis.impliedFilters(query)).orElse(List.of());
+  }
+
   /** Returns whether a measure is compared with an earlier period or date range. */
   public static boolean comparesPeriods(StructuredQuery query) {
     return !QueryRules.listComparedPeriods(query).isEmpty();

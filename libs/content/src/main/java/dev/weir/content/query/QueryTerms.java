@@ -80,6 +80,8 @@ final class QueryTerms {
       if (!axis.isRange()) {
         conditions.add(ExtentSql.outsideRestOfPresent(axis, moved));
       }
+    } else if (axis != null) {
+      conditions.addAll(conditions(axis.impliedFilters(query), 0));
     }
     return clause("WHERE", "\n  AND ", conditions);
   }

@@ -1,11 +1,14 @@
 package dev.weir.content.query;
 
+import dev.weir.crds.query.FilterOperator;
 import dev.weir.crds.query.Grain;
 import dev.weir.crds.query.QueryDimension;
+import dev.weir.crds.query.QueryFilter;
 import dev.weir.crds.query.StructuredQuery;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,6 +49,15 @@ record TimeAxis(
     return range.start() == null || !range.start().isBefore(end)
         ? Optional.empty()
         : Optional.of(new TimeAxis(field, -1, null, new TimeRange(range.start(), end), calendar));
+  }
+
+  /**
+   * Returns the filter that ends a compared date range today, unless the query's filters end it.
+   */
+  List<QueryFilter> impliedFilters(StructuredQuery query) {
+    return isRange() && TimeRange.of(query.filters(), field, calendar).end() == null
+        ? List.of(QueryFilters.range(field, FilterOperator.DATE_RANGE, null, "today"))
+        : List.of();
   }
 
   boolean isRange() {
