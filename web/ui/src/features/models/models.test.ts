@@ -180,5 +180,8 @@ describe('a model', () => {
       { place: 'joins[0]', message: 'no such column; choose another' },
       { place: '', message: 'spec.title: is required' },
     ]);
+    expect(
+      parseProblems(['request, document 1, line 1: spec.joins[0].keys[0].column: fewer than 1 characters']),
+    ).toEqual([{ place: 'joins[0]', message: 'the column is missing' }]);
   });
 });
