@@ -9,6 +9,7 @@ import dev.weir.bench.measurement.BucketBenchmark;
 import dev.weir.bench.measurement.CatalogBenchmark;
 import dev.weir.bench.measurement.ChartsBenchmark;
 import dev.weir.bench.measurement.CloneBenchmark;
+import dev.weir.bench.measurement.DialectBenchmark;
 import dev.weir.bench.measurement.ExecuteManyBenchmark;
 import dev.weir.bench.measurement.ExternalJoinBenchmark;
 import dev.weir.bench.measurement.FairnessBenchmark;
@@ -72,6 +73,7 @@ public final class WeirBench implements Callable<Integer> {
           new LookupBenchmark(),
           new PostgresProtocolBenchmark(),
           new ExecuteManyBenchmark(),
+          new DialectBenchmark(),
           new WritesBenchmark(),
           new IngestBenchmark(),
           new SustainedIngestBenchmark(),
