@@ -2,6 +2,8 @@ package dev.weir.types;
 
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Period;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -15,12 +17,14 @@ import org.apache.arrow.vector.DateDayVector;
 import org.apache.arrow.vector.DateMilliVector;
 import org.apache.arrow.vector.Decimal256Vector;
 import org.apache.arrow.vector.DecimalVector;
+import org.apache.arrow.vector.DurationVector;
 import org.apache.arrow.vector.ExtensionTypeVector;
 import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.FixedSizeBinaryVector;
 import org.apache.arrow.vector.Float2Vector;
 import org.apache.arrow.vector.Float4Vector;
 import org.apache.arrow.vector.Float8Vector;
+import org.apache.arrow.vector.IntervalMonthDayNanoVector;
 import org.apache.arrow.vector.LargeVarCharVector;
 import org.apache.arrow.vector.TimeMicroVector;
 import org.apache.arrow.vector.TimeMilliVector;
@@ -109,6 +113,10 @@ public final class ArrowValues {
       case TimeSecVector _, TimeMilliVector _, TimeMicroVector _, TimeNanoVector _ ->
           temporal(source, TimeScale.of(source)::time);
       case TimeStampVector _ -> temporal(source, TimeScale.of(source)::timestamp);
+      case IntervalMonthDayNanoVector vector ->
+          index ->
+              interval(vector.getObject(index).getPeriod(), vector.getObject(index).getDuration());
+      case DurationVector vector -> index -> interval(Period.ZERO, vector.getObject(index));
       default -> nested(source);
     };
   }
@@ -181,6 +189,12 @@ public final class ArrowValues {
     }
     bytes += size;
     limit.accept(bytes);
+  }
+
+  private static Object interval(Period period, Duration time) {
+    return time.getNano() % 1_000 == 0
+        ? period + time.toString().substring(1)
+        : new Unsupported("an interval with nanoseconds");
   }
 
   private static Object text(byte[] utf8) {

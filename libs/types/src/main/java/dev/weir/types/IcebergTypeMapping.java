@@ -26,7 +26,13 @@ public final class IcebergTypeMapping {
    * @throws WeirException TYPE_MISMATCH for a type that tables do not support
    */
   public static Type declared(String column, TypeName type, AtomicInteger ids) {
-    return toIceberg(column, type, ids, false);
+    LogicalType logical = LogicalType.declared(type);
+    return logical == null ? declaredField(column, type, ids) : logical.storage();
+  }
+
+  /** Like {@link #declared}, for a field of a struct, which cannot have a {@link LogicalType}. */
+  public static Type declaredField(String field, TypeName type, AtomicInteger ids) {
+    return toIceberg(field, type, ids, false);
   }
 
   /**
@@ -35,7 +41,8 @@ public final class IcebergTypeMapping {
    * DECIMAL(38,0), TIMESTAMP_NS becomes TIMESTAMP.
    */
   public static Type derived(String column, String engineType, AtomicInteger ids) {
-    return toIceberg(column, parse(engineType), ids, true);
+    LogicalType logical = LogicalType.derived(engineType);
+    return logical == null ? toIceberg(column, parse(engineType), ids, true) : logical.storage();
   }
 
   /** Parses a type name printed by DuckDB's DESCRIBE. */
@@ -72,7 +79,10 @@ public final class IcebergTypeMapping {
         .filter(type -> type.storage() instanceof Storage.Native)
         .map(SqlType::name)
         .collect(
-            Collectors.joining(", ", "Supported types are ", ", T[], STRUCT(…) and MAP(k, v)."));
+            Collectors.joining(
+                ", ",
+                "Supported types are ",
+                ", T[], STRUCT(…) and MAP(k, v). A whole column can also be JSON, JSONB, INTERVAL, HUGEINT or an enum."));
   }
 
   private static Type nested(String column, TypeName type, AtomicInteger ids, boolean lenient) {

@@ -58,6 +58,15 @@ public final class JsonValues {
     }
   }
 
+  /** Returns whether the text is one JSON value. Names may repeat. */
+  public static boolean isValid(String json) {
+    try (JsonParser parser = FACTORY.createParser(json)) {
+      return parser.nextToken() != null && parser.skipChildren().nextToken() == null;
+    } catch (IOException malformed) {
+      return false;
+    }
+  }
+
   /** Reads the value that starts at the parser's current token. */
   public static @Nullable Object read(JsonParser parser) throws IOException {
     return switch (parser.currentToken()) {

@@ -115,7 +115,7 @@ public enum PgType {
       TypeName element = type.member(0);
       return element.members().isEmpty() ? of(element).array() : JSON;
     }
-    return SqlType.of(type).postgres();
+    return type.kind().equals("JSONB") ? JSONB : SqlType.of(type).postgres();
   }
 
   /** Like {@link #of(TypeName)}, for a type name as DESCRIBE prints it. */

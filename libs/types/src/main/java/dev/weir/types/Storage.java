@@ -2,7 +2,10 @@ package dev.weir.types;
 
 import org.apache.iceberg.types.Type;
 
-/** The way in which Iceberg tables store a {@link SqlType}. */
+/**
+ * The way in which Iceberg tables store a {@link SqlType}, unless its column has a {@link
+ * LogicalType}.
+ */
 public sealed interface Storage {
   /** As the equivalent Iceberg type, which is read back as the same SQL type. */
   record Native(Type type, Conversion conversion) implements Storage {}

@@ -17,6 +17,7 @@ import dev.weir.report.file.ResultFile;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.sql.SqlText;
 import dev.weir.types.IcebergTypeMapping;
+import dev.weir.types.LogicalType;
 import dev.weir.types.PgType;
 import dev.weir.types.SqlType;
 import dev.weir.types.SqlTypeNames;
@@ -350,7 +351,9 @@ final class TestingValuePaths implements AutoCloseable {
   }
 
   private static String storedType(TypeValue value) {
-    return SqlTypeNames.of(IcebergTypeMapping.derived("", value.type(), new AtomicInteger()));
+    return LogicalType.derived(value.type()) != null
+        ? value.type()
+        : SqlTypeNames.of(IcebergTypeMapping.derived("", value.type(), new AtomicInteger()));
   }
 
   private static byte[] copyOut(Connection connection, String query) throws Exception {

@@ -64,7 +64,8 @@ record TypeValue(
 
   boolean isStorable() {
     Storage storage = SqlType.of(type.replace("[]", "")).storage();
-    return !(storage instanceof Storage.Unsupported || storage instanceof Storage.Approximated);
+    return sqlType() == SqlType.INTERVAL
+        || !(storage instanceof Storage.Unsupported || storage instanceof Storage.Approximated);
   }
 
   boolean isLossy() {

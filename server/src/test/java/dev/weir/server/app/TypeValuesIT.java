@@ -202,7 +202,7 @@ class TypeValuesIT {
               .status()
               .columns();
       assertThat(catalog.findColumns(TestingQueryRunner.ADMIN, "default", table).orElseThrow())
-          .extracting(column -> column.type().replace("\"", ""))
+          .extracting(column -> column.type().replaceAll("\"|(?<=^ENUM).*", ""))
           .containsExactlyElementsOf(
               queried.stream().map(column -> column.type().replace("\"", "")).toList());
     }

@@ -129,6 +129,18 @@ class DynamicTableIT {
   }
 
   @Test
+  void shouldFollowTheLogicalTypesOfItsSource() {
+    gateway.run("CREATE TABLE laps AS FROM (VALUES ('10 days', '[]'), ('9 days', '[]')) v(t, j)");
+    create("laps_copy", "FROM laps");
+    gateway.run("CREATE OR REPLACE TABLE laps AS SELECT t::INTERVAL AS t, j::JSON AS j FROM laps");
+    assertThat(gateway.refresh("laps_copy")).contains("FULL");
+    gateway.run("INSERT INTO laps VALUES ('11 days', '1')");
+    assertThat(gateway.refresh("laps_copy")).contains("INCREMENTAL");
+    assertThat(gateway.rows("SELECT max(t), typeof(max(j)) FROM laps_copy"))
+        .isEqualTo("[[P11D,VARCHAR]]");
+  }
+
+  @Test
   void shouldMergeASumOfPostgresDialect() {
     gateway.run("CREATE TABLE pg (g INT, n DECIMAL(9, 2))", "INSERT INTO pg VALUES (2, 1.25)");
     create(

@@ -10,6 +10,7 @@ import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.iceberg.TableFolder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.Table;
@@ -147,6 +148,80 @@ class EverydayStatementsIT {
     session.fails("DROP TABLE chosen RESTRICT", ErrorCode.IN_USE);
     assertThat(session.rows("DROP VIEW doubled CASCADE")).contains("pg_temp.kept");
     assertThat(session.run("DISCARD TEMP").rows("SELECT count(*) FROM items")).isEqualTo("[[2]]");
+  }
+
+  @Test
+  void shouldValidateJsonInEveryStatement() {
+    admin.run(
+        "CREATE TABLE docs (id INT PRIMARY KEY, j JSON, b JSONB DEFAULT '{\"bb\":1,\"c\":2}')",
+        "INSERT INTO docs (id, j) VALUES (1, '{\"a\":{\"b\":\",]\"}}'), (2, {'a': {'b': 2}})",
+        "INSERT INTO docs VALUES (2, '1', '[1,2]') ON CONFLICT DO UPDATE SET b = excluded.b");
+    for (String write :
+        List.of(
+            "INSERT INTO docs (id, j) VALUES (3, '1'), (4, 'x')",
+            "INSERT INTO docs (id, b) SELECT 3, 'NaN'",
+            "UPDATE docs SET j = '[1,]'",
+            "INSERT INTO docs (id) VALUES (1) ON CONFLICT DO UPDATE SET j = 'x'",
+            "MERGE INTO docs USING items USING (id) WHEN MATCHED THEN UPDATE SET b = owner",
+            "ALTER TABLE items ALTER owner TYPE JSON")) {
+      assertThat(admin.fails(write, ErrorCode.VALUE_ERROR)).as(write).contains("22P02");
+    }
+    admin.fails("ALTER TABLE docs ADD k JSON DEFAULT 'x'", ErrorCode.VALUE_ERROR);
+    admin.run("ALTER TABLE docs RENAME j TO body", "CREATE TABLE docs_like LIKE docs");
+    assertThat(admin.rows("SELECT body.a.b ->> '$', replace(b, '\"', '') FROM docs ORDER BY id"))
+        .isEqualTo("[[,],{c: 2, bb: 1}],[2,[1, 2]]]");
+    assertThat(admin.rows("SHOW CREATE TABLE docs_like")).contains("body JSON,", "b JSONB DEFAULT");
+  }
+
+  @Test
+  void shouldCompareIntervalsAndEnumsByValue() {
+    admin.run(
+        "CREATE TABLE spans (span INTERVAL, size ENUM('s', 'm', 'l'), n HUGEINT)",
+        "INSERT INTO spans VALUES ('P10D', 's', 7), (INTERVAL 2 DAY, 'l', 1), ('48:00:00', 'l', 1)",
+        "UPDATE spans SET n = n // 2 FROM items WHERE id = 1 AND span >= '2 days'",
+        "ALTER TABLE spans ADD pause INTERVAL DEFAULT '-1 days +00:00:00.000001'",
+        "CREATE TABLE longest AS FROM spans WHERE span > '9 days'");
+    assertThat(admin.rows("FROM longest")).isEqualTo("[[P10D,s,3,P-1DT0.000001S]]");
+    assertThat(admin.rows("SELECT max(span), max(size), typeof(max(n)) FROM spans"))
+        .isEqualTo("[[P10D,l,HUGEINT]]");
+    assertThat(admin.submit("FROM longest WHERE size < 'm'").status().warnings())
+        .anyMatch(warning -> warning.contains("string order"));
+    admin.fails("INSERT INTO spans (n) VALUES (repeat('1', 39))", ErrorCode.VALUE_ERROR);
+    admin.fails("CREATE TABLE keyed (span INTERVAL PRIMARY KEY)", ErrorCode.TYPE_MISMATCH);
+
+    var timer = warehouse.createUser("timer");
+    warehouse.putRole(
+        "timers",
+        timer,
+        TestingWarehouse.select("spans")
+            .addPrivileges(Privilege.INSERT)
+            .setRowFilter("span < '3 days'")
+            .putColumnMasks("pause", "span * 0"));
+    TestingSqlSession session = warehouse.open(timer);
+    assertThat(session.rows("SELECT count(*), max(pause) FROM spans")).isEqualTo("[[2,PT0S]]");
+    session.fails("INSERT INTO spans (span) VALUES ('11 days')", ErrorCode.PERMISSION_DENIED);
+  }
+
+  @Test
+  void shouldReadEachSnapshotWithItsOwnTypes() {
+    admin.run(
+        "CREATE TABLE retyped AS SELECT 'text' AS v",
+        "ALTER TABLE retyped CREATE TAG a",
+        "CREATE OR REPLACE TABLE retyped AS SELECT 1 AS n, INTERVAL 1 DAY AS v",
+        "ALTER TABLE retyped CREATE TAG b",
+        "CREATE OR REPLACE TABLE retyped AS SELECT '[]'::JSON AS v",
+        "ALTER TABLE retyped CREATE TAG c",
+        "CREATE VIEW retyped_view AS FROM retyped");
+    assertThat(admin.rows("DESCRIBE retyped_view")).contains("JSON");
+    String first = admin.rows("SHOW SNAPSHOTS FROM retyped").split("[\\[,]+", -1)[1];
+    admin.fails("RESTORE TABLE retyped TO VERSION " + first, ErrorCode.TYPE_MISMATCH);
+    admin.run(
+        "ALTER TABLE retyped ALTER v TYPE VARCHAR",
+        "CREATE OR REPLACE VIEW retyped_view AS FROM retyped");
+    assertThat(admin.rows("DESCRIBE retyped_view")).contains("VARCHAR");
+    assertThat(List.of("a", "b", "c"))
+        .map(tag -> admin.rows("SELECT v, typeof(v) FROM retyped AT (VERSION => '" + tag + "')"))
+        .containsExactly("[[text,VARCHAR]]", "[[P1D,INTERVAL]]", "[[[],JSON]]");
   }
 
   @Test

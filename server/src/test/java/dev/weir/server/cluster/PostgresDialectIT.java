@@ -77,6 +77,9 @@ class PostgresDialectIT {
       SELECT * FROM eighths ORDER BY 1
       CREATE VIEW public.Thirds (Third, n) AS SELECT id / 3, count(*) FROM items GROUP BY 1
       SELECT * FROM thirds ORDER BY 1
+      CREATE TABLE docs (id int, j json, b jsonb, span interval)
+      INSERT INTO docs VALUES (1, '{"bb":1, "c":2}', '{"bb":1,"c":[2,3]}', '1-2'), (2, 'null', '[]'::jsonb, '3 4:05:06')
+      SELECT j::text, b::text, b ->> 'c', b['c']::text, b = '{"c":[2,3],"bb":1}', span FROM docs ORDER BY span
       """;
 
   @TempDir static Path folder;

@@ -106,6 +106,35 @@ class PostgresTransactionsIT {
   }
 
   @Test
+  void shouldBatchAndValidateJsonb() throws Exception {
+    try (Connection connection = connect()) {
+      run(connection, "SET dialect = 'postgresql'");
+      run(connection, "CREATE TABLE docs (j json, b jsonb)");
+      try (PreparedStatement insert =
+          connection.prepareStatement("INSERT INTO docs VALUES (?::json, ?::jsonb)")) {
+        for (int i = 0; i < 5; i++) {
+          insert.setString(1, "[]");
+          insert.setString(2, "{\"n\":" + i + "}");
+          insert.addBatch();
+        }
+        insert.executeBatch();
+      }
+      assertFails(connection, "INSERT INTO docs (b) VALUES ('1'), ('{')", "22P02");
+      assertThatThrownBy(
+              () ->
+                  connection
+                      .unwrap(PGConnection.class)
+                      .getCopyAPI()
+                      .copyIn("COPY docs (b) FROM STDIN", new StringReader("1\n{\n")))
+          .isInstanceOfSatisfying(
+              SQLException.class, failure -> assertThat(failure.getSQLState()).isEqualTo("22P02"));
+      assertThat(snapshots("docs")).isEqualTo(1);
+      assertThat(rows(connection, "SELECT b, b['n'::text] FROM docs WHERE b ->> 'n' = '4'"))
+          .containsExactly("{\"n\": 4}|4");
+    }
+  }
+
+  @Test
   void shouldUndoUseWithItsTransaction() throws Exception {
     try (Connection connection = connect()) {
       run(

@@ -7,7 +7,7 @@ import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.validation.Suggestion;
 import dev.weir.storage.iceberg.StreamOptions;
-import dev.weir.types.SqlTypeNames;
+import dev.weir.types.ColumnTypes;
 import dev.weir.web.api.catalog.CatalogColumn;
 import dev.weir.web.api.catalog.CatalogNamespace;
 import dev.weir.web.api.catalog.CatalogResponse;
@@ -195,7 +195,7 @@ public final class CatalogService {
             column ->
                 new CatalogColumn(
                     column.name(),
-                    SqlTypeNames.forDisplay(column.type()),
+                    ColumnTypes.name(column, found.properties()),
                     key.contains(column.name()),
                     column.doc(),
                     orNull(DescriptionProperties.columnTags(found.properties(), column.fieldId()))))

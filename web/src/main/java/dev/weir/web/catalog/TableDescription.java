@@ -2,7 +2,8 @@ package dev.weir.web.catalog;
 
 import dev.weir.contracts.dynamic.DynamicTableInfo;
 import dev.weir.storage.iceberg.LiveRows;
-import dev.weir.types.SqlTypeNames;
+import dev.weir.types.ColumnTypes;
+import dev.weir.types.LogicalType;
 import dev.weir.web.api.catalog.TableColumn;
 import dev.weir.web.api.catalog.TableResponse;
 import dev.weir.web.api.content.UsedBy;
@@ -124,12 +125,15 @@ final class TableDescription {
       Map<String, String> properties) {
     TableProfile.ColumnProfile columnProfile = profile.columns().get(column.fieldId());
     boolean visible = columnProfile != null && relation.showsBounds(column.name());
-    Object min = visible ? columnProfile.min() : null;
-    Object max = visible ? columnProfile.max() : null;
+    // The bounds of stored strings are not those of their logical type.
+    LogicalType logical = ColumnTypes.find(column, properties);
+    boolean ordered = logical == null || logical.kind() == LogicalType.Kind.HUGEINT;
+    Object min = visible && ordered ? columnProfile.min() : null;
+    Object max = visible && ordered ? columnProfile.max() : null;
     return new TableColumn(
         column.fieldId(),
         column.name(),
-        SqlTypeNames.forDisplay(column.type()),
+        ColumnTypes.name(column, properties),
         column.isOptional(),
         key.contains(column.name()),
         column.doc(),

@@ -18,6 +18,7 @@ import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.Sharing;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.types.IcebergTypeMapping;
+import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.chart.QueryChecks;
@@ -103,8 +104,12 @@ public record ResourceWarnings(
   /** Returns the type with which a table stores a column, such as DECIMAL for HUGEINT. */
   private static String storedType(ResultColumn column) {
     try {
-      return SqlTypeNames.forDisplay(
-          IcebergTypeMapping.derived(column.name(), column.type(), new AtomicInteger()));
+      return LogicalType.derived(column.type()) != null
+          ? column.type()
+          : column.type().equals("ENUM")
+              ? "VARCHAR"
+              : SqlTypeNames.forDisplay(
+                  IcebergTypeMapping.derived(column.name(), column.type(), new AtomicInteger()));
     } catch (WeirException unsupported) {
       return column.type();
     }

@@ -17,6 +17,11 @@ final class SchemaChanges {
     admin.sql("CREATE MACRO depot.scaled(n) AS TABLE SELECT n + 0 * count(*) FROM depot.stock");
     assertThat(admin.sql("FROM depot.scaled(7)")).hasToString("[[7]]");
     admin.sql("DROP MACRO depot.scaled");
+    admin.sql("CREATE TABLE depot.events (body JSONB, span INTERVAL)");
+    admin.sql("INSERT INTO depot.events VALUES ('{\"n\":1}', '10 days'), ('{}', '2 days')");
+    assertThat(admin.sql("SELECT body.n::INT FROM depot.events WHERE span > '9 days'"))
+        .hasToString("[[1]]");
+    admin.sql("DROP TABLE depot.events PURGE");
     admin.sql("ALTER TABLE depot.stock ALTER COLUMN amount SET NOT NULL");
     admin.sql("COMMENT ON TABLE depot.stock IS 'Items in the depot'");
     admin.sql("INSERT INTO depot.stock (item) VALUES (5000000000)");

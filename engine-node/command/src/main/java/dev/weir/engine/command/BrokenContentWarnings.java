@@ -14,15 +14,17 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.IcebergCatalogCalls;
 import dev.weir.engine.write.table.TableAccess;
-import dev.weir.types.SqlTypeNames;
+import dev.weir.types.ColumnTypes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.view.View;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,16 +105,22 @@ record BrokenContentWarnings(
 
   private Definition load(Relation relation, Caller caller) {
     TableIdentifier name = TableAccess.identifier(relation);
-    Schema schema =
-        relation.getKind() == RelationKind.VIEW
-            ? IcebergCatalogCalls.call(
-                "load the view " + name, () -> catalogs.views(caller, name).loadView(name).schema())
-            : catalogs.loadTable(name, caller).schema();
+    if (relation.getKind() == RelationKind.VIEW) {
+      View view =
+          IcebergCatalogCalls.call(
+              "load the view " + name, () -> catalogs.views(caller, name).loadView(name));
+      return define(name, view.schema(), view.properties());
+    }
+    Table table = catalogs.loadTable(name, caller);
+    return define(name, table.schema(), table.properties());
+  }
+
+  private static Definition define(
+      TableIdentifier name, Schema schema, Map<String, String> properties) {
     return new Definition(
         name,
         schema.columns().stream()
-            .map(
-                column -> new Removal.Column(column.name(), SqlTypeNames.forDisplay(column.type())))
+            .map(column -> new Removal.Column(column.name(), ColumnTypes.name(column, properties)))
             .toList());
   }
 

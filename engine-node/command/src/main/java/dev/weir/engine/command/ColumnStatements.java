@@ -26,11 +26,14 @@ import dev.weir.engine.write.table.TypeWidening;
 import dev.weir.sql.SqlText;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.StreamOptions;
+import dev.weir.types.ColumnTypes;
 import dev.weir.types.IcebergTypeMapping;
+import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.iceberg.Schema;
@@ -89,7 +92,8 @@ final class ColumnStatements {
     Type type = requireAddable(table.schema(), add.column());
     String expression = add.column().defaultSql();
     if (expression != null) {
-      DefaultExpressions.require(column, type, expression);
+      DefaultExpressions.require(
+          column, type, LogicalType.declared(add.column().type()), expression);
     }
     if (add.column().required() || (expression != null && !expression.equalsIgnoreCase("NULL"))) {
       ColumnBackfill.add(writer, table, add.column(), type, context, progress);
@@ -97,7 +101,11 @@ final class ColumnStatements {
     }
     IcebergCatalogCalls.run(
         "add the column " + column,
-        () -> table.updateSchema().addColumn(null, column, type, add.column().comment()).commit());
+        () -> {
+          Transaction change = table.newTransaction();
+          stage(change, add);
+          change.commitTransaction();
+        });
     return CommandOutput.status("column " + column + " added");
   }
 
@@ -140,6 +148,7 @@ final class ColumnStatements {
       if (!add.ifNotExists() || findColumn(schema, column.name()).isEmpty()) {
         Type type = requireAddable(schema, column);
         transaction.updateSchema().addColumn(null, column.name(), type, column.comment()).commit();
+        ColumnTypes.record(transaction, column.name(), LogicalType.declared(column.type()));
       }
       return;
     }
@@ -251,7 +260,8 @@ final class ColumnStatements {
     Types.NestedField field = requireColumn(table.schema(), set.column());
     String expression = set.expression();
     if (expression != null) {
-      DefaultExpressions.require(field.name(), field.type(), expression);
+      DefaultExpressions.require(
+          field.name(), field.type(), ColumnTypes.of(table).find(field), expression);
     }
     IcebergCatalogCalls.run(
         "change the default of the column " + field.name(),
@@ -286,15 +296,26 @@ final class ColumnStatements {
     Types.NestedField field = requireDroppable(table, set.column(), "convert");
     Type type = IcebergTypeMapping.declared(field.name(), set.type(), new AtomicInteger());
     String value = set.using() == null ? SqlText.name(field.name()) : set.using();
-    ColumnConversion.of(table, field, type, value, context).run(writer, table, context, progress);
-    return CommandOutput.status("column " + field.name() + " is " + SqlTypeNames.of(type));
+    LogicalType logical = LogicalType.declared(set.type());
+    ColumnConversion.of(table, field, type, logical, value, context)
+        .run(writer, table, context, progress);
+    return CommandOutput.status(
+        "column "
+            + field.name()
+            + " is "
+            + (logical == null ? SqlTypeNames.of(type) : logical.name()));
   }
 
   private CommandOutput setType(ColumnCommand.SetType set, QueryContext context, Progress progress)
       throws InterruptedException {
     Table table = load(set.table(), context);
     Types.NestedField field = requireColumn(table.schema(), set.column());
-    if (set.using() != null || TypeWidening.needsCast(field, set.type())) {
+    LogicalType logical = LogicalType.declared(set.type());
+    boolean sameLogical = Objects.equals(logical, ColumnTypes.of(table).find(field));
+    if (set.using() == null && sameLogical && logical != null) {
+      return CommandOutput.status("column " + field.name() + " is " + logical.name());
+    }
+    if (set.using() != null || !sameLogical || TypeWidening.needsCast(field, set.type())) {
       return convert(set, table, context, progress);
     }
     Map<Integer, Type.PrimitiveType> widened = TypeWidening.plan(field, set.type());

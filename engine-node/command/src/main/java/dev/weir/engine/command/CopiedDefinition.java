@@ -15,8 +15,8 @@ import dev.weir.engine.write.table.IcebergCatalogCalls;
 import dev.weir.engine.write.table.ResettableOption;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableLayout;
+import dev.weir.types.ColumnTypes;
 import dev.weir.types.IcebergTypeMapping;
-import dev.weir.types.SqlTypeNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +30,7 @@ import org.apache.iceberg.SortDirection;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableUtil;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.view.View;
 
 /** Expands CREATE TABLE … LIKE to the CREATE TABLE statement that it stands for. Thread-safe. */
 final class CopiedDefinition {
@@ -54,16 +55,19 @@ final class CopiedDefinition {
     List<ColumnDefinition> columns = new ArrayList<>(declared.columns());
     TableClauses clauses = declared.clauses();
     if (source.getKind() == RelationKind.VIEW) {
-      Schema schema =
+      View view =
           IcebergCatalogCalls.call(
-              "load the view " + name,
-              () -> catalogs.views(context.caller(), name).loadView(name).schema());
-      columns.addAll(like.position(), columns(schema, ColumnDefaults.NONE));
+              "load the view " + name, () -> catalogs.views(context.caller(), name).loadView(name));
+      columns.addAll(
+          like.position(), columns(view.schema(), view.properties(), ColumnDefaults.NONE));
     } else {
       Table table = catalogs.loadTable(name, context.caller());
       columns.addAll(
           like.position(),
-          columns(table.schema(), ColumnDefaults.of(table.schema(), table.properties())));
+          columns(
+              table.schema(),
+              table.properties(),
+              ColumnDefaults.of(table.schema(), table.properties())));
       clauses =
           new TableClauses(
               clauses.primaryKey().isEmpty()
@@ -77,13 +81,14 @@ final class CopiedDefinition {
         declared.table(), declared.ifNotExists(), declared.orReplace(), columns, clauses);
   }
 
-  private static List<ColumnDefinition> columns(Schema schema, ColumnDefaults defaults) {
+  private static List<ColumnDefinition> columns(
+      Schema schema, Map<String, String> properties, ColumnDefaults defaults) {
     return schema.columns().stream()
         .map(
             field ->
                 new ColumnDefinition(
                     field.name(),
-                    IcebergTypeMapping.parse(SqlTypeNames.of(field.type())),
+                    IcebergTypeMapping.parse(ColumnTypes.name(field, properties)),
                     field.isRequired(),
                     field.doc(),
                     defaults.describe(field)))

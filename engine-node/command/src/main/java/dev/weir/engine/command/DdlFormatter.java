@@ -5,7 +5,7 @@ import dev.weir.engine.write.table.ResettableOption;
 import dev.weir.engine.write.table.TableOptions;
 import dev.weir.sql.SqlText;
 import dev.weir.storage.iceberg.RowExpiration;
-import dev.weir.types.SqlTypeNames;
+import dev.weir.types.ColumnTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +67,7 @@ public final class DdlFormatter {
     List<String> lines = new ArrayList<>();
     ColumnDefaults defaults = ColumnDefaults.of(table.schema(), table.properties());
     for (Types.NestedField field : table.schema().columns()) {
-      lines.add(column(field, defaults.describe(field)));
+      lines.add(column(table, field, defaults.describe(field)));
     }
     List<String> key = new ArrayList<>();
     for (SortField field : table.sortOrder().fields()) {
@@ -137,11 +137,11 @@ public final class DdlFormatter {
         .collect(Collectors.joining(", "));
   }
 
-  private static String column(Types.NestedField field, @Nullable String defaultSql) {
+  private static String column(Table table, Types.NestedField field, @Nullable String defaultSql) {
     return "  "
         + SqlText.readable(field.name())
         + " "
-        + SqlTypeNames.of(field.type())
+        + ColumnTypes.name(field, table.properties())
         + (field.isRequired() ? " NOT NULL" : "")
         + (defaultSql == null ? "" : " DEFAULT " + defaultSql)
         + comment(field.doc());

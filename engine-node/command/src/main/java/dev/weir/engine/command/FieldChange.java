@@ -70,7 +70,7 @@ record FieldChange(Table table, NestedField parent) {
           "a nested field cannot be added with NOT NULL or DEFAULT",
           "Add the field without them, and fill it with UPDATE.");
     }
-    Type type = IcebergTypeMapping.declared(field.name(), field.type(), new AtomicInteger());
+    Type type = IcebergTypeMapping.declaredField(field.name(), field.type(), new AtomicInteger());
     return commit(
         field.name() + " added",
         update -> update.addColumn(pathOf(parent), field.name(), type, field.comment()));

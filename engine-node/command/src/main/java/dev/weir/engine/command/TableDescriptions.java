@@ -13,7 +13,7 @@ import dev.weir.engine.write.table.TableAccess;
 import dev.weir.storage.iceberg.LiveRows;
 import dev.weir.storage.iceberg.Replication;
 import dev.weir.storage.iceberg.SnapshotTags;
-import dev.weir.types.SqlTypeNames;
+import dev.weir.types.ColumnTypes;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeSet;
@@ -36,14 +36,23 @@ record TableDescriptions(
   CommandOutput columns(TableIdentifier name, QueryContext context) {
     Relation relation = access.relation(name, context);
     Table table = relation.getKind() == RelationKind.VIEW ? null : table(relation, context);
-    Schema schema = table == null ? view(relation, context).schema() : table.schema();
+    Schema schema;
+    Map<String, String> properties;
+    if (table == null) {
+      View view = view(relation, context);
+      schema = view.schema();
+      properties = view.properties();
+    } else {
+      schema = table.schema();
+      properties = table.properties();
+    }
     ColumnDefaults defaults =
         table == null ? ColumnDefaults.NONE : ColumnDefaults.of(schema, table.properties());
     CommandOutput result = new CommandOutput();
     for (Types.NestedField field : schema.columns()) {
       result.add(
           field.name(),
-          SqlTypeNames.forDisplay(field.type()),
+          ColumnTypes.name(field, properties),
           field.isOptional(),
           schema.identifierFieldIds().contains(field.fieldId()),
           field.doc(),

@@ -21,6 +21,7 @@ import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.IcebergCatalogCalls;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableDefinition;
+import dev.weir.types.ColumnTypes;
 import dev.weir.types.IcebergTypeMapping;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +91,18 @@ final class ViewStatements {
             .withProperty(ViewDefinition.ORDERED, ViewDefinition.serializeOrdered(ordered))
             .withDefaultNamespace(Namespace.of(context.defaultNamespace().split("\\.", -1)))
             .withQuery(DIALECT, queries.text(create.query(), create.columns()));
+    if (replace) {
+      // A replaced view retains its properties, and a builder cannot remove one.
+      IcebergCatalogCalls.call(
+              "load the view " + name, () -> catalogs.views(context.caller(), name).loadView(name))
+          .properties()
+          .keySet()
+          .stream()
+          .filter(property -> property.startsWith(ColumnTypes.PREFIX))
+          .forEach(property -> builder.withProperty(property, ""));
+    }
+    builder.withProperties(
+        ColumnTypes.derived(columns.stream().map(Map.Entry::getValue).toList()).properties());
     if (create.comment() != null) {
       builder.withProperty(CommentStatements.PROPERTY, create.comment());
     }

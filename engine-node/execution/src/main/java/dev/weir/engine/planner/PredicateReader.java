@@ -95,7 +95,17 @@ final class PredicateReader {
 
   private Expression compared(Expr columnNode, Operation operation, Expr constantNode) {
     NestedField column = column(columnNode);
-    Constant constant = Constant.of(constantNode, parameters);
+    // PostgreSQL's dialect casts a string to the type of the column, which may be an enum.
+    Expr value =
+        constantNode instanceof Expr.Call call
+                && call.name().equals("pg_op_as_type_of")
+                && call.arguments().size() == 2
+                && call.arguments().getFirst() instanceof Expr.Literal literal
+                && literal.kind() == Expr.LiteralKind.STRING
+                && call.arguments().getLast().isSameAs(columnNode)
+            ? literal
+            : constantNode;
+    Constant constant = Constant.of(value, parameters);
     return column == null || constant == null ? ANY : compared(column, operation, constant);
   }
 

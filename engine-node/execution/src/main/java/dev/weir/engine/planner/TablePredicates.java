@@ -8,6 +8,7 @@ import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSource;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.FromItem;
@@ -73,6 +74,11 @@ public final class TablePredicates {
       reader.read(view.definition().statement(), table -> resolution.key(table, view));
     }
     reader.restrict(filters);
+    reader.predicates.replaceAll(
+        (key, predicate) ->
+            resolution.relations().get(key) instanceof ResolvedTable table
+                ? StoredPredicates.retain(predicate, table)
+                : predicate);
     return reader.predicates;
   }
 

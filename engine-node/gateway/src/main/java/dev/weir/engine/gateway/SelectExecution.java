@@ -10,6 +10,7 @@ import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.analyzer.resolve.StringComparisons;
 import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.execution.duckdb.SessionDescription;
@@ -71,6 +72,9 @@ final class SelectExecution {
     }
     if (query.limits().isTrino() && !runsInGateway(context, statement)) {
       int unused = clusters.trino().client().check(context, statement, resolution);
+      StringComparisons.inTrino(resolution).forEach(query::warn);
+    } else {
+      StringComparisons.inDuckDb(statement, resolution).forEach(query::warn);
     }
     if (!context.request().filters().isEmpty()) {
       query.filterFindings(

@@ -371,7 +371,11 @@ public final class TableLoader {
       all.add(Map.entry(generated, "BIGINT"));
       key = key.isEmpty() ? List.of(generated) : key;
     }
-    all.addAll(columns);
+    // A file has the type JSON for values of mixed types, and later files may have plain strings.
+    columns.forEach(
+        column ->
+            all.add(
+                column.getValue().equals("JSON") ? Map.entry(column.getKey(), "VARCHAR") : column));
     return TableDefinition.derived(all, new TableClauses(key, List.of(), List.of(), Map.of()));
   }
 

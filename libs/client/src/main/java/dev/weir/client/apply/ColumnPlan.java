@@ -71,7 +71,7 @@ record ColumnPlan(String table, Column column, boolean required) {
     String type = existing.path("type").asText();
     if (TypeNames.isWidening(type, column.type())) {
       statements.add(alter + "TYPE " + column.type());
-    } else if (!TypeNames.isSameType(column.type(), type)) {
+    } else if (!TypeNames.satisfies(type, column.type())) {
       problems.add(
           "column "
               + column.name()

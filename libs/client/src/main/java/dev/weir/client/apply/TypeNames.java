@@ -2,6 +2,8 @@ package dev.weir.client.apply;
 
 import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.SqlText;
+import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import dev.weir.sql.TypeName;
 import java.util.List;
 import java.util.Locale;
@@ -21,6 +23,7 @@ public final class TypeNames {
               "DOUBLE, DOUBLE PRECISION, FLOAT8",
               "DECIMAL, NUMERIC, DEC",
               "DECIMAL(20,0), UBIGINT, UINT64",
+              "HUGEINT, INT128",
               "VARCHAR, TEXT, STRING, CHAR, BPCHAR, CHARACTER, CHARACTER VARYING, JSON, ENUM, NULL",
               "BLOB, BYTEA, BINARY, VARBINARY",
               "TIME, TIME WITHOUT TIME ZONE",
@@ -77,6 +80,18 @@ public final class TypeNames {
   /** Returns whether two names denote the same type. */
   public static boolean isSameType(String one, String other) {
     return normalize(one).equals(normalize(other));
+  }
+
+  /** Returns whether a column satisfies a declaration. A VARCHAR satisfies JSON and every enum. */
+  static boolean satisfies(String existing, String declared) {
+    boolean validated = existing.equals("JSON") || existing.startsWith("ENUM(");
+    return validated ? tokens(existing).equals(tokens(declared)) : isSameType(existing, declared);
+  }
+
+  private static List<String> tokens(String type) {
+    return TokenSpan.of(type).stream()
+        .map(token -> token.kind() == Token.Kind.STRING ? token.value() : token.upper())
+        .toList();
   }
 
   /** Returns whether {@code to} differs from {@code from} only by Iceberg's type promotions. */

@@ -39,6 +39,7 @@ record Operation(String name, int weight, BiConsumer<World, Choices> action) {
     families.put("links", LinkOperations.ALL);
     families.put("calendars", CalendarOperations.ALL);
     families.put("dialects", DialectOperations.ALL);
+    families.put("types", TypeOperations.ALL);
     return families;
   }
 

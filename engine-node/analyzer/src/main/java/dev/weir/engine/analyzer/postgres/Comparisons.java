@@ -29,6 +29,13 @@ final class Comparisons {
     for (int i = 0; i < nodes.size(); i++) {
       int other = i == 0 ? 1 : 0;
       Operand value = typed(operands.get(i), operands.get(other), nodes.get(other));
+      if (operation.operator().isOrdering()
+          && mayBeLabel(value)
+          && nodes.get(other) instanceof Expr.Column) {
+        // DuckDB would compare an enum with the literal as a string.
+        value =
+            Operand.of(Fragment.call("pg_op_as_type_of", value.sql(), operands.get(other).sql()));
+      }
       translation.set(
           nodes.get(i),
           widens && nodes.get(i) instanceof Expr.Column ? Arithmetic.widen(value) : value);
@@ -37,6 +44,12 @@ final class Comparisons {
             && operation.operator() == Operator.BETWEEN
         ? symmetric(translation.get(nodes))
         : translation.rebuild(operation);
+  }
+
+  /** Dates and numbers are excluded, so that the most common comparisons stay as they are. */
+  private static boolean mayBeLabel(Operand value) {
+    String text = value.string();
+    return text != null && !text.isEmpty() && !Character.isDigit(text.charAt(0));
   }
 
   private static boolean differsAsReal(Operand value) {
@@ -54,6 +67,12 @@ final class Comparisons {
     }
     if (otherNode instanceof Expr.Cast cast && cast.type().name().equals("JSONB")) {
       return value.in("pg_jsonb", Kind.OTHER);
+    }
+    if (other.kind() == Kind.UNKNOWN
+        && text.matches("(?s)\\s*[\\[{].*")
+        && ArrayLiteral.find(text) == null) {
+      Fragment call = Fragment.call("pg_op_document", value.sql(), other.sql());
+      return new Operand(call, Kind.UNKNOWN, null, other.repeats() + 1);
     }
     Operand number = value.asNumber();
     if (number.kind() == Kind.NUMERIC && text.contains(".") && other.kind().mayBeDecimal()) {

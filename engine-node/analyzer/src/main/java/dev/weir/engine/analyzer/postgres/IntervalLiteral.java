@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reads an interval in the formats of PostgreSQL's manual, section "Interval Input". */
-final class IntervalLiteral {
+public final class IntervalLiteral {
   private static final int LENGTH_MAX = 256;
   private static final long SECOND = 1_000_000;
   private static final long MINUTE = 60 * SECOND;
@@ -58,18 +59,8 @@ final class IntervalLiteral {
    * @param last the unit of a number without one; smaller fields are dropped
    */
   static Fragment parse(String text, Field first, Field last) {
-    IntervalLiteral interval = new IntervalLiteral();
-    boolean valid;
-    try {
-      valid =
-          text.length() <= LENGTH_MAX
-              && interval.read(text.strip().toLowerCase(Locale.ROOT), first, last);
-    } catch (ArithmeticException overflow) {
-      valid = false;
-    }
-    if (!valid
-        || interval.months != (int) interval.months
-        || interval.days != (int) interval.days) {
+    IntervalLiteral interval = find(text, first, last);
+    if (interval == null) {
       throw Translation.invalid(
           FunctionException.INVALID_DATETIME_FORMAT,
           "interval",
@@ -80,9 +71,33 @@ final class IntervalLiteral {
     return of(interval.months, interval.days, interval.micros);
   }
 
+  /** Returns the interval as a string that DuckDB can cast; null if the text is not an interval. */
+  public static @Nullable String findText(String text) {
+    IntervalLiteral interval = find(text, Field.SECOND, Field.SECOND);
+    return interval == null ? null : format(interval.months, interval.days, interval.micros);
+  }
+
+  private static @Nullable IntervalLiteral find(String text, Field first, Field last) {
+    IntervalLiteral interval = new IntervalLiteral();
+    boolean valid;
+    try {
+      valid =
+          text.length() <= LENGTH_MAX
+              && interval.read(text.strip().toLowerCase(Locale.ROOT), first, last);
+    } catch (ArithmeticException overflow) {
+      valid = false;
+    }
+    return valid && interval.months == (int) interval.months && interval.days == (int) interval.days
+        ? interval
+        : null;
+  }
+
   static Fragment of(long months, long days, long micros) {
-    return Fragment.string(months + " months " + days + " days " + micros + " microseconds")
-        .cast(Fragment.type("INTERVAL"));
+    return Fragment.string(format(months, days, micros)).cast(Fragment.type("INTERVAL"));
+  }
+
+  private static String format(long months, long days, long micros) {
+    return months + " months " + days + " days " + micros + " microseconds";
   }
 
   private boolean read(String text, Field first, Field last) {

@@ -2,10 +2,13 @@ package dev.weir.engine.analyzer.resolve;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.types.ColumnTypes;
+import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.types.Type;
@@ -40,7 +43,10 @@ public record RelationShape(
 
   static RelationShape of(TableMetadata table) {
     return new RelationShape(
-        columns(table.schema(), ColumnDefaults.of(table.schema(), table.properties())),
+        columns(
+            table.schema(),
+            ColumnDefaults.of(table.schema(), table.properties()),
+            table.properties()),
         table.properties().get("comment"),
         null);
   }
@@ -53,17 +59,24 @@ public record RelationShape(
             .findFirst()
             .orElse("");
     return new RelationShape(
-        columns(view.schema(), ColumnDefaults.NONE), view.properties().get("comment"), query);
+        columns(view.schema(), ColumnDefaults.NONE, view.properties()),
+        view.properties().get("comment"),
+        query);
   }
 
-  private static List<Column> columns(Schema schema, ColumnDefaults defaults) {
-    return schema.columns().stream().map(field -> column(schema, field, defaults)).toList();
+  private static List<Column> columns(
+      Schema schema, ColumnDefaults defaults, Map<String, String> properties) {
+    return schema.columns().stream()
+        .map(field -> column(schema, field, defaults, properties))
+        .toList();
   }
 
-  private static Column column(Schema schema, NestedField field, ColumnDefaults defaults) {
+  private static Column column(
+      Schema schema, NestedField field, ColumnDefaults defaults, Map<String, String> properties) {
+    LogicalType logical = ColumnTypes.find(field, properties);
     return new Column(
         field.name(),
-        type(field.type()),
+        logical == null ? type(field.type()) : logical.name(),
         field.isRequired(),
         schema.identifierFieldIds().contains(field.fieldId()),
         field.doc(),

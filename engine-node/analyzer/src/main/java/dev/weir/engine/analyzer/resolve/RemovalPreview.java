@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Removal;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.types.ColumnTypes;
 import dev.weir.types.IcebergTypeMapping;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -85,7 +86,10 @@ public final class RemovalPreview {
     }
     TableMetadata metadata =
         TableMetadata.newTableMetadata(
-            new Schema(fields), PartitionSpec.unpartitioned(), "preview", Map.of());
+            new Schema(fields),
+            PartitionSpec.unpartitioned(),
+            "preview",
+            ColumnTypes.derived(columns.stream().map(Removal.Column::type).toList()).properties());
     return new ResolvedTable(
         relation.name(), relation.policy(), relation.pin(), metadata, metadata.schema(), null);
   }

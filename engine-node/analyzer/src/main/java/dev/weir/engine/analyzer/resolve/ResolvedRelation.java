@@ -1,6 +1,8 @@
 package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.contracts.meta.v1.Policy;
+import dev.weir.types.ColumnTypeHistory;
+import dev.weir.types.ColumnTypes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -65,12 +67,21 @@ public sealed interface ResolvedRelation {
       implements ResolvedSource {
     @Override
     public String version() {
+      Map<String, String> types = types().properties();
       // The schema ID is not enough: different transactions can stage different schemas under it.
       return metadata.uuid()
           + ':'
           + (snapshot == null ? "none" : snapshot.snapshotId())
           + ':'
-          + SchemaDigests.of(schema);
+          + SchemaDigests.of(schema)
+          + (types.isEmpty() ? "" : types);
+    }
+
+    /** Returns the logical types that the columns have in the snapshot. */
+    public ColumnTypes types() {
+      return snapshot == null || snapshot.equals(metadata.currentSnapshot())
+          ? ColumnTypes.of(schema, metadata.properties())
+          : ColumnTypeHistory.at(snapshot, schema, metadata.properties());
     }
   }
 

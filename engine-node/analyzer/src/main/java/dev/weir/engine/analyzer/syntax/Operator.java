@@ -45,4 +45,13 @@ public enum Operator {
   static Operator of(String type) {
     return Stream.of(values()).filter(each -> each.jsonType.equals(type)).findAny().orElse(OTHER);
   }
+
+  /** Returns whether the result depends on the order of the operands' type. */
+  public boolean isOrdering() {
+    return this == LESS
+        || this == LESS_OR_EQUAL
+        || this == GREATER
+        || this == GREATER_OR_EQUAL
+        || this == BETWEEN;
+  }
 }

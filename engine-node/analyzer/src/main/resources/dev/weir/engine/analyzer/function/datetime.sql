@@ -48,3 +48,7 @@ CREATE MACRO pg_make_date(y, m, d) AS
 CREATE MACRO pg_make_timestamp(y, m, d, h, mi, s) AS pg_make_date(y, m, d) + make_time(h, mi, s);
 CREATE MACRO pg_make_timestamptz(y, m, d, h, mi, s) AS pg_make_timestamp(y, m, d, h, mi, s)::TIMESTAMPTZ,
   (y, m, d, h, mi, s, zone) AS make_timestamptz(weir_to_instant(epoch_us(pg_make_timestamp(y, m, d, h, mi, s)), zone));
+
+-- A new value of an INTERVAL column. DuckDB's cast reads neither ISO 8601, in which Weir returns intervals, nor all of PostgreSQL's output.
+CREATE MACRO weir_to_interval(x) AS
+  CASE WHEN typeof(x) = 'VARCHAR' THEN coalesce(weir_interval_text(x::VARCHAR), x::VARCHAR)::INTERVAL ELSE x::INTERVAL END;

@@ -99,3 +99,8 @@ CREATE MACRO json_each_text(document) AS TABLE
   SELECT weir_child[1] AS "key", weir_child[3] AS "value" FROM (SELECT unnest(weir_children(document, 'object')) AS weir_child);
 CREATE MACRO jsonb_each(document) AS TABLE FROM pg_json_each(pg_jsonb(document));
 CREATE MACRO jsonb_each_text(document) AS TABLE FROM json_each_text(pg_jsonb(document));
+
+-- DuckDB accepts a comma before a closing bracket, which other readers of a table do not. The suffix makes the cast fail.
+CREATE MACRO weir_strict_json(document) AS
+  CASE WHEN regexp_matches(document::VARCHAR, '^(?:[^"]|"(?:[^"\\]|\\.)*")*,\s*[\]}]')
+    THEN (document::VARCHAR || ' has a trailing comma')::JSON ELSE document END;

@@ -527,3 +527,10 @@ CREATE MACRO pg_op_json(document, selector) AS
 CREATE MACRO pg_op_json_text(document, selector) AS
   invoke(lambda _pg_document, _pg_selector: pg_json_path_text(pg_op_json_container(_pg_document, _pg_selector), [_pg_selector::VARCHAR]),
     document::JSON, selector);
+
+-- A literal that is compared with a document. PostgreSQL compares only jsonb, whose text is canonical.
+CREATE MACRO pg_op_document_as(tag STRUCT(matches BOOL), written, other) AS pg_jsonb(written),
+  (tag, written, other) AS cast_to_type(written, other);
+
+CREATE MACRO pg_op_document(written, other) AS
+  invoke(lambda _pg_other: pg_op_document_as(pg_op_tag_if(_pg_other, '^JSON\[\]$'), written, _pg_other), cast_to_type(NULL, other));

@@ -87,7 +87,8 @@ public final class DuckErrors {
     if (hideValues && (code == ErrorCode.VALUE_ERROR || code == ErrorCode.TYPE_MISMATCH)) {
       message = HIDDEN_VALUE;
     }
-    return new WeirException(code, message, hint(code, raw), position(error, positions), e);
+    return new WeirException(
+        code, error.withSqlState(message), hint(code, raw), position(error, positions), e);
   }
 
   /** DuckDB has one error type for both memory and spill space, but names the setting. */

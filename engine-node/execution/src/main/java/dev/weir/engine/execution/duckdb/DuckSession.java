@@ -12,6 +12,7 @@ import dev.weir.engine.analyzer.parse.SourceText;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.analyzer.resolve.StringComparisons;
 import dev.weir.engine.execution.memory.MemoryGuard;
 import dev.weir.engine.execution.memory.MemoryWatch;
 import dev.weir.engine.planner.OrderedColumns;
@@ -110,7 +111,9 @@ public final class DuckSession implements SqlSession {
   @Override
   public List<String> warnings() {
     return Stream.concat(
-            plan.resolution().warnings().stream(),
+            Stream.concat(
+                plan.resolution().warnings().stream(),
+                StringComparisons.inDuckDb(parsed, plan.resolution()).stream()),
             plan.hot().values().stream().flatMap(scan -> scan.warnings().stream()))
         .toList();
   }

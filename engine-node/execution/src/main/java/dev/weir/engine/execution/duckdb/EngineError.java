@@ -3,6 +3,7 @@ package dev.weir.engine.execution.duckdb;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.weir.engine.analyzer.function.FunctionException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -72,5 +73,19 @@ public final class EngineError {
   /** Returns the value of a field, or null if the field is absent. */
   @Nullable String orNull(String field) {
     return fields.get(field);
+  }
+
+  /** Adds the SQLSTATE to the message of a failed cast to JSON, an enum or an interval. */
+  public String withSqlState(String shown) {
+    if (!type().equals("conversion")) {
+      return shown;
+    }
+    String message = message();
+    if (message.startsWith("Malformed JSON") || message.contains("' to ENUM(")) {
+      return new FunctionException(FunctionException.INVALID_TEXT, shown).toString();
+    }
+    return message.contains("' to INTERVAL")
+        ? new FunctionException(FunctionException.INVALID_DATETIME_FORMAT, shown).toString()
+        : shown;
   }
 }

@@ -92,7 +92,8 @@ public final class ParameterTypes {
       ParameterMetaData metadata = statement.getParameterMetaData();
       List<@Nullable String> types = new ArrayList<>();
       for (int i = 1; i <= metadata.getParameterCount(); i++) {
-        String name = metadata.getParameterTypeName(i);
+        // The driver omits the labels of an enum, without which its name is not a type.
+        String name = metadata.getParameterTypeName(i).replaceFirst("^ENUM$", TEXT);
         types.add(name.equals("INVALID") || name.equalsIgnoreCase("UNKNOWN") ? null : name);
       }
       return types;

@@ -200,6 +200,7 @@ final class ViewSetSql implements FilterEdits.Views {
     StreamedScan streamed = plan.streamed().get(key);
     Map<String, String> masks = policies.masks(table.name(), table.policy());
     List<String> columns = new ArrayList<>();
+    List<NestedField> read = new ArrayList<>();
     for (NestedField field : table.schema().columns()) {
       if (hot != null && !hot.columns().contains(field.fieldId())) {
         continue; // the statement does not read this column
@@ -207,6 +208,7 @@ final class ViewSetSql implements FilterEdits.Views {
       String mask = masks.get(field.name());
       String name = SqlText.name(field.name());
       columns.add(mask == null ? name : mask + " AS " + name);
+      read.add(field);
     }
     if (columns.isEmpty()) {
       throw new WeirException(
@@ -217,13 +219,17 @@ final class ViewSetSql implements FilterEdits.Views {
     return "SELECT "
         + String.join(", ", columns)
         + " FROM "
-        + (planned.files().isEmpty()
-            ? noRows(table)
-            : hot != null
-                ? hot.relation()
-                : streamed != null
-                    ? streamed.relation()
-                    : scans.scan(lease, table, planned, planned.files()))
+        + table
+            .types()
+            .decodeRows(
+                read,
+                planned.files().isEmpty()
+                    ? noRows(table)
+                    : hot != null
+                        ? hot.relation()
+                        : streamed != null
+                            ? streamed.relation()
+                            : scans.scan(lease, table, planned, planned.files()))
         + policies.rowFilter(table.name(), table.policy());
   }
 

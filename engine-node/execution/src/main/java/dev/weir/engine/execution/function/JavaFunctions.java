@@ -5,6 +5,7 @@ import static dev.weir.engine.execution.function.JavaFunction.Type.DOUBLE;
 import static dev.weir.engine.execution.function.JavaFunction.Type.VARCHAR;
 
 import dev.weir.engine.analyzer.function.FunctionException;
+import dev.weir.engine.analyzer.postgres.IntervalLiteral;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -157,6 +158,7 @@ public final class JavaFunctions {
         a -> JsonText.findText(a.text(0), JsonText.strings(a.text(1))),
         VARCHAR,
         VARCHAR);
+    add("interval_text", VARCHAR, a -> IntervalLiteral.findText(a.text(0)), VARCHAR);
     add("jsonb", VARCHAR, a -> Jsonb.parse(a.text(0)).print(false), VARCHAR);
     add("jsonb_pretty", VARCHAR, a -> Jsonb.parse(a.text(0)).print(true), VARCHAR);
     add(

@@ -6,9 +6,11 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
+import dev.weir.types.ColumnTypes;
 import dev.weir.types.SqlTypeNames;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Types.NestedField;
@@ -49,21 +51,22 @@ public final class MetaRelationCatalog implements RelationCatalog {
           namespace,
           name,
           CatalogRelation.VIEW,
-          () -> columns(metadata.view(location).schema()),
+          () -> columns(metadata.view(location).schema(), metadata.view(location).properties()),
           List::of);
     }
     return new CatalogRelation(
         namespace,
         name,
         CatalogRelation.TABLE,
-        () -> columns(metadata.table(location).schema()),
+        () -> columns(metadata.table(location).schema(), metadata.table(location).properties()),
         () -> primaryKey(metadata.table(location).schema()));
   }
 
-  private static List<ResultColumn> columns(Schema schema) {
+  private static List<ResultColumn> columns(Schema schema, Map<String, String> properties) {
+    ColumnTypes types = ColumnTypes.of(schema, properties);
     return schema.columns().stream()
         .filter(c -> SqlTypeNames.isReadable(c.type()))
-        .map(c -> new ResultColumn(c.name(), SqlTypeNames.of(c.type()), c.isOptional()))
+        .map(c -> new ResultColumn(c.name(), types.engineName(c), c.isOptional()))
         .toList();
   }
 

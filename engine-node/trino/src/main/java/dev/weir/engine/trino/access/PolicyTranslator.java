@@ -10,7 +10,10 @@ import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.sql.ColumnReferences;
+import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +51,7 @@ final class PolicyTranslator {
    * @throws WeirException PERMISSION_DENIED
    */
   TrinoPolicy translate(List<ResolvedTable> versions) {
+    versions.forEach(PolicyTranslator::requireStoredMeaning);
     List<TrinoPolicy> policies =
         versions.stream()
             .map(table -> translate(table.name(), table.policy(), table.schema()))
@@ -86,6 +90,27 @@ final class PolicyTranslator {
     return translated.get(
         new Key(policy, schema.asStruct()),
         key -> new TrinoPolicy(rowFilter(table, policy, schema), masks(table, policy, schema)));
+  }
+
+  /**
+   * Trino evaluates a policy on stored strings. DuckDB too compares an enum with a string as one.
+   */
+  private static void requireStoredMeaning(ResolvedTable table) {
+    List<String> expressions = new ArrayList<>(table.policy().getRowFiltersList());
+    expressions.addAll(table.policy().getColumnMasksMap().values());
+    for (String expression : expressions) {
+      List<LogicalType.Kind> kinds =
+          table.types().byFieldId().entrySet().stream()
+              .filter(
+                  column ->
+                      ColumnReferences.mentions(
+                          expression, table.schema().findColumnName(column.getKey())))
+              .map(column -> column.getValue().kind())
+              .toList();
+      if (!kinds.isEmpty() && !kinds.equals(List.of(LogicalType.Kind.ENUM))) {
+        throw closed(table.name(), "its policy", "columns of the types " + kinds, null);
+      }
+    }
   }
 
   private String rowFilter(RelationName table, Policy policy, Schema schema) {

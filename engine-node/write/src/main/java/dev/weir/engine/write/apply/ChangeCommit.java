@@ -14,6 +14,7 @@ import dev.weir.storage.PutCondition;
 import dev.weir.storage.iceberg.CommitBase;
 import dev.weir.storage.iceberg.StreamOptions;
 import dev.weir.storage.iceberg.StreamStateFiles;
+import dev.weir.types.ColumnTypes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -134,6 +135,7 @@ final class ChangeCommit {
         table.currentSchemaId(),
         table.location(),
         ColumnDefaults.of(table.schema(), table.properties()),
+        ColumnTypes.of(table.schema(), table.properties()),
         Stream.of(
                 StreamOptions.VERSION_COLUMN,
                 TombstoneHistory.PROPERTY,

@@ -99,8 +99,8 @@ final class ChangeReplay {
           "INSERT INTO weir_passes SELECT weir_seq, %s FROM (%s%s)"
               .formatted(
                   index,
-                  filter.passingChanges(schema),
-                  hasStored ? " UNION ALL " + filter.passing(schema, STORED) : ""));
+                  filter.passingChanges(scope.layout()),
+                  hasStored ? " UNION ALL " + filter.passing(scope.layout(), STORED) : ""));
     }
   }
 

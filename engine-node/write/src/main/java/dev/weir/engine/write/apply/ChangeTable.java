@@ -131,7 +131,7 @@ final class ChangeTable {
     }
     reject(
         "%s AND %s AND weir_seq NOT IN (%s)"
-            .formatted(sent, IS_UPSERT, filter.passingChanges(scope.layout().schema())),
+            .formatted(sent, IS_UPSERT, filter.passingChanges(scope.layout())),
         ErrorCode.PERMISSION_DENIED,
         "the row does not pass the sender's row filter");
     filters.add(filter);

@@ -6,6 +6,7 @@ import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.table.SqlFailures;
+import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
@@ -74,7 +75,7 @@ record RowFilter(String predicate, Map<String, Integer> columns) {
       return false;
     }
     try {
-      scope.execute(passingChanges(schema) + " LIMIT 0");
+      scope.execute(passingChanges(scope.layout()) + " LIMIT 0");
       return true;
     } catch (SQLException failure) {
       return switch (SqlFailures.kindOf(failure)) {
@@ -93,22 +94,22 @@ record RowFilter(String predicate, Map<String, Integer> columns) {
    * Returns a query for the {@code weir_seq} of the changes that pass. A change does not pass if it
    * leaves a column of the filter unchanged, because that value is not known yet.
    */
-  String passingChanges(Schema schema) {
+  String passingChanges(TableLayout layout) {
     return passing(
-        schema,
+        layout,
         "%s WHERE list_has_any(weir_unchanged, %s::INTEGER[]) IS NOT TRUE"
             .formatted(ChangeTable.NAME, List.copyOf(columns.values())));
   }
 
   /** Returns a query for the {@code weir_seq} of the rows of a relation that pass. */
-  String passing(Schema schema, String relation) {
+  String passing(TableLayout layout, String relation) {
     String renamed =
         columns.entrySet().stream()
             .map(
                 column ->
                     ", %s AS %s"
                         .formatted(
-                            SqlText.name(schema.findField(column.getValue()).name()),
+                            layout.types().decode(layout.schema().findField(column.getValue())),
                             SqlText.name(column.getKey())))
             .collect(Collectors.joining());
     return "SELECT weir_seq FROM (SELECT weir_seq%s FROM %s) WHERE TRY((%s\n)::BOOLEAN)"

@@ -5,6 +5,7 @@ import dev.weir.engine.write.segment.Operation;
 import dev.weir.engine.write.segment.SegmentFormat;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
+import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,8 +68,7 @@ record SegmentProjection(ApplyScope scope, Schema accepted) {
   }
 
   private String value(NestedField column) {
-    String type = SqlTypeNames.of(column.type());
-    String fallback = "CAST(%s AS %s)".formatted(layout().defaultSql(column), type);
+    String fallback = layout().types().encode(column, layout().defaultSql(column));
     NestedField sent = accepted.asStruct().field(column.fieldId());
     if (sent == null) {
       return "CASE WHEN %s THEN %s END".formatted(UPSERT, fallback);
@@ -77,6 +77,9 @@ record SegmentProjection(ApplyScope scope, Schema accepted) {
         fits(sent.type(), column.type())
             ? convert(SegmentFormat.columnName(sent.fieldId()), sent.type(), column.type())
             : castExactly(sent, column.type());
+    if (layout().types().find(column) != null) {
+      value = "TRY(" + layout().types().encode(column, value) + ")";
+    }
     return layout().defaults().describe(column) == null
         ? value
         : "CASE WHEN list_contains(defaults, %s) THEN %s ELSE %s END"
@@ -207,7 +210,8 @@ record SegmentProjection(ApplyScope scope, Schema accepted) {
 
   private String typeCheck(NestedField column) {
     NestedField sent = accepted.asStruct().field(column.fieldId());
-    if (sent == null || fits(sent.type(), column.type())) {
+    LogicalType logical = layout().types().find(column);
+    if (sent == null || (logical == null && fits(sent.type(), column.type()))) {
       return "";
     }
     boolean identifies = layout().isKey(column) || column.equals(scope.version());
@@ -220,9 +224,12 @@ record SegmentProjection(ApplyScope scope, Schema accepted) {
                 SegmentFormat.columnName(column.fieldId()),
                 valueName(column)),
         ErrorCode.TYPE_MISMATCH,
-        "the column %s was changed from %s to %s after the row was accepted"
-            .formatted(
-                column.name(), SqlTypeNames.of(sent.type()), SqlTypeNames.of(column.type())));
+        logical != null
+            ? "the value of the column %s is not a valid %s"
+                .formatted(column.name(), logical.kind())
+            : "the column %s was changed from %s to %s after the row was accepted"
+                .formatted(
+                    column.name(), SqlTypeNames.of(sent.type()), SqlTypeNames.of(column.type())));
   }
 
   private String nullCheck(NestedField column) {

@@ -105,7 +105,7 @@ final class Tombstones {
             "%s AND weir_seq IN (%s)"
                 .formatted(
                     remove.formatted(ChangeTable.NAME, "= " + SqlText.string(json)),
-                    filter.get().passingChanges(scope.layout().schema())));
+                    filter.get().passingChanges(scope.layout())));
       }
     }
   }

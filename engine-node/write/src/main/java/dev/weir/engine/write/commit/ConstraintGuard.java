@@ -3,6 +3,7 @@ package dev.weir.engine.write.commit;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.types.ColumnTypes;
 import java.util.Map;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataOperations;
@@ -75,6 +76,15 @@ public final class ConstraintGuard {
   public static void requireSchema(Table table, int schemaId) {
     if (table.schema().schemaId() != schemaId) {
       throw changed("the table's columns were changed");
+    }
+  }
+
+  /** A replacement of the table can change logical types without changing the schema. */
+  static void requireTypes(TableMetadata loaded, TableMetadata base) {
+    Schema schema = loaded.schema();
+    if (!ColumnTypes.of(schema, loaded.properties())
+        .equals(ColumnTypes.of(schema, base.properties()))) {
+      throw changed("the type of a column was changed");
     }
   }
 

@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.BaseTransaction;
 import org.apache.iceberg.MetadataUpdate;
-import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableOperations;
@@ -56,10 +55,11 @@ public final class VerifiedCommits extends ForwardingOperations {
 
   private final WriteId writeId;
 
-  /** The schema that the statement prepares its rows for; null if it defines the table. */
-  private final @Nullable Schema loaded;
+  /** The version that the statement prepares its rows for; null if it defines the table. */
+  private final @Nullable TableMetadata loaded;
 
-  private VerifiedCommits(TableOperations catalog, @Nullable Schema loaded, QueryContext context) {
+  private VerifiedCommits(
+      TableOperations catalog, @Nullable TableMetadata loaded, QueryContext context) {
     super(catalog);
     this.loaded = loaded;
     this.writeId = WriteId.of(context);
@@ -80,7 +80,9 @@ public final class VerifiedCommits extends ForwardingOperations {
     // another table's entries into this table.
     LocationGuard.of(table).requireManifests(table.currentSnapshot(), table.io());
     return new BaseTable(
-        new VerifiedCommits(table.operations(), table.schema(), context), table.name(), NO_REPORTS);
+        new VerifiedCommits(table.operations(), table.operations().current(), context),
+        table.name(),
+        NO_REPORTS);
   }
 
   /** Wraps a transaction that creates a table and has no updates yet. */
@@ -121,7 +123,8 @@ public final class VerifiedCommits extends ForwardingOperations {
     }
     DynamicTableGuard.check(base, next);
     if (base != null && loaded != null) {
-      ConstraintGuard.check(loaded, base, next, io());
+      ConstraintGuard.requireTypes(loaded, base);
+      ConstraintGuard.check(loaded.schema(), base, next, io());
     }
     try {
       catalog.commit(base, next);

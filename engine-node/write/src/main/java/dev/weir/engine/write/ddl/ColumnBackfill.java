@@ -24,7 +24,8 @@ import dev.weir.engine.write.table.CommitFailures;
 import dev.weir.engine.write.table.DefaultExpressions;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
-import dev.weir.types.SqlTypeNames;
+import dev.weir.types.ColumnTypes;
+import dev.weir.types.LogicalType;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -179,6 +180,7 @@ public final class ColumnBackfill {
             ? schema.addRequiredColumn(null, column.name(), type, column.comment())
             : schema.addColumn(null, column.name(), type, column.comment()))
         .commit();
+    ColumnTypes.record(change, column.name(), LogicalType.declared(column.type()));
     String expression = column.defaultSql();
     if (expression != null) {
       change
@@ -230,7 +232,10 @@ public final class ColumnBackfill {
     String value =
         conversion != null
             ? conversion.value()
-            : defaultSql == null ? "NULL" : DefaultExpressions.sql(name, added.type(), defaultSql);
+            : defaultSql == null
+                ? "NULL"
+                : DefaultExpressions.sql(
+                    name, added.type(), layout.types().find(added), defaultSql);
     if (defaultSql == null
         && conversion == null
         && remaining.values().stream().anyMatch(file -> file.deletes().isEmpty())) {
@@ -267,15 +272,16 @@ public final class ColumnBackfill {
                         ? Stream.of(field)
                         : Stream.ofNullable(conversion).map(ColumnConversion::old))
             .toList();
+    ColumnTypes inputs = conversion == null ? ColumnTypes.NONE : conversion.inputs();
     String select =
         layout.schema().columns().stream()
             .map(
                 field ->
                     field.fieldId() == added.fieldId()
-                        ? "CAST(%s AS %s) AS %s"
-                            .formatted(
-                                value, SqlTypeNames.of(added.type()), SqlText.name(field.name()))
-                        : SqlText.name(field.name()))
+                        ? layout.types().encode(added, value) + " AS " + SqlText.name(field.name())
+                        : inputs.asStored(field, SqlText.name(field.name()))
+                            + " AS "
+                            + SqlText.name(field.name()))
             .collect(Collectors.joining(", "));
     return scope.read(
         files,
@@ -285,7 +291,7 @@ public final class ColumnBackfill {
               DataFileWriter.write(
                   scope.run(),
                   connection,
-                  "SELECT " + select + " FROM " + rows.relation(),
+                  "SELECT " + select + " FROM " + inputs.decodeRows(stored, rows.relation()),
                   layout,
                   scope.work().newPath("filled"));
           if (KeyCheck.columnWithNulls(whole, layout).filter(added::equals).isPresent()) {

@@ -8,6 +8,9 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.file.TableWriter;
 import dev.weir.engine.write.table.DefaultExpressions;
 import dev.weir.sql.ColumnReferences;
+import dev.weir.sql.SqlText;
+import dev.weir.types.ColumnTypes;
+import dev.weir.types.LogicalType;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +23,17 @@ import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.TypeUtil;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change of a column's type that rewrites its values. An Iceberg field can only be widened, so a
  * new field takes the name and the position of the old field. Immutable.
  *
  * @param value the validated expression that computes the new value from the old row
+ * @param inputs the logical types with which the expression reads the old row
  */
-public record ColumnConversion(NestedField old, Type type, String value) {
+public record ColumnConversion(
+    NestedField old, Type type, @Nullable LogicalType logical, String value, ColumnTypes inputs) {
   /** Precedes the field ID in the table property that holds a column's tags. */
   private static final String TAGS = "weir.tags.";
 
@@ -37,13 +43,22 @@ public record ColumnConversion(NestedField old, Type type, String value) {
    * @throws WeirException if the expression or the column's default does not fit the type
    */
   public static ColumnConversion of(
-      Table table, NestedField old, Type type, String expression, QueryContext context) {
+      Table table,
+      NestedField old,
+      Type type,
+      @Nullable LogicalType logical,
+      String expression,
+      QueryContext context) {
     String defaultSql = table.properties().get(ColumnDefaults.property(old));
     if (defaultSql != null) {
-      DefaultExpressions.require(old.name(), type, defaultSql);
+      DefaultExpressions.require(old.name(), type, logical, defaultSql);
     }
     List<NestedField> columns = table.schema().columns();
-    String value = DefaultExpressions.conversion(columns, type, expression);
+    // A plain change to VARCHAR reads no logical type, so it also works on invalid stored values.
+    boolean plain =
+        logical == null && type.equals(old.type()) && expression.equals(SqlText.name(old.name()));
+    ColumnTypes types = plain ? ColumnTypes.NONE : ColumnTypes.of(table);
+    String value = DefaultExpressions.conversion(columns, types, type, expression);
     Stream<Type> inputs =
         columns.stream()
             .filter(column -> ColumnReferences.mentions(expression, column.name()))
@@ -57,7 +72,7 @@ public record ColumnConversion(NestedField old, Type type, String value) {
           "a conversion from or to TIMESTAMPTZ runs in UTC, which is not the session's time zone",
           "Run it in a session in UTC, and name any other zone with USING … AT TIME ZONE.");
     }
-    return new ColumnConversion(old, type, value);
+    return new ColumnConversion(old, type, logical, value, types);
   }
 
   /** Rewrites every data file and changes the schema, in one commit. */
@@ -94,6 +109,7 @@ public record ColumnConversion(NestedField old, Type type, String value) {
               }
             });
     properties.commit();
+    ColumnTypes.record(change, name, logical);
     return change;
   }
 }

@@ -15,6 +15,7 @@ import dev.weir.engine.write.table.WriteStep;
 import dev.weir.storage.iceberg.CommitBase;
 import dev.weir.storage.iceberg.StreamOptions;
 import dev.weir.storage.iceberg.StreamStateFiles;
+import dev.weir.types.ColumnTypeHistory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +119,8 @@ public final class TableCreator {
     if (!rebuild) {
       RowState.clear(replace);
     }
+    ColumnTypeHistory.replace(
+        replace, ((BaseTransaction) replace).startMetadata(), definition.types());
     Table table = replace.table();
     Map<String, String> defaults = defaults(table.schema(), definition);
     List<String> stale =
@@ -184,7 +187,9 @@ public final class TableCreator {
 
   private static Catalog.TableBuilder forCreation(
       Catalog.TableBuilder builder, TableDefinition definition) {
-    return builder.withProperties(TableOptions.withCreationDefaults(definition.properties()));
+    return builder
+        .withProperties(TableOptions.withCreationDefaults(definition.properties()))
+        .withProperties(definition.types().properties());
   }
 
   // The default namespace is the only one that is created implicitly.

@@ -19,6 +19,8 @@ import dev.weir.sql.SqlText;
 import dev.weir.storage.iceberg.CommitBase;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.StreamOptions;
+import dev.weir.types.ColumnTypeHistory;
+import dev.weir.types.ColumnTypes;
 import dev.weir.types.SqlTypeNames;
 import java.util.List;
 import java.util.Map;
@@ -150,6 +152,10 @@ public final class TableRestorer {
     if (!now.identifierFieldIds().isEmpty()
         && !now.identifierFieldIds().equals(then.identifierFieldIds())) {
       throw incompatible("the table had another primary key", target);
+    }
+    if (!ColumnTypeHistory.at(target, then, table.properties())
+        .equals(ColumnTypes.of(then, table.properties()))) {
+      throw incompatible("a column had another type", target);
     }
     for (Types.NestedField field : TypeUtil.indexById(now.asStruct()).values()) {
       Type before = then.findType(field.fieldId());

@@ -140,7 +140,9 @@ record ChangeStatement(
 
   private ComposedSql addFiltered(ComposedSql query, TargetReference target) {
     String identity =
-        layout.identityColumns().stream().map(target::column).collect(Collectors.joining(", "));
+        layout.identityColumns().stream()
+            .map(column -> stored(target, column))
+            .collect(Collectors.joining(", "));
     addNewRow(query.add(", " + identity), target);
     if (rows == null) {
       return addWhere(query.add(" FROM " + target.table()));
@@ -163,7 +165,8 @@ record ChangeStatement(
     List<String> names = IntStream.range(0, count).mapToObj(i -> "c" + i).toList();
     names.forEach(column -> query.add(", weir_matches." + column));
     query.add(" FROM (SELECT DISTINCT ");
-    query.add(identity.stream().map(target::column).collect(Collectors.joining(", ")));
+    query.add(
+        identity.stream().map(column -> stored(target, column)).collect(Collectors.joining(", ")));
     addNewRow(query, target);
     addWhere(query.add(" FROM " + target.table() + ", ").add(tables).add("\n"));
     query.add(") AS weir_matches(" + String.join(", ", names) + ")");
@@ -175,8 +178,13 @@ record ChangeStatement(
     return query.add(
         IntStream.range(0, identity.size())
             .mapToObj(
-                i -> copies.column(identity.get(i)) + " IS NOT DISTINCT FROM weir_matches.c" + i)
+                i -> stored(copies, identity.get(i)) + " IS NOT DISTINCT FROM weir_matches.c" + i)
             .collect(Collectors.joining(" AND ", " JOIN " + copies.table() + " ON ", "")));
+  }
+
+  /** Rows are identified by stored values, because equal intervals can be stored differently. */
+  private String stored(TargetReference target, String column) {
+    return layout.types().asStored(layout.column(column), target.column(column));
   }
 
   private void addNewRow(ComposedSql query, TargetReference target) {

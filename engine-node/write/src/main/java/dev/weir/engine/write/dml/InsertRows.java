@@ -11,7 +11,6 @@ import dev.weir.engine.write.file.CancellableSqlRunner;
 import dev.weir.engine.write.file.CastFailures;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.engine.write.table.TableLayout;
-import dev.weir.types.SqlTypeNames;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.BitSet;
@@ -132,7 +131,7 @@ public final class InsertRows {
     if (values == null || mixed.isEmpty()) {
       return sql.add(query);
     }
-    List<String> types = targets.stream().map(field -> SqlTypeNames.of(field.type())).toList();
+    List<String> types = targets.stream().map(layout.types()::inputName).toList();
     int copied = 0;
     for (List<SqlSlice> row : values.rows()) {
       for (int column = mixed.nextSetBit(0); column >= 0; column = mixed.nextSetBit(column + 1)) {
@@ -194,7 +193,7 @@ public final class InsertRows {
           continue;
         }
         sql.add(", (" + (row + 1) + ", " + column + ", CASE WHEN TRY_CAST(").add(value);
-        sql.add(" AS " + SqlTypeNames.of(targets.get(column).type()) + ") IS NULL THEN CAST(")
+        sql.add(" AS " + layout.types().inputName(targets.get(column)) + ") IS NULL THEN CAST(")
             .add(value);
         sql.add(" AS VARCHAR) END, typeof(").add(value).add("))");
       }
@@ -205,7 +204,8 @@ public final class InsertRows {
   private WeirException located(ResultSet bad, SQLException cause) throws SQLException {
     Types.NestedField field = targets.get(bad.getInt(2));
     return CastFailures.isUnsupported(cause, bad.getString(4), field)
-        ? CastFailures.typeMismatch(field, bad.getString(4), cause)
-        : CastFailures.invalidValue("row " + bad.getLong(1), field, bad.getString(3), cause);
+        ? CastFailures.typeMismatch(field, layout.types().find(field), bad.getString(4), cause)
+        : CastFailures.invalidValue(
+            "row " + bad.getLong(1), field, layout.types().find(field), bad.getString(3), cause);
   }
 }

@@ -20,7 +20,6 @@ import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.DynamicTableGuard;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableLayout;
-import dev.weir.types.SqlTypeNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.BitSet;
@@ -92,7 +91,7 @@ public record InsertTargets(TableWriter writer, CatalogProvider catalogs, TableA
     Types.NestedField field = layout.column(name);
     return new InsertTarget.Column(
         field.name(),
-        SqlTypeNames.of(field.type()),
+        layout.types().engineName(field),
         field.isRequired(),
         !layout.defaultSql(field).matches("(?i)\\(*NULL\\)*"));
   }

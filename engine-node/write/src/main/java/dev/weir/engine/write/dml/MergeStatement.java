@@ -258,7 +258,7 @@ final class MergeStatement implements RowChanges {
       } else {
         query.add(clause.updates() ? target.column(field.name()) : "NULL");
       }
-      query.add(" AS " + SqlTypeNames.of(field.type()) + ")");
+      query.add(" AS " + layout.types().inputName(field) + ")");
     }
   }
 

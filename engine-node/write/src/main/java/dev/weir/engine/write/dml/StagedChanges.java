@@ -1,5 +1,6 @@
 package dev.weir.engine.write.dml;
 
+import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.execution.duckdb.FileRows;
 import dev.weir.engine.write.file.DataFileWriter;
 import dev.weir.engine.write.file.DuplicateKey;
@@ -72,7 +73,9 @@ final class StagedChanges {
         order,
         Long.MAX_VALUE / 2,
         layout.rowGroupRows(),
-        layout.pageVersion());
+        layout.pageVersion(),
+        ColumnDefaults.NONE,
+        layout.types());
   }
 
   /** Returns the number of inserted, updated and deleted rows. */

@@ -17,7 +17,6 @@ import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
-import dev.weir.types.SqlTypeNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -138,7 +137,7 @@ public final class StatementParameters {
   }
 
   private static String typeOf(String column, TableLayout layout) {
-    return SqlTypeNames.of(layout.column(column).type());
+    return layout.types().engineName(layout.column(column));
   }
 
   /**

@@ -7,7 +7,6 @@ import dev.weir.engine.analyzer.command.DataCommand.Insert;
 import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
-import dev.weir.types.SqlTypeNames;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +122,7 @@ record UpsertStatement(
     for (Types.NestedField field : layout.schema().columns()) {
       SqlSlice value = values.get(field.name());
       // Without the casts, CASE would coerce its branches to a common type.
-      String toColumn = " AS " + SqlTypeNames.of(field.type()) + ")";
+      String toColumn = " AS " + layout.types().engineName(field) + ")";
       query.add(
           before + "CASE WHEN " + isNew + " THEN CAST(" + excluded(field) + toColumn + " ELSE ");
       if (value == null) {
@@ -189,7 +188,7 @@ record UpsertStatement(
     int index = columns.indexOf(field.name());
     String value = index < 0 ? layout.defaultSql(field) : columnAlias(index);
     return layout.isKey(field) || index < 0 || rows.isValuesList()
-        ? "CAST(" + value + " AS " + SqlTypeNames.of(field.type()) + ")"
+        ? "CAST(" + value + " AS " + layout.types().engineName(field) + ")"
         : value;
   }
 

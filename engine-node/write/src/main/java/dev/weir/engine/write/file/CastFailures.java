@@ -3,10 +3,13 @@ package dev.weir.engine.write.file;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.function.FunctionException;
 import dev.weir.engine.write.table.SqlFailures;
+import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
 import java.sql.SQLException;
 import org.apache.iceberg.types.Types;
+import org.jspecify.annotations.Nullable;
 
 /** Errors for values that cannot be cast to their column's type. */
 public final class CastFailures {
@@ -22,11 +25,14 @@ public final class CastFailures {
   }
 
   public static WeirException typeMismatch(
-      Types.NestedField field, String sourceType, SQLException failure) {
+      Types.NestedField field,
+      @Nullable LogicalType logical,
+      String sourceType,
+      SQLException failure) {
     return new WeirException(
         ErrorCode.TYPE_MISMATCH,
         "column %s is %s, but the value to write is %s"
-            .formatted(field.name(), SqlTypeNames.of(field.type()), sourceType),
+            .formatted(field.name(), typeName(field, logical), sourceType),
         "Cast the value to the column's type, or list the values in the order of the target"
             + " columns.",
         failure);
@@ -36,13 +42,32 @@ public final class CastFailures {
    * @param place the value's position, such as {@code row 3} or {@code line 4}
    */
   public static WeirException invalidValue(
-      String place, Types.NestedField field, String value, SQLException failure) {
+      String place,
+      Types.NestedField field,
+      @Nullable LogicalType logical,
+      String value,
+      SQLException failure) {
+
+    String message =
+        "%s, column %s: '%s' is not a valid %s, or is out of range"
+            .formatted(place, field.name(), shortened(value), typeName(field, logical));
     return new WeirException(
         ErrorCode.VALUE_ERROR,
-        "%s, column %s: '%s' is not a valid %s, or is out of range"
-            .formatted(place, field.name(), shortened(value), SqlTypeNames.of(field.type())),
+        logical == null ? message : new FunctionException(sqlState(logical), message).toString(),
         "Nothing was written. Fix the value, or use TRY_CAST to make it NULL.",
         failure);
+  }
+
+  private static String typeName(Types.NestedField field, @Nullable LogicalType logical) {
+    return logical == null ? SqlTypeNames.of(field.type()) : shortened(logical.name());
+  }
+
+  private static String sqlState(LogicalType type) {
+    return switch (type.kind()) {
+      case JSON, JSONB, ENUM -> FunctionException.INVALID_TEXT;
+      case INTERVAL -> FunctionException.INVALID_DATETIME_FORMAT;
+      case HUGEINT -> FunctionException.OUT_OF_RANGE;
+    };
   }
 
   static String shortened(String value) {

@@ -6,6 +6,7 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
+import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -84,12 +85,7 @@ public class MappedSource implements WriteSource {
                 field -> {
                   Column column = columns.get(field.name());
                   String value = column == null ? layout.defaultSql(field) : column.expression();
-                  return "CAST("
-                      + value
-                      + " AS "
-                      + SqlTypeNames.of(field.type())
-                      + ") AS "
-                      + SqlText.name(field.name());
+                  return layout.types().encode(field, value) + " AS " + SqlText.name(field.name());
                 })
             .collect(Collectors.joining(", "));
     return "SELECT " + select + " FROM " + relation;
@@ -142,21 +138,23 @@ public class MappedSource implements WriteSource {
       throws InterruptedException {
     for (Types.NestedField field : layout.schema().columns()) {
       Column column = columns.get(field.name());
-      String type = SqlTypeNames.of(field.type());
-      if (column == null || column.engineType().equals(type)) {
+      LogicalType logical = layout.types().find(field);
+      if (column == null
+          || (logical == null && column.engineType().equals(SqlTypeNames.of(field.type())))) {
         continue;
       }
       if (CastFailures.isUnsupported(failure, column.engineType(), field)) {
-        return Optional.of(CastFailures.typeMismatch(field, column.engineType(), failure));
+        return Optional.of(CastFailures.typeMismatch(field, logical, column.engineType(), failure));
       }
       try {
-        Optional<WeirException> bad = findBadValue(run, field, column, type, failure);
+        Optional<WeirException> bad = findBadValue(run, field, column, logical, failure);
         if (bad.isPresent()) {
           return bad;
         }
       } catch (SQLException stillFails) {
         if (SqlFailures.kindOf(stillFails) == SqlFailures.Kind.BINDER) {
-          return Optional.of(CastFailures.typeMismatch(field, column.engineType(), failure));
+          return Optional.of(
+              CastFailures.typeMismatch(field, logical, column.engineType(), failure));
         }
       }
     }
@@ -167,7 +165,7 @@ public class MappedSource implements WriteSource {
       CancellableSqlRunner run,
       Types.NestedField field,
       Column column,
-      String type,
+      @Nullable LogicalType logical,
       SQLException failure)
       throws SQLException, InterruptedException {
     String bad =
@@ -177,8 +175,10 @@ public class MappedSource implements WriteSource {
             + column.expression()
             + " AS v FROM "
             + relation
-            + ") WHERE v IS NOT NULL AND TRY_CAST(v AS "
-            + type
+            + ") WHERE v IS NOT NULL AND "
+            + (logical == null
+                ? "TRY_CAST(v AS " + SqlTypeNames.of(field.type())
+                : "TRY(" + logical.encode("v"))
             + ") IS NULL LIMIT 1";
     return run.query(
         connection,
@@ -189,6 +189,7 @@ public class MappedSource implements WriteSource {
                     CastFailures.invalidValue(
                         (line == null ? "row " : "line ") + rows.getLong(1),
                         field,
+                        logical,
                         rows.getString(2),
                         failure))
                 : Optional.empty());

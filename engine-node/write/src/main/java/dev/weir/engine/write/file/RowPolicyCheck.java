@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.table.TableAccess;
+import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
 import java.sql.SQLException;
 import java.util.List;
@@ -57,6 +58,7 @@ public record RowPolicyCheck(TableIdentifier table, String filter) {
       CancellableSqlRunner run,
       DuckDBConnection connection,
       List<WrittenFile> files,
+      TableLayout layout,
       List<String> key)
       throws SQLException, InterruptedException {
     if (filter.isEmpty() || files.isEmpty()) {
@@ -71,9 +73,11 @@ public record RowPolicyCheck(TableIdentifier table, String filter) {
             connection,
             "SELECT "
                 + SqlText.names(key)
-                + " FROM read_parquet(["
-                + paths
-                + "]) WHERE NOT coalesce(("
+                + " FROM "
+                + layout
+                    .types()
+                    .decodeRows(layout.schema().columns(), "read_parquet([" + paths + "])")
+                + " WHERE NOT coalesce(("
                 + filter
                 + "\n), false) LIMIT 1",
             key)

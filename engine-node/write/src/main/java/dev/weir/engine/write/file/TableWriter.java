@@ -281,6 +281,7 @@ public final class TableWriter {
           new CancellableSqlRunner(context, (rows, bytes, percent) -> {}),
           connection,
           files,
+          layout,
           named);
     } catch (SQLException failure) {
       throw SqlFailures.of(failure, config().stagingFolder());

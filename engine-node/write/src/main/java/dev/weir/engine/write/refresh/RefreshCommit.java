@@ -11,6 +11,7 @@ import dev.weir.engine.write.commit.ManifestExecutors;
 import dev.weir.engine.write.commit.WriteId;
 import dev.weir.engine.write.file.WriteScope;
 import dev.weir.engine.write.table.CommitFailures;
+import dev.weir.engine.write.table.TableDefinition;
 import dev.weir.storage.iceberg.RowExpiration;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,8 @@ record RefreshCommit(RefreshTask task, RefreshMode mode, boolean append, String 
    * @param columns the query's columns
    * @param written the schema with which the files were written
    */
-  void refresh(WriteScope scope, Schema columns, Schema written, List<DataFile> files, long rows)
+  void refresh(
+      WriteScope scope, TableDefinition columns, Schema written, List<DataFile> files, long rows)
       throws InterruptedException {
     var unused =
         scope

@@ -2,6 +2,9 @@ package dev.weir.engine.write.refresh;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.write.table.TableDefinition;
+import dev.weir.types.ColumnTypes;
+import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
 import java.util.HashSet;
 import java.util.List;
@@ -19,8 +22,21 @@ final class RefreshedColumns {
   private RefreshedColumns() {}
 
   /** Returns whether the schemas have the same column names and types, in the same order. */
-  static boolean match(Schema table, Schema query) {
-    return describe(table).equals(describe(query));
+  static boolean match(Table table, TableDefinition query) {
+    return describe(table.schema()).equals(describe(query.schema()))
+        && table.schema().columns().stream()
+            .allMatch(column -> fitsLogically(table, column, query));
+  }
+
+  /** A VARCHAR column retains its type if the query returns JSON or an enum. */
+  private static boolean fitsLogically(
+      Table table, Types.NestedField column, TableDefinition query) {
+    Types.NestedField field = query.schema().asStruct().field(column.name());
+    LogicalType wanted = field == null ? null : query.types().find(field);
+    LogicalType present = ColumnTypes.find(column, table.properties());
+    return present == null
+        ? wanted == null || wanted.kind() != LogicalType.Kind.INTERVAL
+        : present.equals(wanted);
   }
 
   private static List<Map.Entry<String, String>> describe(Schema schema) {
@@ -35,16 +51,18 @@ final class RefreshedColumns {
    *
    * @throws WeirException TYPE_MISMATCH if the table is partitioned or sorted by such a column
    */
-  static void align(Transaction transaction, Schema query) {
+  static void align(Transaction transaction, TableDefinition definition) {
+    Schema query = definition.schema();
     Table table = transaction.table();
     Schema present = table.schema();
-    if (match(present, query)) {
+    if (match(table, definition)) {
       return;
     }
     UpdateSchema update = transaction.updateSchema();
     Set<String> retained = new HashSet<>();
     for (Types.NestedField column : present.columns()) {
-      Types.NestedField wanted = query.asStruct().field(column.name());
+      Types.NestedField wanted =
+          fitsLogically(table, column, definition) ? query.asStruct().field(column.name()) : null;
       if (wanted != null && SqlTypeNames.of(wanted.type()).equals(SqlTypeNames.of(column.type()))) {
         retained.add(column.name());
       } else if (wanted != null
@@ -62,6 +80,11 @@ final class RefreshedColumns {
         .forEach(column -> update.addColumn(null, column.name(), column.type()));
     query.columns().reversed().forEach(column -> update.moveFirst(column.name()));
     update.commit();
+    query.columns().stream()
+        .filter(column -> !retained.contains(column.name()))
+        .forEach(
+            column ->
+                ColumnTypes.record(transaction, column.name(), definition.types().find(column)));
   }
 
   private static void requireNotInLayout(Table table, Types.NestedField column) {

@@ -200,7 +200,7 @@ public final class TableRefresher {
       List<WrittenFile> files;
       try (MappedSource source = open.mapTo(names(open))) {
         if (plan.withColumns(open.columns()).obstacle() != null
-            || !RefreshedColumns.match(table.schema(), columns(open))) {
+            || !RefreshedColumns.match(table, columns(open))) {
           return null;
         }
         files = write(source, table);
@@ -213,7 +213,7 @@ public final class TableRefresher {
         files =
             GroupMerge.write(new WriteScope(writer, table, context, work), plan, files, progress);
       }
-      return commit(commit, table, table, files, table.schema());
+      return commit(commit, table, table, files, columns(open));
     }
 
     private WriteResult recompute(Table table, String why) throws InterruptedException {
@@ -245,7 +245,11 @@ public final class TableRefresher {
     }
 
     private WriteResult commit(
-        RefreshCommit commit, Table table, Table draft, List<WrittenFile> files, Schema columns)
+        RefreshCommit commit,
+        Table table,
+        Table draft,
+        List<WrittenFile> files,
+        TableDefinition columns)
         throws InterruptedException {
       WriteScope scope = new WriteScope(writer, table, context, work);
       Schema written = draft.schema();
@@ -278,7 +282,7 @@ public final class TableRefresher {
     return query.columns().stream().map(Map.Entry::getKey).toList();
   }
 
-  private static Schema columns(OpenQuery query) {
-    return TableDefinition.derived(query.columns(), NO_CLAUSES).schema();
+  private static TableDefinition columns(OpenQuery query) {
+    return TableDefinition.derived(query.columns(), NO_CLAUSES);
   }
 }

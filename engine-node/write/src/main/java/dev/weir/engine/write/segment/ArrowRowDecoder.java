@@ -7,7 +7,6 @@ import dev.weir.types.ArrowValues;
 import dev.weir.types.InvalidValueException;
 import dev.weir.types.JsonValues;
 import dev.weir.types.MapEntries;
-import dev.weir.types.ValueConverter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -107,7 +106,8 @@ public final class ArrowRowDecoder {
           if (column.hasDefault()) {
             defaults.add(column.field().fieldId());
           }
-        } else if (VectorChecks.isStorable(vector, column.field().type(), rows)) {
+        } else if (column.logical() == null
+            && VectorChecks.isStorable(vector, column.field().type(), rows)) {
           checkNulls(vector, column, deletes);
           unconverted.put(column.index(), vector);
         } else {
@@ -160,7 +160,7 @@ public final class ArrowRowDecoder {
   private void convert(
       ArrowValues.Reader values, Column column, int rows, BitSet deletes, SegmentBatch batch) {
     for (int row = 0; row < rows; row++) {
-      Object value = ValueConverter.convert(values.read(row), column.field().type());
+      Object value = column.convert(values.read(row));
       require(value != null || !column.isRequired(operationOf(row, deletes)));
       batch.setValue(row, column.index(), value);
       requireRoom(batch);

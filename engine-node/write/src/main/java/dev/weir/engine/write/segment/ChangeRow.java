@@ -46,7 +46,7 @@ public final class ChangeRow {
     Column target = claim(column);
     if (target != null) {
       try {
-        Object converted = ValueConverter.convert(value, target.field().type());
+        Object converted = target.convert(value);
         values[target.index()] = converted == null ? NULL : converted;
       } catch (InvalidValueException invalid) {
         fail(invalid.at("column " + target.field().name()));

@@ -1,7 +1,15 @@
 package dev.weir.engine.write.segment;
 
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.engine.analyzer.postgres.IntervalLiteral;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.storage.iceberg.StreamOptions;
+import dev.weir.types.ColumnTypes;
+import dev.weir.types.InvalidValueException;
+import dev.weir.types.JsonValues;
+import dev.weir.types.LogicalType;
+import dev.weir.types.ValueConverter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +34,21 @@ public final class SegmentSchema {
    * @param index the column's position, from 0
    */
   record Column(
-      int index, Types.NestedField field, boolean key, boolean version, boolean hasDefault) {
+      int index,
+      Types.NestedField field,
+      boolean key,
+      boolean version,
+      boolean hasDefault,
+      @Nullable LogicalType logical) {
+    /** Converts an input value like {@link ValueConverter#convert}, and checks its logical type. */
+    @Nullable Object convert(@Nullable Object value) {
+      Object converted = ValueConverter.convert(value, field.type());
+      if (logical != null && converted instanceof byte[] utf8) {
+        requireValid(new String(utf8, StandardCharsets.UTF_8), logical);
+      }
+      return converted;
+    }
+
     /** Returns whether a row with this operation must have a value. */
     boolean isRequired(Operation operation) {
       return key || (operation == Operation.UPSERT && (version || field.isRequired()));
@@ -57,7 +79,8 @@ public final class SegmentSchema {
               field,
               schema.identifierFieldIds().contains(field.fieldId()),
               version.equals(Optional.of(field.fieldId())),
-              defaults.describe(field) != null);
+              defaults.describe(field) != null,
+              ColumnTypes.find(field, properties));
       all.add(column);
       byName.put(field.name(), column);
       byName.putIfAbsent(field.name().toLowerCase(Locale.ROOT), column);
@@ -114,5 +137,20 @@ public final class SegmentSchema {
   @Nullable Column find(String name) {
     Column exact = byName.get(name);
     return exact != null ? exact : byName.get(name.toLowerCase(Locale.ROOT));
+  }
+
+  private static void requireValid(String text, LogicalType type) {
+    boolean valid =
+        switch (type.kind()) {
+          case JSON, JSONB -> JsonValues.isValid(text);
+          case INTERVAL -> IntervalLiteral.findText(text) != null;
+          case ENUM -> type.labels().contains(text);
+          case HUGEINT -> true;
+        };
+    if (!valid) {
+      throw new InvalidValueException(
+          ErrorCode.TYPE_MISMATCH,
+          InvalidValueException.describe(text) + " is not a valid " + type.kind());
+    }
   }
 }

@@ -12,6 +12,8 @@ import dev.weir.engine.execution.duckdb.FunctionInstaller;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.TokenSpan;
 import dev.weir.sql.UserFunctions;
+import dev.weir.types.ColumnTypes;
+import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -21,6 +23,7 @@ import java.util.stream.Collectors;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Validates the default expressions of columns. A default is user SQL that any Iceberg client can
@@ -40,7 +43,7 @@ public final class DefaultExpressions {
   private static final Set<String> SESSION_FUNCTIONS =
       Set.of("current_schema", "current_schemas", "current_database", "current_catalog");
 
-  private record Typed(String expression, String type) {}
+  private record Typed(String expression, String type, @Nullable LogicalType logical) {}
 
   /** The SQL of the expressions that passed. Starting DuckDB costs more than a small write. */
   private static final Cache<Typed, String> VALID =
@@ -53,9 +56,11 @@ public final class DefaultExpressions {
    *
    * @throws WeirException if the expression is not allowed, or its value does not fit the type
    */
-  public static String sql(String column, Type type, String expression) {
+  public static String sql(
+      String column, Type type, @Nullable LogicalType logical, String expression) {
     try {
-      return VALID.get(new Typed(expression, SqlTypeNames.of(type)), DefaultExpressions::validate);
+      return VALID.get(
+          new Typed(expression, SqlTypeNames.of(type), logical), DefaultExpressions::validate);
     } catch (WeirException invalid) {
       throw new WeirException(
           invalid.code(),
@@ -66,18 +71,20 @@ public final class DefaultExpressions {
   }
 
   /** Validates an expression like {@link #sql}. */
-  public static void require(String column, Type type, String expression) {
-    var unused = sql(column, type, expression);
+  public static void require(
+      String column, Type type, @Nullable LogicalType logical, String expression) {
+    var unused = sql(column, type, logical, expression);
   }
 
   /**
    * Validates the expression that converts a column, and returns it as SQL that can be embedded. It
    * has the limits of a default, but can read the columns of its row.
    */
-  public static String conversion(List<Types.NestedField> columns, Type type, String expression) {
+  public static String conversion(
+      List<Types.NestedField> columns, ColumnTypes types, Type type, String expression) {
     String row =
         columns.stream()
-            .map(column -> SqlText.name(column.name()) + " " + SqlTypeNames.of(column.type()))
+            .map(column -> SqlText.name(column.name()) + " " + types.engineName(column))
             .collect(Collectors.joining(", "));
     try (SandboxedDuckDb duck = SandboxedDuckDb.start();
         Statement statement = duck.connection().createStatement()) {
@@ -119,10 +126,13 @@ public final class DefaultExpressions {
       ParsedStatement parsed = duck.parse("SELECT " + enclosed(typed.expression()));
       requireSelfContained(parsed.root(), false);
       String sql = parsed.selectedSql();
+      LogicalType logical = typed.logical();
+      String stored = logical == null ? sql : logical.encode(sql);
       var unused =
-          new FunctionInstaller(duck.connection().unwrap(DuckDBConnection.class)).installFor(sql);
+          new FunctionInstaller(duck.connection().unwrap(DuckDBConnection.class))
+              .installFor(stored);
       // DuckDB's own DEFAULT clause rejects aggregates, window functions and UNNEST.
-      statement.execute("CREATE TABLE probe (value " + typed.type() + " DEFAULT " + sql + ")");
+      statement.execute("CREATE TABLE probe (value " + typed.type() + " DEFAULT " + stored + ")");
       statement.execute("INSERT INTO probe DEFAULT VALUES");
       return sql;
     } catch (SQLException failure) {

@@ -55,7 +55,9 @@ public final class SqlFailures {
     }
     String message = messageOf(failure);
     return switch (kindOf(failure)) {
-      case CONVERSION, INPUT -> new WeirException(ErrorCode.VALUE_ERROR, message, null, failure);
+      case CONVERSION, INPUT ->
+          new WeirException(
+              ErrorCode.VALUE_ERROR, EngineError.of(failure).withSqlState(message), null, failure);
       case BINDER -> new WeirException(ErrorCode.TYPE_MISMATCH, message, null, failure);
       case MEMORY ->
           new WeirException(

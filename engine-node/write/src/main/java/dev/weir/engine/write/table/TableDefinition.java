@@ -8,7 +8,9 @@ import dev.weir.engine.analyzer.command.TableCommand.SortColumn;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.StreamOptions;
+import dev.weir.types.ColumnTypes;
 import dev.weir.types.IcebergTypeMapping;
+import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param properties the Iceberg table properties
  * @param defaults the validated default expressions, by column name
  * @param resets the properties that a replaced table must not retain
+ * @param types the logical types, by the field IDs of {@code schema}
  */
 public record TableDefinition(
     Schema schema,
@@ -45,7 +48,8 @@ public record TableDefinition(
     SortOrder sortOrder,
     Map<String, String> properties,
     Map<String, String> defaults,
-    Set<String> resets) {
+    Set<String> resets,
+    ColumnTypes types) {
   /** Maximum number of columns in a table. */
   public static final int COLUMNS_MAX = 2_000;
 
@@ -63,11 +67,16 @@ public record TableDefinition(
       typed.add(new Column(column.name(), type, column.required(), column.comment()));
       String expression = column.defaultSql();
       if (expression != null) {
-        DefaultExpressions.require(column.name(), type, expression);
+        DefaultExpressions.require(
+            column.name(), type, LogicalType.declared(column.type()), expression);
         defaults.put(column.name(), expression);
       }
     }
-    return of(typed, clauses, defaults);
+    return of(
+        typed,
+        clauses,
+        defaults,
+        ColumnTypes.declared(columns.stream().map(ColumnDefinition::type).toList()));
   }
 
   /**
@@ -84,7 +93,11 @@ public record TableDefinition(
       Type type = IcebergTypeMapping.derived(column.getKey(), column.getValue(), ids);
       typed.add(new Column(column.getKey(), type, false, null));
     }
-    return of(typed, clauses, Map.of());
+    return of(
+        typed,
+        clauses,
+        Map.of(),
+        ColumnTypes.derived(columns.stream().map(Map.Entry::getValue).toList()));
   }
 
   /** Returns this definition for replacing a table, whose format version cannot be lowered. */
@@ -101,7 +114,7 @@ public record TableDefinition(
               + formatVersion
               + ". Omit the option, or create another table.");
     }
-    return new TableDefinition(schema, partitioning, sortOrder, all, defaults, resets);
+    return new TableDefinition(schema, partitioning, sortOrder, all, defaults, resets, types);
   }
 
   /**
@@ -121,7 +134,7 @@ public record TableDefinition(
   }
 
   private static TableDefinition of(
-      List<Column> columns, TableClauses clauses, Map<String, String> defaults) {
+      List<Column> columns, TableClauses clauses, Map<String, String> defaults, ColumnTypes types) {
     requireDistinct(columns.stream().map(Column::name).toList());
     List<String> key = exactNames(clauses.primaryKey(), columns, "the primary key");
     List<Types.NestedField> fields = new ArrayList<>();
@@ -131,7 +144,7 @@ public record TableDefinition(
       id++;
       boolean isKey = key.contains(column.name());
       if (isKey) {
-        requireKeyType(column);
+        requireKeyType(column, types.byFieldId().get(id));
         keyIds.add(id);
       }
       fields.add(
@@ -148,7 +161,8 @@ public record TableDefinition(
         sortOrder(schema, key, clauses, columns),
         TableOptions.properties(clauses),
         Map.copyOf(defaults),
-        ResettableOption.resets(clauses.options()));
+        ResettableOption.resets(clauses.options()),
+        types);
   }
 
   /**
@@ -169,15 +183,18 @@ public record TableDefinition(
     }
   }
 
-  private static void requireKeyType(Column column) {
+  private static void requireKeyType(Column column, @Nullable LogicalType logical) {
     TypeID type = column.type().typeId();
-    if (!column.type().isPrimitiveType() || type == TypeID.FLOAT || type == TypeID.DOUBLE) {
+    if (!column.type().isPrimitiveType()
+        || type == TypeID.FLOAT
+        || type == TypeID.DOUBLE
+        || (logical != null && !logical.hasStoredEquality())) {
       throw new WeirException(
           ErrorCode.TYPE_MISMATCH,
           "the column "
               + column.name()
               + " is "
-              + SqlTypeNames.of(column.type())
+              + (logical == null ? SqlTypeNames.of(column.type()) : logical.name())
               + ", which cannot be part of a primary key",
           "Use a key of an integer, decimal, string, date, time, timestamp, UUID, "
               + "BOOLEAN or BLOB type.");

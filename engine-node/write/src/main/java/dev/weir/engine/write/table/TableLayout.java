@@ -6,6 +6,7 @@ import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.analyzer.resolve.DistinctColumns;
 import dev.weir.engine.execution.duckdb.FieldMapping;
 import dev.weir.sql.SqlText;
+import dev.weir.types.ColumnTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ import org.apache.iceberg.util.PropertyUtil;
  * @param rowGroupRows the number of rows per row group
  * @param pageVersion the Parquet data page version, {@code V1} or {@code V2}
  * @param defaults the default expressions of the columns
+ * @param types the logical types of the columns
  */
 public record TableLayout(
     Schema schema,
@@ -45,7 +47,8 @@ public record TableLayout(
     long fileBytes,
     int rowGroupRows,
     String pageVersion,
-    ColumnDefaults defaults) {
+    ColumnDefaults defaults,
+    ColumnTypes types) {
   /** The table property for the number of rows per row group. */
   static final String ROW_GROUP_ROWS = "weir.row-group-rows";
 
@@ -72,7 +75,8 @@ public record TableLayout(
         fileBytes,
         rowGroupRows,
         pageVersion,
-        ColumnDefaults.NONE);
+        ColumnDefaults.NONE,
+        ColumnTypes.NONE);
   }
 
   /**
@@ -92,7 +96,8 @@ public record TableLayout(
             properties, TableProperties.WRITE_TARGET_FILE_SIZE_BYTES, FILE_BYTES_DEFAULT),
         PropertyUtil.propertyAsInt(properties, ROW_GROUP_ROWS, ROW_GROUP_ROWS_DEFAULT),
         properties.getOrDefault(PAGE_VERSION, "v1").equalsIgnoreCase("v2") ? "V2" : "V1",
-        ColumnDefaults.of(table.schema(), properties));
+        ColumnDefaults.of(table.schema(), properties),
+        ColumnTypes.of(table));
   }
 
   private static void requireMicroseconds(Table table) {
@@ -121,13 +126,14 @@ public record TableLayout(
             fileBytes,
             rowGroupRows,
             pageVersion,
-            defaults)
+            defaults,
+            types)
         : this;
   }
 
   public TableLayout withRowGroupRows(int rows) {
     return new TableLayout(
-        schema, partitioning, keyColumns, orderBy, fileBytes, rows, pageVersion, defaults);
+        schema, partitioning, keyColumns, orderBy, fileBytes, rows, pageVersion, defaults, types);
   }
 
   // Iceberg stores the key columns as a set, so their order is taken from the sort order.
@@ -211,6 +217,6 @@ public record TableLayout(
     String expression = defaults.find(field);
     return expression == null
         ? FieldMapping.writeDefault(field)
-        : DefaultExpressions.sql(field.name(), field.type(), expression);
+        : DefaultExpressions.sql(field.name(), field.type(), types.find(field), expression);
   }
 }

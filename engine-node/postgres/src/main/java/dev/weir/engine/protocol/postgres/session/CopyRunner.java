@@ -122,10 +122,12 @@ final class CopyRunner {
           @Override
           public void batch(VectorSchemaRoot batch) {
             for (int row = 0; row < batch.getRowCount(); row++) {
+              String type = String.valueOf(batch.getVector("type").getObject(row));
+              // Here json stands for a nested type. A document has the wire formats of text.
               all.add(
                   PgColumn.of(
                       String.valueOf(batch.getVector("name").getObject(row)),
-                      String.valueOf(batch.getVector("type").getObject(row))));
+                      type.equals("JSON") ? "VARCHAR" : type));
             }
           }
         });

@@ -146,7 +146,7 @@ CREATE VIEW catalog_rows.views AS
 CREATE VIEW catalog_rows.columns AS
   SELECT table_catalog, table_schema, table_name, c.name AS column_name, number AS ordinal_position,
     default_sql AS column_default, CASE WHEN required THEN 'NO' ELSE 'YES' END AS is_nullable,
-    CASE WHEN t.element_oid <> 0 OR t.name = 'json' THEN engine_type ELSE t.display_name END AS data_type,
+    CASE WHEN t.element_oid <> 0 OR (t.name = 'json' AND engine_type <> 'JSON') THEN engine_type ELSE t.display_name END AS data_type,
     CASE t.name WHEN 'int2' THEN 16 WHEN 'int4' THEN 32 WHEN 'int8' THEN 64 WHEN 'float4' THEN 24 WHEN 'float8' THEN 53
       WHEN 'numeric' THEN (modifier - 4) >> 16 END AS numeric_precision,
     CASE WHEN t.name = 'numeric' THEN 10 WHEN t.name IN ('int2', 'int4', 'int8', 'float4', 'float8') THEN 2 END

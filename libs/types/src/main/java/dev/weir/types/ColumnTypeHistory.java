@@ -1,0 +1,90 @@
+package dev.weir.types;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.Transaction;
+import org.apache.iceberg.UpdateProperties;
+import org.apache.iceberg.types.Types.NestedField;
+
+/**
+ * The logical types that columns had before their table was replaced. A replacement retains the
+ * field ID of each column name, so it records a changed type together with the last sequence number
+ * to which that type applies. Stateless.
+ */
+public final class ColumnTypeHistory {
+  private static final String PREFIX = "weir.former-type.";
+
+  /** A property's name, with the field ID and the sequence number. */
+  private static final Pattern NAME =
+      Pattern.compile(Pattern.quote(PREFIX) + "(\\d{1,9})\\.(\\d{1,18})");
+
+  private ColumnTypeHistory() {}
+
+  /** Returns the types that the columns had in a snapshot. */
+  public static ColumnTypes at(Snapshot snapshot, Schema schema, Map<String, String> properties) {
+    Map<String, String> then = new HashMap<>(properties);
+    listFormer(properties)
+        .filter(name -> sequenceOf(name) >= snapshot.sequenceNumber())
+        .sorted(Comparator.comparingLong(ColumnTypeHistory::sequenceOf).reversed())
+        .forEachOrdered(
+            name ->
+                then.put(
+                    ColumnTypes.PREFIX + name.group(1), properties.getOrDefault(name.group(), "")));
+    return ColumnTypes.of(schema, then);
+  }
+
+  /**
+   * Sets the types in a transaction that replaces a table.
+   *
+   * @param types the new types, by the position of their columns from 1
+   */
+  public static void replace(Transaction replace, TableMetadata base, ColumnTypes types) {
+    Map<String, String> set = new HashMap<>();
+    List<String> removed = new ArrayList<>();
+    int position = 0;
+    for (NestedField column : replace.table().schema().columns()) {
+      LogicalType type = types.byFieldId().get(++position);
+      String property = ColumnTypes.PREFIX + column.fieldId();
+      String before = base.properties().getOrDefault(property, "");
+      if (before.equals(type == null ? "" : type.name())) {
+        continue;
+      }
+      if (type == null) {
+        removed.add(property);
+      } else {
+        set.put(property, type.name());
+      }
+      // After a replacement without a snapshot, the entry of the type before it exists already.
+      String former = PREFIX + column.fieldId() + "." + base.lastSequenceNumber();
+      set.put(former, base.properties().getOrDefault(former, before));
+    }
+    if (set.isEmpty()) {
+      return;
+    }
+    long oldest = base.snapshots().stream().mapToLong(Snapshot::sequenceNumber).min().orElse(0);
+    listFormer(base.properties())
+        .filter(name -> sequenceOf(name) < oldest)
+        .forEach(name -> removed.add(name.group()));
+    UpdateProperties update = replace.updateProperties();
+    removed.forEach(update::remove);
+    set.forEach(update::set);
+    update.commit();
+  }
+
+  private static Stream<Matcher> listFormer(Map<String, String> properties) {
+    return properties.keySet().stream().map(NAME::matcher).filter(Matcher::matches);
+  }
+
+  private static long sequenceOf(Matcher name) {
+    return Long.parseLong(name.group(2));
+  }
+}
