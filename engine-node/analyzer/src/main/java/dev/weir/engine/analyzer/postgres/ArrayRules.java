@@ -77,6 +77,10 @@ final class ArrayRules {
         && cast.type().name().equals("JSONB")) {
       return Fragment.call("pg_op_json", Operand.sql(translation.get(operation.operands())));
     }
+    Kind key = translation.get(operation.operands().getLast()).kind();
+    if (operation.operator() == Operator.SUBSCRIPT && (key == Kind.STRING || key == Kind.TEXT)) {
+      return Fragment.call("pg_op_member", Operand.sql(translation.get(operation.operands())));
+    }
     for (Expr index : operation.operands().subList(1, operation.operands().size())) {
       Operand value = translation.get(index);
       boolean plain = value.literal() != null && !value.literal().startsWith("-");

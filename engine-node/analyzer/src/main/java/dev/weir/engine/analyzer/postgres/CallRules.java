@@ -6,6 +6,7 @@ import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Fragment;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Query;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,11 @@ final class CallRules {
       return Operand.of(
           rebuilt.withArguments(arguments.stream().map(DateTimeRules::asInstant).toList()),
           Kind.OTHER);
+    }
+    if (call.name().matches("jsonb_(set|insert)") && arguments.size() > 2) {
+      List<Fragment> values = new ArrayList<>(Operand.sql(arguments));
+      values.set(1, ArrayRules.asList(arguments.get(1)));
+      return Operand.of(Fragment.call(call.name(), values));
     }
     if (COUNTING.contains(call.name())) {
       return Operand.of(rename(call, rebuilt).cast(Fragment.type("INTEGER")), Kind.INTEGER);

@@ -534,3 +534,10 @@ CREATE MACRO pg_op_document_as(tag STRUCT(matches BOOL), written, other) AS pg_j
 
 CREATE MACRO pg_op_document(written, other) AS
   invoke(lambda _pg_other: pg_op_document_as(pg_op_tag_if(_pg_other, '^JSON\[\]$'), written, _pg_other), cast_to_type(NULL, other));
+
+-- A subscript that is a string. DuckDB would reformat the member of a document.
+CREATE MACRO pg_op_member_as(tag STRUCT(matches BOOL), x, selector) AS pg_json_path(x, [selector::VARCHAR]),
+  (tag, x, selector) AS x[selector];
+
+CREATE MACRO pg_op_member(x, selector) AS
+  invoke(lambda _pg_whole: pg_op_member_as(pg_op_tag_if(_pg_whole, '^JSON\[\]$'), _pg_whole, selector), x);
