@@ -113,7 +113,11 @@ final class TypeParser {
   }
 
   private TypeName scalar(int start, String word) {
-    String kind = word;
+    StringBuilder qualified = new StringBuilder(word);
+    while (tokens.peek().isSymbol('.') && tokens.peek(1).isName()) {
+      qualified.append(tokens.next().text()).append(tokens.next().upper());
+    }
+    String kind = qualified.toString();
     if (tokens.peek().isWord("PRECISION") || tokens.peek().isWord("VARYING")) {
       kind += " " + tokens.next().upper();
     }

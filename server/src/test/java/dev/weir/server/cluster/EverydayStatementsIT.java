@@ -225,6 +225,32 @@ class EverydayStatementsIT {
   }
 
   @Test
+  void shouldResolveEnumTypesByName() {
+    admin.run(
+        "CREATE TYPE fit AS ENUM ('s', 'm', 'l')",
+        "CREATE TABLE shirts (a Fit, b VARCHAR)",
+        "INSERT INTO shirts VALUES ('s', 'l'), ('l'::fit, 'm')",
+        "ALTER TABLE shirts ALTER b TYPE fit USING b::fit",
+        "CREATE VIEW small AS FROM shirts WHERE a < 'm'::fit");
+    assertThat(admin.rows("SELECT a < b, ['m']::fit[] FROM small")).isEqualTo("[[true,[m]]]");
+    assertThat(admin.rows("SHOW MACROS")).doesNotContain("fit");
+    admin.fails("CREATE TYPE fit AS ENUM ('x')", ErrorCode.ALREADY_EXISTS);
+    admin.fails("CREATE TYPE twice AS ENUM ('x', 'x')", ErrorCode.TYPE_MISMATCH);
+    admin.fails("CREATE TYPE text AS ENUM ('x')", ErrorCode.STATEMENT_NOT_SUPPORTED);
+
+    var tailor = warehouse.createUser("tailor");
+    warehouse.putRole("tailors", tailor, TestingWarehouse.select("shirts"));
+    warehouse.open(tailor).fails("SELECT 's'::fit", ErrorCode.TYPE_MISMATCH);
+    admin.run("GRANT SELECT ON TYPE fit TO tailors");
+    assertThat(warehouse.open(tailor).rows("SELECT enum_last(NULL::fit)")).isEqualTo("[[l]]");
+
+    admin.fails("DROP TYPE fit", ErrorCode.IN_USE);
+    admin.run("DROP TYPE fit CASCADE", "DROP TYPE IF EXISTS fit");
+    admin.fails("CREATE TABLE hats (a fit)", ErrorCode.TYPE_MISMATCH);
+    assertThat(admin.fails("UPDATE shirts SET a = 'xl'", ErrorCode.VALUE_ERROR)).contains("22P02");
+  }
+
+  @Test
   void shouldChangeNestedFields() {
     admin.run(
         "CREATE TABLE people AS SELECT {'city': 'Oslo', 'zip': '1'} AS home, [{'a': 1}] AS pets",

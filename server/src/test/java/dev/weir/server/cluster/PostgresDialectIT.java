@@ -79,7 +79,11 @@ class PostgresDialectIT {
       SELECT * FROM thirds ORDER BY 1
       CREATE TABLE docs (id int, j json, b jsonb, span interval)
       INSERT INTO docs VALUES (1, '{"bb":1, "c":2}', '{"bb":1,"c":[2,3]}', '1-2'), (2, 'null', '[]'::jsonb, '3 4:05:06')
-      SELECT j::text, b::text, b ->> 'c', b['c']::text, b = '{"c":[2,3],"bb":1}', span FROM docs ORDER BY span
+      SELECT j::text, b::text, b ->> 'c', b['c']::text, (ARRAY[id])['1'] AS n, b = '{"c":[2,3],"bb":1}', span::text AS s FROM docs ORDER BY span
+      CREATE TYPE public.Size AS ENUM ('s', 'm', 'l')
+      ALTER TABLE docs ADD COLUMN fit public.size DEFAULT 's'::size
+      UPDATE docs SET fit = 'l'::public.size, b = jsonb_set(b, '{c,0}', '5') WHERE id = 1
+      SELECT b::text, fit < 'm' FROM docs WHERE fit BETWEEN 's' AND 'l' ORDER BY fit
       """;
 
   @TempDir static Path folder;

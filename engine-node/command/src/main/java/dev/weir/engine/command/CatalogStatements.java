@@ -100,7 +100,8 @@ final class CatalogStatements {
       case MacroCommand macro ->
           new MacroStatements(catalogs, access, queries.sessions(), drops)
               .run(macro, context, progress);
-      case ColumnCommand change -> columns.run(change, context, progress);
+      case ColumnCommand change ->
+          columns.run(new NamedTypes(catalogs, access, context).resolve(change), context, progress);
       case MaintenanceCommand operation -> maintenance.run(operation, context, progress);
     };
   }
@@ -141,7 +142,9 @@ final class CatalogStatements {
       throws InterruptedException {
     TableIdentifier name = TableAccess.qualified(create.table(), context);
     TemporaryNames.requireSession(name, context);
-    TableDefinition definition = TableDefinition.declared(create.columns(), create.clauses());
+    TableDefinition definition =
+        TableDefinition.declared(
+            new NamedTypes(catalogs, access, context).resolve(create.columns()), create.clauses());
     Optional<Relation> existing = access.find(name, context);
     if (existing.isPresent() && create.ifNotExists()) {
       return CommandOutput.status("table " + name + " already exists");

@@ -10,6 +10,7 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.MacroCommand;
+import dev.weir.engine.analyzer.parse.EnumTypes;
 import dev.weir.engine.analyzer.parse.LikePattern;
 import dev.weir.engine.analyzer.parse.MacroSignature;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -43,14 +44,38 @@ record MacroStatements(
 
   CommandOutput run(MacroCommand command, QueryContext context, Progress progress) {
     return switch (command) {
-      case MacroCommand.CreateMacro create -> create(create, context);
+      case MacroCommand.CreateMacro create ->
+          create(
+              new Definition(
+                  create.name(),
+                  create.ifNotExists(),
+                  create.orReplace(),
+                  create.signature(),
+                  (create.signature().table() ? "" : "SELECT ") + create.body().text()),
+              context);
+      case MacroCommand.CreateType create ->
+          create(
+              new Definition(
+                  create.name(),
+                  create.ifNotExists(),
+                  create.orReplace(),
+                  EnumTypes.SIGNATURE,
+                  EnumTypes.body(create.type())),
+              context);
       case MacroCommand.DropMacro drop -> drops.relation(drop.drop(), context, progress);
       case MacroCommand.ShowMacros show -> list(show, context);
       case MacroCommand.ShowCreateMacro show -> showCreate(show, context);
     };
   }
 
-  private CommandOutput create(MacroCommand.CreateMacro create, QueryContext context) {
+  private record Definition(
+      TableIdentifier name,
+      boolean ifNotExists,
+      boolean orReplace,
+      MacroSignature signature,
+      String body) {}
+
+  private CommandOutput create(Definition create, QueryContext context) {
     TableIdentifier name = TableAccess.qualified(create.name(), context);
     String macro = MacroNames.describe("view", name.toString());
     TemporaryNames.requirePermanent(name.namespace());
@@ -61,11 +86,11 @@ record MacroStatements(
     }
     if (existing.isPresent() && !create.orReplace()) {
       throw new WeirException(
-          ErrorCode.ALREADY_EXISTS, macro + " already exists", "Use CREATE OR REPLACE MACRO.");
+          ErrorCode.ALREADY_EXISTS, macro + " already exists", "Use CREATE OR REPLACE.");
     }
     existing.ifPresent(
         found -> TableAccess.requirePrivilege(found, Privilege.DROP, context.caller()));
-    String body = (create.signature().table() ? "" : "SELECT ") + create.body().text();
+    String body = create.body();
     try {
       validate(name, create.signature(), body, context);
     } catch (WeirException e) {
@@ -124,7 +149,7 @@ record MacroStatements(
     CommandOutput output = new CommandOutput();
     access.listWithMacros(context.caller(), null).getRelationsList().stream()
         .map(relation -> RelationName.of(relation.getName()))
-        .filter(name -> MacroNames.isStored(name.name()))
+        .filter(name -> MacroNames.isStored(name.name()) && !MacroNames.isType(name.name()))
         .filter(name -> like.test(MacroNames.shown(name.name())))
         .filter(
             name ->

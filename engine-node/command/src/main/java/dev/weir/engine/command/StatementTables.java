@@ -55,7 +55,8 @@ record StatementTables(TableAccess access, SessionOpener sessions) {
     if (!reference.isMacro()) {
       return name;
     }
-    String call = MacroNames.shown(name) + "()";
+    String call =
+        reference.isType() ? "NULL::" + MacroNames.shown(name) : MacroNames.shown(name) + "()";
     return node.parent() instanceof FromItem.TableFunction ? call : "(SELECT " + call + ")";
   }
 

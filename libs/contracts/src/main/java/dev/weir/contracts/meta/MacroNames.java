@@ -7,7 +7,20 @@ import java.util.Locale;
 public final class MacroNames {
   private static final String PREFIX = "__weir_macro__";
 
+  /** An enum type is stored as a macro, under a name that users cannot give to one. */
+  private static final String TYPE_PREFIX = PREFIX + "weir_type_";
+
   private MacroNames() {}
+
+  /** Returns the name of the view that stores an enum type. */
+  public static String storedType(String type) {
+    return TYPE_PREFIX + type.toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns whether a stored name, which may be qualified, is that of an enum type. */
+  public static boolean isType(String name) {
+    return name.contains(TYPE_PREFIX);
+  }
 
   /** Returns the name of the view that stores a macro. */
   public static String stored(String macro) {
@@ -21,12 +34,14 @@ public final class MacroNames {
 
   /** Returns a stored name, which may be qualified, as users write it. */
   public static String shown(String name) {
-    return name.replace(PREFIX, "");
+    return name.replace(TYPE_PREFIX, "").replace(PREFIX, "");
   }
 
   /** Returns a relation's kind and name for a message, such as {@code macro sales.net}. */
   public static String describe(String kind, String name) {
-    return name.contains(PREFIX) ? "macro " + shown(name) : kind + " " + name;
+    return name.contains(PREFIX)
+        ? (isType(name) ? "type " : "macro ") + shown(name)
+        : kind + " " + name;
   }
 
   /** Returns a listing without macros. */

@@ -78,6 +78,9 @@ final class AccessParser {
     } else if (MacroParser.isGrantObject(reader)) {
       reader.next();
       object = MacroParser.storedLevels(reader);
+    } else if (EnumTypeParser.isGrantObject(reader)) {
+      reader.next();
+      object = EnumTypeParser.storedLevels(reader);
     } else if (!everything) {
       reader.accept("TABLE");
       object = reader.levels("a table, NAMESPACE name, or *");

@@ -29,6 +29,9 @@ final class AlterParser {
       return new TableCommand.DropNamespace(
           namespace, ifExists, dependents(reader) == Dependents.CASCADE);
     }
+    if (reader.accept("TYPE")) {
+      return EnumTypeParser.drop(reader);
+    }
     if (MacroParser.acceptKeyword(reader)) {
       boolean unused = reader.peek(1).isName() && reader.accept("TABLE");
       boolean ifExists = reader.accept("IF", "EXISTS");
@@ -49,7 +52,7 @@ final class AlterParser {
         reader,
         keyword,
         "DROP " + keyword.upper() + " is not supported",
-        "DROP supports NAMESPACE, TABLE, VIEW, MACRO, ROLE and USER.");
+        "DROP supports NAMESPACE, TABLE, VIEW, MACRO, TYPE, ROLE and USER.");
   }
 
   private static List<TableIdentifier> droppedNames(TokenCursor reader) {

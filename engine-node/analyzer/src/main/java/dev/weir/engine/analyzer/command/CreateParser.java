@@ -45,6 +45,9 @@ final class CreateParser {
     if (reader.accept("VIEW")) {
       return view(reader, orReplace, false);
     }
+    if (reader.accept("TYPE")) {
+      return EnumTypeParser.create(reader, orReplace);
+    }
     if (MacroParser.acceptKeyword(reader)) {
       return MacroParser.create(reader, orReplace);
     }
@@ -52,7 +55,7 @@ final class CreateParser {
         reader,
         keyword,
         "CREATE " + keyword.upper() + " is not supported",
-        "CREATE supports NAMESPACE, TABLE, VIEW, MACRO, ROLE, USER, STREAM and CONNECTION.");
+        "CREATE supports NAMESPACE, TABLE, VIEW, MACRO, TYPE, ROLE, USER, STREAM and CONNECTION.");
   }
 
   private static Command table(TokenCursor reader, boolean orReplace, boolean temporary) {

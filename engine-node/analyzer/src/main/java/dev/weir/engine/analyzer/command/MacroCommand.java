@@ -3,11 +3,15 @@ package dev.weir.engine.analyzer.command;
 import dev.weir.contracts.meta.MacroNames;
 import dev.weir.engine.analyzer.command.Descriptor.Retry;
 import dev.weir.engine.analyzer.parse.MacroSignature;
+import dev.weir.types.LogicalType;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** The statements about macros. Their names are {@linkplain MacroNames#stored stored names}. */
+/**
+ * The statements about macros and enum types. Their names are {@linkplain MacroNames#stored stored
+ * names}.
+ */
 public sealed interface MacroCommand extends TableCommand.Family {
   /** A parsed {@code CREATE MACRO} or {@code CREATE FUNCTION} statement. */
   record CreateMacro(
@@ -28,12 +32,26 @@ public sealed interface MacroCommand extends TableCommand.Family {
     }
   }
 
-  /** A parsed {@code DROP MACRO} or {@code DROP FUNCTION} statement. */
+  /** A parsed {@code CREATE TYPE … AS ENUM} statement. */
+  record CreateType(TableIdentifier name, boolean ifNotExists, boolean orReplace, LogicalType type)
+      implements MacroCommand {
+    @Override
+    public Descriptor descriptor() {
+      return Descriptor.ddl(
+          "CREATE TYPE",
+          Descriptor.InTransaction.ALLOWED,
+          audit(name, ""),
+          Target.NONE,
+          Retry.ofCreate(ifNotExists || orReplace));
+    }
+  }
+
+  /** A parsed {@code DROP MACRO}, {@code DROP FUNCTION} or {@code DROP TYPE} statement. */
   record DropMacro(DropRelation drop) implements MacroCommand {
     @Override
     public Descriptor descriptor() {
       return Descriptor.ddl(
-          "DROP MACRO",
+          MacroNames.isType(drop.names().getFirst().name()) ? "DROP TYPE" : "DROP MACRO",
           Descriptor.InTransaction.ALLOWED,
           audit(drop.names().getFirst(), drop.dependents() == Dependents.CASCADE ? " CASCADE" : ""),
           Target.NONE,
@@ -63,7 +81,7 @@ public sealed interface MacroCommand extends TableCommand.Family {
   }
 
   private static Audit audit(TableIdentifier name, String options) {
-    return context ->
-        MacroNames.shown(new Audit.OfRelation("Macro", name, options).object(context));
+    String kind = MacroNames.isType(name.name()) ? "Type" : "Macro";
+    return context -> MacroNames.shown(new Audit.OfRelation(kind, name, options).object(context));
   }
 }

@@ -97,6 +97,7 @@ final class StatementScan {
         case FromItem item -> scanFromItem(item);
         case Expr.Call call when !isTableFunction(call) -> scanFunction(call);
         case Expr.Column column -> scanColumn(column.path());
+        case Expr.TypeName type -> scanType(type);
         case Query.Select _, Query.SetOperation _, Query.Recursive _ -> {}
         case Query.Cte _, Query.Modifier _, Expr _ -> {}
       }
@@ -149,6 +150,15 @@ final class StatementScan {
     int length = start < 0 ? 0 : source.charAt(located.origin().end()) - start;
     tables.put(call, new TableReference(List.copyOf(path), "", null, null, start, length));
     return true;
+  }
+
+  private void scanType(Expr.TypeName type) {
+    List<String> path = EnumTypes.storedPath(type.name());
+    if (macros && !path.isEmpty() && type.parameters().isEmpty() && type.origin().start() >= 0) {
+      int start = source.charAt(type.origin().start());
+      int length = source.charAt(type.origin().end()) - start;
+      tables.put(type, new TableReference(path, "", null, null, start, length));
+    }
   }
 
   private TableReference reference(FromItem.Table table) {

@@ -23,8 +23,12 @@ public record TableReference(
     @Nullable String atLiteral,
     int start,
     int length) {
-  /** Returns whether the reference is a call of a macro. */
+  /** Returns whether the reference is a call of a macro, or an enum type. */
   public boolean isMacro() {
     return MacroNames.isStored(path.getLast());
+  }
+
+  public boolean isType() {
+    return isMacro() && MacroNames.isType(path.getLast());
   }
 }

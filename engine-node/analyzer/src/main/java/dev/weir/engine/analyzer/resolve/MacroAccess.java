@@ -8,6 +8,7 @@ import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.engine.analyzer.parse.EnumTypes;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.Similarity;
@@ -64,6 +65,11 @@ final class MacroAccess {
    */
   static void require(Relation macro, RelationName written, @Nullable SourcePosition position) {
     Policy policy = macro.getPolicy();
+    if (MacroNames.isType(written.name())
+        && (macro.getKind() != RelationKind.VIEW
+            || !policy.getPrivilegesList().contains(Privilege.SELECT))) {
+      throw EnumTypes.notFound(written.name(), position);
+    }
     if (macro.getKind() != RelationKind.VIEW || policy.getPrivilegesCount() == 0) {
       String name = MacroNames.shown(written.name());
       List<String> known = new ArrayList<>(FunctionPolicy.standard().expressions());

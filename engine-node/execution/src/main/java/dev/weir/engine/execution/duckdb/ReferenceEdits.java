@@ -45,6 +45,7 @@ final class ReferenceEdits {
       throw new IllegalStateException("no table name at offset " + reference.start());
     }
     if (reference.isMacro()
+        && !reference.isType()
         && !(tokens.at(last).isNamed(MacroNames.shown(reference.path().getLast()))
             && tokens.is(last + 1, "("))) {
       throw new WeirException(

@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.filter.FilterPlan;
+import dev.weir.engine.analyzer.parse.EnumTypes;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.RelationKey;
@@ -24,6 +25,7 @@ import dev.weir.engine.planner.StatementPlan;
 import dev.weir.engine.planner.StreamedScan;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlText;
+import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -128,7 +130,9 @@ final class ViewSetSql implements FilterEdits.Views {
     }
     policies.requireNoUser(relation);
     if (relation instanceof ResolvedView view && view.definition().macro() != null) {
-      writeMacro(key, view);
+      if (!MacroNames.isType(view.name().name())) {
+        writeMacro(key, view);
+      }
       return;
     }
     String body =
@@ -335,6 +339,12 @@ final class ViewSetSql implements FilterEdits.Views {
         owner == null
             ? resolution.key(reference, defaultNamespace, resolution.defaultPin())
             : resolution.key(reference, owner);
+    if (reference.isType() && resolution.relations().get(key) instanceof ResolvedView stored) {
+      LogicalType type =
+          EnumTypes.parse(stored.definition().statement().sql())
+              .orElseThrow(() -> EnumTypes.notFound(stored.name().name(), null));
+      return ReferenceEdits.of(statement.text().text(), reference, type.name());
+    }
     if (owner == null && variant == null && resolvesAsWritten(reference, key)) {
       return List.of();
     }

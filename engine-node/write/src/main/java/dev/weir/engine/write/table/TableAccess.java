@@ -16,6 +16,7 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.query.Caller;
+import dev.weir.engine.analyzer.parse.EnumTypes;
 import dev.weir.engine.analyzer.resolve.TemporaryNames;
 import dev.weir.engine.session.QueryContext;
 import java.util.Arrays;
@@ -143,7 +144,8 @@ public final class TableAccess {
   /** Throws PERMISSION_DENIED unless the caller has the privilege on the relation. */
   public static void requirePrivilege(Relation relation, Privilege privilege, Caller caller) {
     if (!caller.admin() && !relation.getPolicy().getPrivilegesList().contains(privilege)) {
-      String kind = MacroNames.isStored(relation.getName().getName()) ? "MACRO " : "";
+      String name = relation.getName().getName();
+      String kind = MacroNames.isType(name) ? "TYPE " : MacroNames.isStored(name) ? "MACRO " : "";
       String object = kind + MacroNames.shown(identifier(relation).toString());
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
@@ -236,6 +238,9 @@ public final class TableAccess {
 
   private WeirException notFound(TableIdentifier name, QueryContext context) {
     TableIdentifier full = qualified(name, context);
+    if (MacroNames.isType(name.name())) {
+      return EnumTypes.notFound(full.toString(), null);
+    }
     if (MacroNames.isStored(name.name())) {
       return new WeirException(
           ErrorCode.FUNCTION_NOT_ALLOWED,

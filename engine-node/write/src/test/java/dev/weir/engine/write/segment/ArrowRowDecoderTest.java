@@ -97,7 +97,7 @@ class ArrowRowDecoderTest {
           DECIMAL(4,1) | 0.25::DOUBLE                                  | without loss
           TIMESTAMP    | TIMESTAMP_NS '2026-01-01 00:00:00.000000001'  | without loss
           TIMESTAMP    | 5                                             | not a valid TIMESTAMP
-          VARCHAR      | INTERVAL 1 DAY                                | Arrow type Interval
+          BIGINT       | INTERVAL 1 DAY                                | not a valid BIGINT
           """)
   void shouldRejectAValueThatDoesNotFit(String type, String value, String reason) throws Exception {
     SegmentSchema schema = SegmentSchema.of(table("id BIGINT", "x " + type), Map.of());

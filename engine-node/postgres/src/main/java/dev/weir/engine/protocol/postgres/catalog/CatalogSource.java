@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.NameFilter;
 import dev.weir.contracts.meta.v1.Grant;
@@ -11,6 +12,7 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.SqlDialect;
+import dev.weir.engine.analyzer.parse.EnumTypes;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.analyzer.resolve.RelationName;
@@ -90,6 +92,35 @@ final class CatalogSource {
       }
     }
     return retained.build();
+  }
+
+  /** A type that CREATE TYPE has defined. */
+  record EnumType(long oid, long namespace, String name, List<String> labels) {}
+
+  /** Lists the enum types that the caller can see. */
+  List<EnumType> listEnumTypes(Caller caller, SqlDialect dialect, CatalogContents contents) {
+    ListRelationsResponse.Builder stored = ListRelationsResponse.newBuilder();
+    meta.listWithMacros(caller).getRelationsList().stream()
+        .filter(relation -> MacroNames.isType(relation.getName().getName()))
+        .forEach(stored::addRelations);
+    Set<Long> used = new HashSet<>();
+    List<EnumType> types = new ArrayList<>();
+    for (var view :
+        SchemaRows.shapes(new DialectListing(dialect).rename(stored.build()), metadata)
+            .entrySet()) {
+      RelationName name = view.getKey();
+      var schema = contents.findSchema(each -> each.name().equals(name.namespace()));
+      var type = EnumTypes.parse(view.getValue().query());
+      if (schema.isPresent() && type.isPresent()) {
+        types.add(
+            new EnumType(
+                CatalogContents.oid("type " + name, used),
+                schema.get().oid(),
+                MacroNames.shown(name.name()),
+                type.get().labels()));
+      }
+    }
+    return types;
   }
 
   /** Returns whether the caller may create tables of any name in a namespace. */

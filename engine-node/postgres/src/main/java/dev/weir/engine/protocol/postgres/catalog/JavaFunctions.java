@@ -56,6 +56,8 @@ final class JavaFunctions {
       case "process" -> session.processId();
       case "settings" -> session.settings();
       case "grants" -> view.grants();
+      case "enum_types" -> view.enumTypes();
+      case "is_type_visible" -> view.isTypeVisible(Long.parseLong(first));
       case "setting" -> setting(view, first, Boolean.parseBoolean(arguments.get(1)));
       case "set" -> session.set(first, arguments.get(1), Boolean.parseBoolean(arguments.get(2)));
       case "cancel" ->
@@ -63,7 +65,12 @@ final class JavaFunctions {
       case "quote_ident" -> view.quote(first);
       case "parse_ident" -> PostgresText.parseIdentifiers(first);
       case "format_type" ->
-          CatalogTypes.format(Long.parseLong(first), Integer.parseInt(arguments.get(1)));
+          view.findEnumType(Long.parseLong(first))
+              .map(type -> view.quote(type.name()))
+              .orElseGet(
+                  () ->
+                      CatalogTypes.format(
+                          Long.parseLong(first), Integer.parseInt(arguments.get(1))));
       case "find" -> findOid(view, first, arguments.get(1));
       case "require" -> requireOid(view, first, arguments.get(1));
       case "print" -> print(view, first, arguments.get(1));

@@ -33,7 +33,7 @@ final class RelationPruning {
   private static final Set<String> INDEPENDENT =
       QueryTranslator.words(
           """
-          character_sets pg_am pg_collation pg_database pg_language pg_namespace pg_proc pg_roles
+          character_sets pg_am pg_collation pg_database pg_enum pg_language pg_namespace pg_proc pg_roles
           pg_settings pg_tablespace pg_timezone_names pg_type pg_user schemata""");
 
   private static final Set<String> OID_COLUMNS =

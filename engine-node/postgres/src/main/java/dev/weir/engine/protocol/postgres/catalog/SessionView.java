@@ -36,6 +36,7 @@ final class SessionView {
   private final Set<String> keywords;
   private final @Nullable RelationSelection selection;
   private @Nullable CatalogContents contents;
+  private @Nullable List<CatalogSource.EnumType> enumTypes;
 
   /**
    * Creates a view.
@@ -91,6 +92,35 @@ final class SessionView {
 
   List<CatalogSource.TableGrant> grants() {
     return source.listGrants(session.caller(), session.dialect(), contents());
+  }
+
+  /** No column has an enum's OID, so a query about certain tables is spared the full listing. */
+  List<CatalogSource.EnumType> enumTypes() {
+    if (enumTypes == null) {
+      boolean any =
+          selection == null
+              || (selection.names().isEmpty()
+                  && selection.patterns().isEmpty()
+                  && selection.oids().isEmpty());
+      enumTypes =
+          any ? source.listEnumTypes(session.caller(), session.dialect(), contents()) : List.of();
+    }
+    return enumTypes;
+  }
+
+  Optional<CatalogSource.EnumType> findEnumType(long oid) {
+    return CatalogContents.isSystemOid(oid)
+        ? Optional.empty()
+        : enumTypes().stream().filter(type -> type.oid() == oid).findFirst();
+  }
+
+  /** Returns whether a type's unqualified name refers to it. */
+  boolean isTypeVisible(long oid) {
+    return findEnumType(oid)
+        .map(
+            type ->
+                findSchema(namespace()).filter(own -> own.oid() == type.namespace()).isPresent())
+        .orElse(true);
   }
 
   String quote(String identifier) {

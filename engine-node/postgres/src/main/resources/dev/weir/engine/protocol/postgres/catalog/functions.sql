@@ -55,7 +55,7 @@ CREATE MACRO pg$format_type(id, modifier) AS java('format_type', id::UINTEGER, c
 CREATE MACRO pg$pg_get_userbyid(id) AS
   CASE id::UINTEGER WHEN 10 THEN 'weir' WHEN 16383 THEN java('user') ELSE 'unknown (OID=' || id || ')' END;
 CREATE MACRO pg$pg_table_is_visible(id) AS java('is_visible', id::UINTEGER)::BOOLEAN;
-CREATE MACRO pg$pg_type_is_visible(id) AS id IS NOT NULL OR NULL;
+CREATE MACRO pg$pg_type_is_visible(id) AS java('is_type_visible', id::UINTEGER)::BOOLEAN;
 CREATE MACRO pg$pg_collation_is_visible(id) AS id IS NOT NULL OR NULL;
 CREATE MACRO pg$pg_function_is_visible(id) AS id IS NOT NULL OR NULL;
 

@@ -35,7 +35,7 @@ CREATE VIEW catalog_rows.pg_settings AS
 
 CREATE VIEW catalog_rows.pg_timezone_names AS FROM pg_timezone_names();
 
-CREATE VIEW catalog_rows.pg_type AS
+CREATE VIEW weir_built_in_types AS
   SELECT oid, name AS typname, 11 AS typnamespace, 10 AS typowner, length AS typlen, length BETWEEN 1 AND 8 AS typbyval,
     CASE input_oid WHEN 0 THEN 'p' ELSE 'b' END AS typtype,
     true AS typisdefined, ',' AS typdelim, element_oid AS typelem, array_oid AS typarray,
@@ -55,6 +55,21 @@ CREATE VIEW catalog_rows.pg_type AS
     CASE length WHEN -1 THEN 'x' ELSE 'p' END AS typstorage, -1 AS typtypmod,
     CASE WHEN ltrim(name, '_') IN ('text', 'bpchar', 'varchar') THEN 100 ELSE 0 END AS typcollation
   FROM weir_types;
+
+CREATE VIEW weir_enum_types AS
+  SELECT e.* FROM (SELECT unnest(java('enum_types')::JSON::STRUCT(oid INTEGER, namespace INTEGER, name VARCHAR, labels VARCHAR[])[]) AS e);
+
+-- The values of an enum are sent as text, so it has the functions of that type.
+CREATE VIEW catalog_rows.pg_type AS
+  FROM weir_built_in_types
+  UNION ALL
+  SELECT t.* REPLACE (e.oid AS oid, e.name AS typname, e.namespace AS typnamespace, 'e' AS typtype, 'E' AS typcategory, 0 AS typarray,
+    0 AS typcollation)
+  FROM weir_enum_types e, weir_built_in_types t WHERE t.typname = 'text';
+
+CREATE VIEW catalog_rows.pg_enum AS
+  SELECT enumtypid::BIGINT + enumsortorder AS oid, *
+  FROM (SELECT oid AS enumtypid, generate_subscripts(labels, 1) AS enumsortorder, unnest(labels) AS enumlabel FROM weir_enum_types);
 
 CREATE VIEW catalog_rows.pg_proc AS
   SELECT oid, name AS proname, 11 AS pronamespace, 10 AS proowner, 12 AS prolang, 1 AS procost, 'f' AS prokind,
@@ -78,7 +93,7 @@ CREATE VIEW catalog_rows.pg_attribute AS
     number AS attnum, typelem <> 0 AS attndims, -1 AS attcacheoff, modifier AS atttypmod, typbyval AS attbyval,
     typalign AS attalign, typstorage AS attstorage, required AS attnotnull, default_sql IS NOT NULL AS atthasdef,
     true AS attislocal, typcollation AS attcollation
-  FROM weir_columns c JOIN catalog_rows.pg_type t ON t.oid = type_oid;
+  FROM weir_columns c JOIN weir_built_in_types t ON t.oid = type_oid;
 
 CREATE VIEW catalog_rows.pg_attrdef AS
   SELECT relation_oid + number AS oid, relation_oid AS adrelid, number AS adnum, default_sql AS adbin

@@ -222,3 +222,8 @@ WHERE c.relname = 'totals'
 
 -- Library functions
 SELECT initcap(relname), to_char(relnatts, 'FM000') FROM pg_class WHERE relname = 'orders'
+
+-- Enum types, as SQLAlchemy looks them up
+SELECT t.typname, pg_catalog.pg_type_is_visible(t.oid), n.nspname, array_agg(e.enumlabel::text ORDER BY e.enumsortorder) AS labels
+FROM pg_catalog.pg_type t JOIN pg_catalog.pg_namespace n ON n.oid = t.typnamespace JOIN pg_catalog.pg_enum e ON e.enumtypid = t.oid
+WHERE t.typtype = 'e' GROUP BY t.oid, t.typname, n.nspname ORDER BY 1
