@@ -32,6 +32,9 @@ final class AlterParser {
     if (reader.accept("INDEX")) {
       return ConstraintParser.dropIndex(reader);
     }
+    if (reader.accept("TYPE")) {
+      return EnumTypeParser.drop(reader);
+    }
     if (MacroParser.acceptKeyword(reader)) {
       boolean unused = reader.peek(1).isName() && reader.accept("TABLE");
       boolean ifExists = reader.accept("IF", "EXISTS");
@@ -52,7 +55,7 @@ final class AlterParser {
         reader,
         keyword,
         "DROP " + keyword.upper() + " is not supported",
-        "DROP supports NAMESPACE, TABLE, VIEW, INDEX, MACRO, ROLE and USER.");
+        "DROP supports NAMESPACE, TABLE, VIEW, INDEX, MACRO, TYPE, ROLE and USER.");
   }
 
   private static List<TableIdentifier> droppedNames(TokenCursor reader) {

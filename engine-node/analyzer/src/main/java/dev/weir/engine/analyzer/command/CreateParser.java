@@ -53,6 +53,9 @@ final class CreateParser {
     if (!orReplace && reader.accept("UNIQUE", "INDEX")) {
       return ConstraintParser.createIndex(reader, TableConstraint.Kind.UNIQUE_INDEX);
     }
+    if (reader.accept("TYPE")) {
+      return EnumTypeParser.create(reader, orReplace);
+    }
     if (MacroParser.acceptKeyword(reader)) {
       return MacroParser.create(reader, orReplace);
     }
@@ -60,7 +63,7 @@ final class CreateParser {
         reader,
         keyword,
         "CREATE " + keyword.upper() + " is not supported",
-        "CREATE supports NAMESPACE, TABLE, VIEW, INDEX, MACRO, ROLE, USER, STREAM and CONNECTION.");
+        "CREATE supports NAMESPACE, TABLE, VIEW, INDEX, MACRO, TYPE, ROLE, USER, STREAM and CONNECTION.");
   }
 
   private static Command table(TokenCursor reader, boolean orReplace, boolean temporary) {

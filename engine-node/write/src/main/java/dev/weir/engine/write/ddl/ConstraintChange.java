@@ -16,6 +16,7 @@ import dev.weir.engine.write.table.ConstraintDefinitions;
 import dev.weir.engine.write.table.DynamicTableGuard;
 import dev.weir.engine.write.table.TableDefinition;
 import dev.weir.sql.TableConstraint;
+import dev.weir.types.ColumnTypes;
 import java.util.List;
 import java.util.Optional;
 import org.apache.iceberg.ReplaceSortOrder;
@@ -49,7 +50,11 @@ public record ConstraintChange(TableWriter writer, Table table, QueryContext con
         (scope, change) -> {
           List<TableConstraint> all =
               ConstraintDefinitions.add(
-                  name, table.schema(), StoredConstraints.list(table), List.of(declared));
+                  name,
+                  table.schema(),
+                  ColumnTypes.of(table),
+                  StoredConstraints.list(table),
+                  List.of(declared));
           if (declared.kind().isEnforced()) {
             new ConstraintCheck(scope, all.getLast()).require(listFiles());
           }
@@ -92,7 +97,8 @@ public record ConstraintChange(TableWriter writer, Table table, QueryContext con
     List<LiveFile> files = listFiles();
     for (String name : key) {
       Types.NestedField column = table.schema().asStruct().field(name);
-      TableDefinition.requireKeyType(name, column.type());
+      TableDefinition.requireKeyType(
+          name, column.type(), ColumnTypes.find(column, table.properties()));
       NotNullChange.requireNoNulls(scope, files, column);
     }
     Optional<DuplicateKey> found =

@@ -21,13 +21,14 @@ import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.TokenSpan;
-import dev.weir.types.SqlTypeNames;
+import dev.weir.types.ColumnTypes;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
@@ -44,6 +45,7 @@ public final class ReturningQuery {
   private final QueryContext context;
   private final TableIdentifier table;
   private final List<Types.NestedField> columns;
+  private final ColumnTypes types;
 
   /**
    * Stands for the rows while the query is validated. It is random, so the user's text cannot
@@ -74,7 +76,9 @@ public final class ReturningQuery {
     this.statement = statement;
     this.sessions = sessions;
     this.context = context;
-    this.columns = catalogs.loadTable(table, context.caller()).schema().columns();
+    Table loaded = catalogs.loadTable(table, context.caller());
+    this.columns = loaded.schema().columns();
+    this.types = ColumnTypes.of(loaded);
     this.placeholder = select(column -> "NULL") + " WHERE '" + UUID.randomUUID() + "' IS NULL";
   }
 
@@ -105,9 +109,7 @@ public final class ReturningQuery {
       String changed =
           rows == null
               ? placeholder
-              : select(column -> SqlText.name(column.name()))
-                  + " FROM "
-                  + StoredFiles.writtenRelation(List.of(rows));
+              : select(types::decode) + " FROM " + StoredFiles.writtenRelation(List.of(rows));
       String sql = query.sql().replace(placeholder, changed);
       try {
         if (rows != null) {
@@ -167,9 +169,7 @@ public final class ReturningQuery {
             column ->
                 "CAST(%s AS %s) AS %s"
                     .formatted(
-                        value.apply(column),
-                        SqlTypeNames.of(column.type()),
-                        SqlText.name(column.name())))
+                        value.apply(column), types.engineName(column), SqlText.name(column.name())))
         .collect(Collectors.joining(", ", "SELECT ", ""));
   }
 }

@@ -7,7 +7,6 @@ import dev.weir.engine.analyzer.command.DataCommand.Insert;
 import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
-import dev.weir.types.SqlTypeNames;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -149,11 +148,14 @@ record UpsertStatement(
         select(
             "CASE WHEN %s THEN %s ELSE %s END"
                 .formatted(isNew, RowChanges.INSERT, RowChanges.UPDATE),
-            column -> alias() + "." + SqlText.name(column));
+            column ->
+                layout
+                    .types()
+                    .asStored(layout.column(column), alias() + "." + SqlText.name(column)));
     for (Types.NestedField field : layout.schema().columns()) {
       SqlSlice value = values.get(field.name());
       // Without the casts, CASE would coerce its branches to a common type.
-      String toColumn = " AS " + SqlTypeNames.of(field.type()) + ")";
+      String toColumn = " AS " + layout.types().engineName(field) + ")";
       query.add(
           before + "CASE WHEN " + isNew + " THEN CAST(" + excluded(field) + toColumn + " ELSE ");
       if (value == null) {
@@ -224,7 +226,7 @@ record UpsertStatement(
     return targets.keys().stream().anyMatch(key -> key.contains(field.name()))
             || index < 0
             || rows.isValuesList()
-        ? "CAST(" + value + " AS " + SqlTypeNames.of(field.type()) + ")"
+        ? "CAST(" + value + " AS " + layout.types().engineName(field) + ")"
         : value;
   }
 

@@ -9,6 +9,7 @@ import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.TableConstraint;
 import dev.weir.sql.TranslatedSql;
+import dev.weir.types.ColumnTypes;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -43,13 +44,17 @@ public record ConstraintCheck(WriteScope scope, TableConstraint constraint) {
     if (files.stream().mapToLong(file -> file.file().recordCount()).sum() < (unique ? 2 : 1)) {
       return Optional.empty();
     }
+    ColumnTypes types = ColumnTypes.of(scope.table());
     String clauses =
         unique
             ? " WHERE %s GROUP BY %s HAVING count(*) > 1".formatted(hasValues(), names())
             : " WHERE NOT CAST(%s AS BOOLEAN)"
-                .formatted(DefaultExpressions.condition(columns(), constraint.condition()));
+                .formatted(DefaultExpressions.condition(columns(), types, constraint.condition()));
     return scope.read(
-        files, columns(), (connection, rows) -> first(connection, rows.relation() + clauses));
+        files,
+        columns(),
+        (connection, rows) ->
+            first(connection, types.decodeRows(columns(), rows.relation()) + clauses));
   }
 
   /**

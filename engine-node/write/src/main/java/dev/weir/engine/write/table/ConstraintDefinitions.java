@@ -7,6 +7,8 @@ import dev.weir.sql.ColumnReferences;
 import dev.weir.sql.TableConstraint;
 import dev.weir.sql.TableConstraint.Kind;
 import dev.weir.sql.TranslatedSql;
+import dev.weir.types.ColumnTypes;
+import dev.weir.types.LogicalType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +16,7 @@ import java.util.TreeSet;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.types.Types.NestedField;
+import org.jspecify.annotations.Nullable;
 
 /** Validates and names the constraints that a statement declares. Stateless. */
 public final class ConstraintDefinitions {
@@ -29,7 +32,11 @@ public final class ConstraintDefinitions {
    * names.
    */
   public static List<TableConstraint> add(
-      String table, Schema schema, List<TableConstraint> existing, List<TableConstraint> declared) {
+      String table,
+      Schema schema,
+      ColumnTypes types,
+      List<TableConstraint> existing,
+      List<TableConstraint> declared) {
     if (existing.size() + declared.size() > CONSTRAINTS_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
@@ -47,8 +54,14 @@ public final class ConstraintDefinitions {
       TableConstraint bound =
           each.withColumns(
               each.kind() == Kind.CHECK
-                  ? validateCondition(schema, each.condition())
+                  ? validateCondition(schema, types, each.condition())
                   : exactNames(schema, each.columns()));
+      if (each.kind().isUnique()) {
+        bound
+            .columns()
+            .forEach(
+                name -> requireStoredEquality(name, types.find(schema.asStruct().field(name))));
+      }
       all.add(each.name().isEmpty() ? bound.withName(generateName(table, bound, names)) : bound);
     }
     return all;
@@ -81,7 +94,8 @@ public final class ConstraintDefinitions {
   }
 
   /** Returns the columns that a valid condition reads. */
-  private static List<String> validateCondition(Schema schema, String condition) {
+  private static List<String> validateCondition(
+      Schema schema, ColumnTypes types, String condition) {
     Set<String> mentioned = ColumnReferences.of(condition);
     List<NestedField> columns =
         schema.columns().stream()
@@ -99,8 +113,17 @@ public final class ConstraintDefinitions {
           "the CHECK constraint is not a single standard expression",
           "Quote names with double quotes.");
     }
-    var unused = DefaultExpressions.condition(columns, condition);
+    var unused = DefaultExpressions.condition(columns, types, condition);
     return columns.stream().map(NestedField::name).toList();
+  }
+
+  private static void requireStoredEquality(String column, @Nullable LogicalType type) {
+    if (type != null && !type.hasStoredEquality()) {
+      throw new WeirException(
+          ErrorCode.TYPE_MISMATCH,
+          "the column " + column + " is " + type.name() + ", which cannot be unique",
+          "Use a column of another type.");
+    }
   }
 
   private static void reserve(String name, Set<String> names) {

@@ -14,6 +14,8 @@ import dev.weir.sql.Identity;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.TokenSpan;
 import dev.weir.sql.UserFunctions;
+import dev.weir.types.ColumnTypes;
+import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -23,6 +25,7 @@ import java.util.stream.Collectors;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Validates the default expressions of columns. A default is user SQL that any Iceberg client can
@@ -42,7 +45,7 @@ public final class DefaultExpressions {
   private static final Set<String> SESSION_FUNCTIONS =
       Set.of("current_schema", "current_schemas", "current_database", "current_catalog");
 
-  private record Typed(String expression, String type) {}
+  private record Typed(String expression, String type, @Nullable LogicalType logical) {}
 
   /** The SQL of the expressions that passed. Starting DuckDB costs more than a small write. */
   private static final Cache<Typed, String> VALID =
@@ -59,9 +62,11 @@ public final class DefaultExpressions {
    *
    * @throws WeirException if the expression is not allowed, or its value does not fit the type
    */
-  public static String sql(String column, Type type, String expression) {
+  public static String sql(
+      String column, Type type, @Nullable LogicalType logical, String expression) {
     try {
-      return VALID.get(new Typed(expression, SqlTypeNames.of(type)), DefaultExpressions::validate);
+      return VALID.get(
+          new Typed(expression, SqlTypeNames.of(type), logical), DefaultExpressions::validate);
     } catch (WeirException invalid) {
       throw new WeirException(
           invalid.code(),
@@ -72,35 +77,38 @@ public final class DefaultExpressions {
   }
 
   /** Validates an expression like {@link #sql}. */
-  public static void require(String column, Type type, String expression) {
+  public static void require(
+      String column, Type type, @Nullable LogicalType logical, String expression) {
     if (Identity.find(expression).isPresent()) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "the identity column "
               + column
-              + " needs an integer type, and can only be declared in CREATE TABLE",
+              + " can only be declared in CREATE TABLE, with an integer type, and cannot be converted",
           "Create a table with such a column, and copy the rows with INSERT … SELECT.");
     }
-    var unused = sql(column, type, expression);
+    var unused = sql(column, type, logical, expression);
   }
 
   /**
    * Validates the expression that converts a column, and returns it as SQL that can be embedded. It
    * has the limits of a default, but can read the columns of its row.
    */
-  public static String conversion(List<Types.NestedField> columns, Type type, String expression) {
+  public static String conversion(
+      List<Types.NestedField> columns, ColumnTypes types, Type type, String expression) {
     try {
-      return overRow(rowOf(columns), type, expression);
+      return overRow(rowOf(columns, types), type, expression);
     } catch (WeirException failure) {
       throw invalidConversion(failure);
     }
   }
 
   /** Like {@link #conversion}, for the condition of a CHECK constraint over the given columns. */
-  public static String condition(List<Types.NestedField> columns, String expression) {
+  public static String condition(
+      List<Types.NestedField> columns, ColumnTypes types, String expression) {
     try {
       return CONDITIONS.get(
-          new Typed(expression, rowOf(columns)),
+          new Typed(expression, rowOf(columns, types), null),
           typed -> overRow(typed.type(), Types.BooleanType.get(), expression));
     } catch (WeirException cause) {
       throw new WeirException(
@@ -111,9 +119,9 @@ public final class DefaultExpressions {
     }
   }
 
-  private static String rowOf(List<Types.NestedField> columns) {
+  private static String rowOf(List<Types.NestedField> columns, ColumnTypes types) {
     return columns.stream()
-        .map(column -> SqlText.name(column.name()) + " " + SqlTypeNames.of(column.type()))
+        .map(column -> SqlText.name(column.name()) + " " + types.engineName(column))
         .collect(Collectors.joining(", "));
   }
 
@@ -164,10 +172,13 @@ public final class DefaultExpressions {
       ParsedStatement parsed = duck.parse("SELECT " + enclosed(typed.expression()));
       requireSelfContained(parsed.root(), false);
       String sql = parsed.selectedSql();
+      LogicalType logical = typed.logical();
+      String stored = logical == null ? sql : logical.encode(sql);
       var unused =
-          new FunctionInstaller(duck.connection().unwrap(DuckDBConnection.class)).installFor(sql);
+          new FunctionInstaller(duck.connection().unwrap(DuckDBConnection.class))
+              .installFor(stored);
       // DuckDB's own DEFAULT clause rejects aggregates, window functions and UNNEST.
-      statement.execute("CREATE TABLE probe (value " + typed.type() + " DEFAULT " + sql + ")");
+      statement.execute("CREATE TABLE probe (value " + typed.type() + " DEFAULT " + stored + ")");
       statement.execute("INSERT INTO probe DEFAULT VALUES");
       return sql;
     } catch (SQLException failure) {

@@ -10,7 +10,9 @@ import dev.weir.sql.Identity;
 import dev.weir.sql.TableConstraint;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.StreamOptions;
+import dev.weir.types.ColumnTypes;
 import dev.weir.types.IcebergTypeMapping;
+import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param properties the Iceberg table properties
  * @param defaults the validated default expressions, by column name
  * @param resets the properties that a replaced table must not retain
+ * @param types the logical types, by the field IDs of {@code schema}
  * @param constraints the validated constraints and indexes
  */
 public record TableDefinition(
@@ -49,6 +52,7 @@ public record TableDefinition(
     Map<String, String> properties,
     Map<String, String> defaults,
     Set<String> resets,
+    ColumnTypes types,
     List<TableConstraint> constraints) {
   /** Maximum number of columns in a table. */
   public static final int COLUMNS_MAX = 2_000;
@@ -69,12 +73,17 @@ public record TableDefinition(
       if (expression != null) {
         boolean integer = type.typeId() == TypeID.INTEGER || type.typeId() == TypeID.LONG;
         if (!integer || Identity.find(expression).isEmpty()) {
-          DefaultExpressions.require(column.name(), type, expression);
+          DefaultExpressions.require(
+              column.name(), type, LogicalType.declared(column.type()), expression);
         }
         defaults.put(column.name(), expression);
       }
     }
-    return of(typed, clauses, defaults);
+    return of(
+        typed,
+        clauses,
+        defaults,
+        ColumnTypes.declared(columns.stream().map(ColumnDefinition::type).toList()));
   }
 
   /**
@@ -91,7 +100,11 @@ public record TableDefinition(
       Type type = IcebergTypeMapping.derived(column.getKey(), column.getValue(), ids);
       typed.add(new Column(column.getKey(), type, false, null));
     }
-    return of(typed, clauses, Map.of());
+    return of(
+        typed,
+        clauses,
+        Map.of(),
+        ColumnTypes.derived(columns.stream().map(Map.Entry::getValue).toList()));
   }
 
   /** Returns this definition for replacing a table, whose format version cannot be lowered. */
@@ -108,7 +121,8 @@ public record TableDefinition(
               + formatVersion
               + ". Omit the option, or create another table.");
     }
-    return new TableDefinition(schema, partitioning, sortOrder, all, defaults, resets, constraints);
+    return new TableDefinition(
+        schema, partitioning, sortOrder, all, defaults, resets, types, constraints);
   }
 
   /** Returns this definition with the constraints that a statement declares for the named table. */
@@ -120,7 +134,8 @@ public record TableDefinition(
         properties,
         defaults,
         resets,
-        ConstraintDefinitions.add(table, schema, constraints, declared));
+        types,
+        ConstraintDefinitions.add(table, schema, types, constraints, declared));
   }
 
   /**
@@ -140,7 +155,7 @@ public record TableDefinition(
   }
 
   private static TableDefinition of(
-      List<Column> columns, TableClauses clauses, Map<String, String> defaults) {
+      List<Column> columns, TableClauses clauses, Map<String, String> defaults, ColumnTypes types) {
     requireDistinct(columns.stream().map(Column::name).toList());
     List<String> key = exactNames(clauses.primaryKey(), columns, "the primary key");
     List<Types.NestedField> fields = new ArrayList<>();
@@ -150,7 +165,7 @@ public record TableDefinition(
       id++;
       boolean isKey = key.contains(column.name());
       if (isKey) {
-        requireKeyType(column.name(), column.type());
+        requireKeyType(column.name(), column.type(), types.byFieldId().get(id));
         keyIds.add(id);
       }
       fields.add(
@@ -168,6 +183,7 @@ public record TableDefinition(
         TableOptions.properties(clauses),
         Map.copyOf(defaults),
         ResettableOption.resets(clauses.options()),
+        types,
         List.of());
   }
 
@@ -190,16 +206,17 @@ public record TableDefinition(
   }
 
   /** Checks that a column of this type can be part of a primary key. */
-  public static void requireKeyType(String column, Type type) {
+  public static void requireKeyType(String column, Type type, @Nullable LogicalType logical) {
     if (!type.isPrimitiveType()
         || type.typeId() == TypeID.FLOAT
-        || type.typeId() == TypeID.DOUBLE) {
+        || type.typeId() == TypeID.DOUBLE
+        || (logical != null && !logical.hasStoredEquality())) {
       throw new WeirException(
           ErrorCode.TYPE_MISMATCH,
           "the column "
               + column
               + " is "
-              + SqlTypeNames.of(type)
+              + (logical == null ? SqlTypeNames.of(type) : logical.name())
               + ", which cannot be part of a primary key",
           "Use a key of an integer, decimal, string, date, time, timestamp, UUID, "
               + "BOOLEAN or BLOB type.");
