@@ -22,3 +22,10 @@ INSERT INTO steps VALUES (DEFAULT, 'd') RETURNING n
 MERGE INTO steps USING (VALUES ('b')) s (v) ON note = v WHEN MATCHED THEN DELETE RETURNING n, note
 DELETE FROM steps WHERE n = 100
 DELETE FROM steps RETURNING *
+INSERT INTO tickets VALUES (90, 'e', 1), (91, 'f', 1), (DEFAULT, 'g', 1) ON CONFLICT (number) DO NOTHING RETURNING code
+CREATE TYPE urgency AS ENUM ('low', 'high')
+CREATE TABLE waits (id serial, level urgency UNIQUE, wait interval CHECK (wait < interval '10 days'), doc jsonb)
+INSERT INTO waits (level, wait, doc) VALUES ('low', '9 days', '{"a": 1}') RETURNING level, extract(day FROM wait), doc ->> 'a'
+INSERT INTO waits (level, wait) VALUES ('high', '1 month')
+INSERT INTO waits (level, wait) VALUES ('low', '2 days') ON CONFLICT (level) DO UPDATE SET wait = excluded.wait
+DELETE FROM waits RETURNING id, level, extract(day FROM wait), doc ->> 'a'

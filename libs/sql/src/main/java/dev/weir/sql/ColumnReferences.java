@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Finds and renames the identifiers of a SQL expression that can refer to columns. Stateless. */
@@ -24,6 +25,15 @@ public final class ColumnReferences {
     TokenSpan tokens = TokenSpan.of(expression);
     find(tokens).forEach(i -> names.add(fold(tokens.get(i).value())));
     return names;
+  }
+
+  /** Like {@link #of}, without the names that follow a dot. */
+  public static Set<String> unqualified(String expression) {
+    TokenSpan tokens = TokenSpan.of(expression);
+    return find(tokens)
+        .filter(i -> !tokens.is(i - 1, "."))
+        .mapToObj(i -> fold(tokens.get(i).value()))
+        .collect(Collectors.toSet());
   }
 
   /** Replaces column names, all at once. The keys of {@code newNames} are lowercase. */
@@ -57,6 +67,10 @@ public final class ColumnReferences {
     return IntStream.range(0, tokens.size())
         .filter(i -> tokens.get(i).isName() && !tokens.get(i).isWordIn(RESERVED))
         .filter(i -> !followsFunctionOrType(tokens.at(i + 1)))
+        .filter(
+            i ->
+                IntStream.rangeClosed(i - 2, i)
+                    .noneMatch(at -> tokens.is(at, "AT", "TIME", "ZONE")))
         .filter(i -> i < 2 || !precedeTypeOrUnit(tokens.get(i - 2), tokens.get(i - 1)));
   }
 

@@ -130,6 +130,19 @@ class ConstraintsIT {
   }
 
   @Test
+  void shouldRetainTheMeaningOfAConditionWhenColumnsChange() {
+    admin.run(
+        "CREATE TABLE probes (zip INT, address STRUCT(zip INT) CHECK (address.zip > 0), time TIMESTAMPTZ CHECK (year(time AT TIME ZONE 'UTC') > 2000),"
+            + " most FLOAT CHECK (len(list_filter([0], lambda x: x > most)) = 0))",
+        "ALTER TABLE probes DROP zip",
+        "ALTER TABLE probes RENAME time TO seen");
+    admin.fails("INSERT INTO probes (address) VALUES ({'zip': -1})", ErrorCode.CHECK_VIOLATION);
+    admin.fails("INSERT INTO probes (seen) VALUES ('1999-01-01')", ErrorCode.CHECK_VIOLATION);
+    admin.fails("ALTER TABLE probes RENAME most TO x", ErrorCode.IN_USE);
+    admin.fails("ALTER TABLE probes ALTER most TYPE DOUBLE", ErrorCode.IN_USE);
+  }
+
+  @Test
   void shouldNotRevealHiddenRowsThroughANewConstraint() {
     admin.run("CREATE TABLE salaries AS SELECT 1 AS id, 900 AS pay");
     Caller clerk = warehouse.createUser("clerk");
@@ -187,6 +200,8 @@ class ConstraintsIT {
     session.fails(
         "INSERT INTO notes (id) VALUES (1) RETURNING secret", ErrorCode.PERMISSION_DENIED);
     admin.fails("DELETE FROM notes RETURNING repeat(secret, 9000000)", ErrorCode.RESULT_TOO_LARGE);
+    admin.fails(
+        "DELETE FROM notes WHERE false RETURNING count(*)", ErrorCode.STATEMENT_NOT_SUPPORTED);
     admin.fails("DELETE FROM notes RETURNING unnest([1, 2])", ErrorCode.STATEMENT_NOT_SUPPORTED);
     assertThat(admin.rows("FROM notes")).isEqualTo("[[2,s]]");
   }

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
+import org.postgresql.PGStatement;
 import org.postgresql.copy.CopyManager;
 import org.postgresql.util.PSQLException;
 
@@ -164,6 +165,21 @@ class PostgresDialectIT {
       }
     }
     softly.assertAll();
+  }
+
+  @Test
+  void shouldInsertOnceIfThePreparedResultColumnsHaveChanged() throws SQLException {
+    run(postgres, "CREATE TABLE keyed (id serial, n int)");
+    try (PreparedStatement insert =
+        postgres.prepareStatement(
+            "INSERT INTO keyed (n) VALUES (?)", Statement.RETURN_GENERATED_KEYS)) {
+      insert.unwrap(PGStatement.class).setPrepareThreshold(1);
+      insert.setInt(1, 0);
+      insert.executeUpdate();
+      run(weir, "ALTER TABLE keyed ADD added int");
+      assertThat(insert.executeUpdate()).isEqualTo(1);
+    }
+    assertThat(run(postgres, "SELECT id FROM keyed ORDER BY 1")).isEqualTo("id: 1, 2");
   }
 
   @Test

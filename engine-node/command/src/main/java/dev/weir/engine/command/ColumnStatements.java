@@ -18,6 +18,7 @@ import dev.weir.engine.write.ddl.ColumnConversion;
 import dev.weir.engine.write.ddl.NotNullChange;
 import dev.weir.engine.write.file.TableWriter;
 import dev.weir.engine.write.table.CatalogProvider;
+import dev.weir.engine.write.table.ConstraintDefinitions;
 import dev.weir.engine.write.table.DefaultExpressions;
 import dev.weir.engine.write.table.IcebergCatalogCalls;
 import dev.weir.engine.write.table.IdentityCounters;
@@ -255,6 +256,7 @@ final class ColumnStatements {
         () -> {
           Transaction change = table.newTransaction();
           change.updateSchema().renameColumn(old, rename.newName()).commit();
+          ConstraintDefinitions.requireRenamable(table, change.table(), old, rename.newName());
           for (String property : List.of(RowExpiration.COLUMN, StreamOptions.VERSION_COLUMN)) {
             if (old.equalsIgnoreCase(table.properties().get(property))) {
               change.updateProperties().set(property, rename.newName()).commit();
@@ -339,6 +341,10 @@ final class ColumnStatements {
       return convert(set, table, context, progress);
     }
     Map<Integer, Type.PrimitiveType> widened = TypeWidening.plan(field, set.type());
+    if (widened.containsValue(Types.DoubleType.get())) {
+      // A FLOAT such as 0.1 does not equal the DOUBLE of that name.
+      ConstraintDefinitions.requireUnconstrained(table, field.name());
+    }
     Schema schema = table.schema();
     IcebergCatalogCalls.run(
         "change the type of the column " + field.name(),

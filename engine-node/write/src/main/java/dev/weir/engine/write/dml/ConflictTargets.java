@@ -59,7 +59,7 @@ record ConflictTargets(List<List<String>> keys, boolean replacesByKey) {
     }
     InsertRows rows = new InsertRows(insert, layout);
     List<Types.NestedField> generated =
-        layout.numberedColumns().stream().filter(field -> !rows.givesValue(field)).toList();
+        layout.numberedColumns().stream().filter(rows::usesDefault).toList();
     generated.forEach(field -> requireUnread(insert, conflict, field.name()));
     return new ConflictTargets(
         keys, generated.isEmpty() && keys.equals(List.of(layout.keyColumns())));

@@ -72,8 +72,15 @@ public final class InsertRows {
         .forEach(field -> layout.requireAssignable(field.name()));
   }
 
+  /** Returns whether any row omits a column or has DEFAULT for it. */
+  boolean usesDefault(Types.NestedField field) {
+    return !givesValue(field)
+        || (values != null
+            && values.rows().stream().anyMatch(row -> row.get(targets.indexOf(field)).isDefault()));
+  }
+
   /** Returns whether any row may have another value than DEFAULT for a column. */
-  boolean givesValue(Types.NestedField field) {
+  private boolean givesValue(Types.NestedField field) {
     int column = targets.indexOf(field);
     return column >= 0
         && insert.mapping() != DataCommand.Mapping.DEFAULT_VALUES

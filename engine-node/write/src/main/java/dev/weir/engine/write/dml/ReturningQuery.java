@@ -23,6 +23,7 @@ import dev.weir.sql.SqlText;
 import dev.weir.sql.TokenSpan;
 import dev.weir.types.ColumnTypes;
 import java.nio.file.Path;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
@@ -112,8 +113,13 @@ public final class ReturningQuery {
               : select(types::decode) + " FROM " + StoredFiles.writtenRelation(List.of(rows));
       String sql = query.sql().replace(placeholder, changed);
       try {
-        if (rows != null) {
-          requireSameCount(run, session.connection(), sql, rows);
+        if (rows == null
+            ? run.query(session.connection(), sql, ResultSet::next)
+            : !hasSameCount(run, session.connection(), sql, rows)) {
+          throw new WeirException(
+              ErrorCode.STATEMENT_NOT_SUPPORTED,
+              "RETURNING must yield one row for each changed row",
+              "Nothing was written. Remove aggregates, DISTINCT and UNNEST from the list.");
         }
         progress.returned(run.query(session.connection(), sql, ArrowExecution::buffer));
       } catch (SQLException failure) {
@@ -126,7 +132,7 @@ public final class ReturningQuery {
    * Drivers take the number of returned rows for the number of changed rows. COPY also evaluates
    * every value, and reports the error that DuckDB's driver would lose in a streamed result.
    */
-  private static void requireSameCount(
+  private static boolean hasSameCount(
       CancellableSqlRunner run, DuckDBConnection connection, String sql, Path rows)
       throws SQLException, InterruptedException {
     long returned =
@@ -135,12 +141,7 @@ public final class ReturningQuery {
             "COPY (SELECT hash(weir_result) FROM (%s) AS weir_result) TO %s (FORMAT parquet)"
                 .formatted(sql, SqlText.string(rows + ".hashes")));
     String count = "SELECT count(*) FROM " + StoredFiles.writtenRelation(List.of(rows));
-    if (!run.query(connection, count, result -> result.next() && result.getLong(1) == returned)) {
-      throw new WeirException(
-          ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "RETURNING must yield one row for each changed row",
-          "Nothing was written. Remove aggregates, DISTINCT and UNNEST from the list.");
-    }
+    return run.query(connection, count, result -> result.next() && result.getLong(1) == returned);
   }
 
   ComposedSql text() {

@@ -93,10 +93,33 @@ public final class ConstraintDefinitions {
     }
   }
 
+  /**
+   * Rejects a rename after which a condition is invalid, or binds the name to something else, such
+   * as a lambda's parameter.
+   */
+  public static void requireRenamable(Table table, Table renamed, String column, String newName) {
+    for (TableConstraint each : StoredConstraints.list(table)) {
+      if (each.columns().contains(column)
+          && !column.equalsIgnoreCase(newName)
+          && ColumnReferences.unqualified(each.condition())
+              .contains(ColumnReferences.fold(newName))) {
+        throw new WeirException(
+            ErrorCode.IN_USE,
+            "the constraint " + each.name() + " already uses the name " + newName,
+            "Choose another name, or drop the constraint first.");
+      }
+    }
+    for (TableConstraint each : StoredConstraints.list(renamed)) {
+      if (each.kind() == Kind.CHECK && each.columns().contains(newName)) {
+        var unused = validateCondition(renamed.schema(), ColumnTypes.of(renamed), each.condition());
+      }
+    }
+  }
+
   /** Returns the columns that a valid condition reads. */
   private static List<String> validateCondition(
       Schema schema, ColumnTypes types, String condition) {
-    Set<String> mentioned = ColumnReferences.of(condition);
+    Set<String> mentioned = ColumnReferences.unqualified(condition);
     List<NestedField> columns =
         schema.columns().stream()
             .filter(column -> mentioned.contains(ColumnReferences.fold(column.name())))
@@ -105,7 +128,7 @@ public final class ConstraintDefinitions {
       throw new WeirException(
           ErrorCode.COLUMN_NOT_FOUND,
           "the CHECK constraint reads no column of the table",
-          "Check the column names in its condition.");
+          "Check the column names in its condition, and omit the table's name.");
     }
     if (!TranslatedSql.isFragment(condition)) {
       throw new WeirException(

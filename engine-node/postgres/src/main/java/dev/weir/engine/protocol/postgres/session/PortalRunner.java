@@ -20,6 +20,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -213,6 +214,9 @@ final class PortalRunner {
   }
 
   private void query(Portal portal, int rowsMax, boolean describe) throws IOException {
+    if (writes(portal)) {
+      requireCurrent(portal, knownColumns(portal, describe));
+    }
     if (rowsMax == 0) {
       RowSink sink = new RowSink(out, this::drain, layout(portal, describe, describe));
       produce(portal, sink, client.cancellation());
@@ -258,11 +262,14 @@ final class PortalRunner {
   private RowSink.Layout layout(Portal portal, boolean describe, boolean announce) {
     ZoneId zone = session.timeZone();
     Prepared prepared = portal.prepared();
-    List<PgColumn> known =
-        portal.columns() != null || (describe && !prepared.isDescribed())
-            ? portal.columns()
-            : prepared.columns();
+    List<PgColumn> known = knownColumns(portal, describe);
     return actual -> {
+      if (known != null && writes(portal) && !fit(known, actual)) {
+        throw new PgException(
+            SqlState.STATEMENT_COMPLETION_UNKNOWN,
+            "the statement has run, but its result columns changed in the meantime",
+            "Query the table before you repeat the statement.");
+      }
       if (known != null && !ColumnNames.match(known, actual)) {
         throw ValueEncoders.staleStatement();
       }
@@ -276,6 +283,36 @@ final class PortalRunner {
       }
       return batch -> DataRows.of(batch, columns, portal.formats(), zone);
     };
+  }
+
+  private static @Nullable List<PgColumn> knownColumns(Portal portal, boolean describe) {
+    return portal.columns() != null || (describe && !portal.prepared().isDescribed())
+        ? portal.columns()
+        : portal.prepared().columns();
+  }
+
+  /**
+   * Drivers repeat a statement that is reported as stale, so a write must be refused before it
+   * runs.
+   */
+  private void requireCurrent(Portal portal, @Nullable List<PgColumn> known) {
+    if (known != null && !fit(known, describe(portal.prepared()))) {
+      throw ValueEncoders.staleStatement();
+    }
+  }
+
+  private static boolean fit(List<PgColumn> known, List<PgColumn> actual) {
+    return ColumnNames.match(known, actual)
+        && IntStream.range(0, known.size())
+            .allMatch(
+                i ->
+                    known.get(i).type().isString()
+                        || ValueEncoders.converts(actual.get(i).type(), known.get(i).type()));
+  }
+
+  private static boolean writes(Portal portal) {
+    return portal.prepared().statement() instanceof ClientStatement.Sql sql
+        && sql.descriptor().effect().writes();
   }
 
   private void resume(Portal portal, int rowsMax) throws IOException {

@@ -86,7 +86,7 @@ public final class ValueEncoders {
         "Prepare the statement again, and cast its parameters if their types vary.");
   }
 
-  private static boolean converts(PgType from, PgType to) {
+  public static boolean converts(PgType from, PgType to) {
     if (from.element() != null || to.element() != null) {
       return from.element() != null && to.element() != null;
     }
