@@ -24,7 +24,8 @@ def expect(sql, expected):
 
 
 def run(tool, *arguments):
-    subprocess.run([Path(sys.executable).with_name(tool), *arguments], check=True)
+    # The environment has moved since its installation, so the scripts name a wrong interpreter.
+    subprocess.run([sys.executable, Path(sys.executable).with_name(tool), *arguments], check=True)
 
 
 def use_dlt():
