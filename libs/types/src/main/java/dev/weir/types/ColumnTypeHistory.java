@@ -14,6 +14,7 @@ import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.Transaction;
 import org.apache.iceberg.UpdateProperties;
 import org.apache.iceberg.types.Types.NestedField;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The logical types that columns had before their table was replaced. A replacement retains the
@@ -78,6 +79,22 @@ public final class ColumnTypeHistory {
     removed.forEach(update::remove);
     set.forEach(update::set);
     update.commit();
+  }
+
+  /** Changes the type of a column that retains its field ID and its stored values. */
+  public static void change(Transaction change, NestedField column, @Nullable LogicalType type) {
+    long last = 0;
+    for (Snapshot snapshot : change.table().snapshots()) {
+      last = Math.max(last, snapshot.sequenceNumber());
+    }
+    Map<String, String> properties = change.table().properties();
+    String property = ColumnTypes.PREFIX + column.fieldId();
+    String former = PREFIX + column.fieldId() + "." + last;
+    UpdateProperties update =
+        change
+            .updateProperties()
+            .set(former, properties.getOrDefault(former, properties.getOrDefault(property, "")));
+    (type == null ? update.remove(property) : update.set(property, type.name())).commit();
   }
 
   private static Stream<Matcher> listFormer(Map<String, String> properties) {

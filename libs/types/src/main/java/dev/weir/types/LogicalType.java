@@ -118,6 +118,14 @@ public record LogicalType(Kind kind, List<String> labels) {
     return kind != Kind.INTERVAL && kind != Kind.JSONB;
   }
 
+  /** Returns whether this is an enum whose stored strings are all valid in another column type. */
+  public boolean widensTo(Type stored, @Nullable LogicalType other) {
+    return kind == Kind.ENUM
+        && stored.equals(storage())
+        && (other == null
+            || (other.kind == Kind.ENUM && Set.copyOf(other.labels).containsAll(labels)));
+  }
+
   /** Returns SQL that converts a stored value to this type. */
   public String decode(String stored) {
     return "CAST(" + stored + " AS " + engineName() + ")";

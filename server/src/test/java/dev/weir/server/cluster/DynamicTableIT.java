@@ -141,6 +141,17 @@ class DynamicTableIT {
   }
 
   @Test
+  void shouldFollowANewLabelOfItsSortColumn() {
+    gateway.run(
+        "CREATE TABLE es AS SELECT 's'::ENUM('s') AS e",
+        "CREATE DYNAMIC TABLE es_copy TARGET_LAG = '1 day' ORDER BY (e) AS FROM es",
+        "ALTER TABLE es ALTER e TYPE ENUM('s', 'l')",
+        "INSERT INTO es VALUES ('l')");
+    assertThat(gateway.refresh("es_copy")).contains("FULL");
+    assertThat(gateway.rows("SELECT max(e) FROM es_copy")).isEqualTo("[[l]]");
+  }
+
+  @Test
   void shouldMergeASumOfPostgresDialect() {
     gateway.run("CREATE TABLE pg (g INT, n DECIMAL(9, 2))", "INSERT INTO pg VALUES (2, 1.25)");
     create(

@@ -7,6 +7,7 @@ import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.query.SqlDialect;
 import dev.weir.server.testing.TestingQueryRunner;
+import dev.weir.sql.FilterLiterals;
 import dev.weir.storage.iceberg.TableFolder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -203,6 +204,54 @@ class EverydayStatementsIT {
   }
 
   @Test
+  void shouldCloseATableWhosePolicyOrdersAnEnumAsAString() {
+    admin.run(
+        "CREATE TABLE memos (lvl ENUM('public', 'internal', 'confidential'), body TEXT)",
+        "INSERT INTO memos VALUES ('public', 'a'), ('confidential', 'b')",
+        "CREATE VIEW open_memos AS FROM memos WHERE lvl <= 'internal'");
+    assertThat(admin.submit("FROM open_memos").status().warnings())
+        .anyMatch(warning -> warning.contains("string order"));
+    var clerk = warehouse.createUser("memo_clerk");
+    for (var grant :
+        List.of(
+            TestingWarehouse.select("memos").setRowFilter("lvl <= 'internal'"),
+            TestingWarehouse.select("memos")
+                .putColumnMasks("body", "if(coalesce(lvl, lvl) <= 'internal', body, '')"))) {
+      warehouse.putRole("memo_clerks", clerk, grant.addPrivileges(Privilege.DELETE));
+      assertThat(warehouse.open(clerk).fails("FROM memos", ErrorCode.PERMISSION_DENIED))
+          .contains("string order");
+      warehouse
+          .open(clerk)
+          .fails("DELETE FROM memos WHERE body = 'b'", ErrorCode.PERMISSION_DENIED);
+    }
+    for (String label :
+        List.of(
+            "cast_to_type('internal', lvl)",
+            "'internal'::ENUM('public', 'internal', 'confidential')")) {
+      warehouse.putRole(
+          "memo_clerks", clerk, TestingWarehouse.select("memos").setRowFilter("lvl <= " + label));
+      assertThat(warehouse.open(clerk).rows("SELECT body FROM memos")).isEqualTo("[[a]]");
+    }
+  }
+
+  @Test
+  void shouldWidenAndFilterAnEnumKey() {
+    admin.run(
+        "CREATE TABLE fits (e ENUM('s', 'm') PRIMARY KEY, span INTERVAL)",
+        "INSERT INTO fits VALUES ('s', 'P1D')",
+        "ALTER TABLE fits ALTER e TYPE ENUM('s', 'm', 'l')",
+        "INSERT INTO fits VALUES ('l', 'P1D')");
+    assertThat(
+            admin.rows(
+                "SELECT e FROM fits WHERE e > %s AND span IN (%s)"
+                    .formatted(
+                        FilterLiterals.bound("m", "e"), FilterLiterals.value("P1D", "span"))))
+        .isEqualTo("[[l]]");
+    admin.run("ALTER TABLE fits ALTER e TYPE VARCHAR");
+    assertThat(admin.rows("SELECT max(e) FROM fits")).isEqualTo("[[s]]");
+  }
+
+  @Test
   void shouldReadEachSnapshotWithItsOwnTypes() {
     admin.run(
         "CREATE TABLE retyped AS SELECT 'text' AS v",
@@ -240,7 +289,7 @@ class EverydayStatementsIT {
 
     var tailor = warehouse.createUser("tailor");
     warehouse.putRole("tailors", tailor, TestingWarehouse.select("shirts"));
-    warehouse.open(tailor).fails("SELECT 's'::fit", ErrorCode.TYPE_MISMATCH);
+    warehouse.open(tailor).fails("SELECT 's'::fit", ErrorCode.TABLE_NOT_FOUND);
     admin.run("GRANT SELECT ON TYPE fit TO tailors");
     assertThat(warehouse.open(tailor).rows("SELECT enum_last(NULL::fit)")).isEqualTo("[[l]]");
 

@@ -88,6 +88,8 @@ class PostgresDialectIT {
       ALTER TABLE docs ADD COLUMN fit public.size DEFAULT 's'::size
       UPDATE docs SET fit = 'l'::public.size, b = jsonb_set(b, '{c,0}', '5') WHERE id = 1
       SELECT b::text, fit < 'm' FROM docs WHERE fit BETWEEN 's' AND 'l' ORDER BY fit
+      SELECT id, greatest(fit, 'm')::text AS g, coalesce(fit, fit) > 's' AS c FROM docs GROUP BY id, fit HAVING max(fit) > 's'
+      SELECT count(*) FROM (SELECT NULL AS x) q WHERE x < 'a' OR x = '[none]'
       """;
 
   @TempDir static Path folder;
@@ -132,6 +134,13 @@ class PostgresDialectIT {
     server.close();
     compute.close();
     cluster.close();
+  }
+
+  @Test
+  void shouldFindJsonByItsText() throws Exception {
+    run(weir, "CREATE TABLE texts AS SELECT '[1,2]'::JSON AS j");
+    assertThat(run(postgres, "SELECT j FROM texts WHERE j = '[1,2]' AND j IN ('[1,2]', '[3]')"))
+        .contains("[1,2]");
   }
 
   @Test

@@ -31,6 +31,7 @@ import dev.weir.sql.SqlText;
 import dev.weir.sql.TableConstraint;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.StreamOptions;
+import dev.weir.types.ColumnTypeHistory;
 import dev.weir.types.ColumnTypes;
 import dev.weir.types.IcebergTypeMapping;
 import dev.weir.types.LogicalType;
@@ -314,18 +315,45 @@ final class ColumnStatements {
     Relation relation = access.require(set.table(), RelationKind.TABLE, Privilege.UPDATE, context);
     TableAccess.requirePrivilege(relation, Privilege.SELECT, context.caller());
     requireUnrestricted(relation);
-    Types.NestedField field = requireDroppable(table, set.column(), "convert");
+    Types.NestedField field = requireColumn(table.schema(), set.column());
 
     Type type = IcebergTypeMapping.declared(field.name(), set.type(), new AtomicInteger());
     String value = set.using() == null ? SqlText.name(field.name()) : set.using();
     LogicalType logical = LogicalType.declared(set.type());
-    ColumnConversion.of(table, field, type, logical, value, context)
-        .run(writer, table, context, progress);
+    LogicalType present = ColumnTypes.of(table).find(field);
+    if (set.using() == null
+        && present != null
+        && present.widensTo(type, logical)
+        && isInLayout(table, field.fieldId())) {
+      ConstraintDefinitions.requireUnconstrained(table, field.name());
+      IcebergCatalogCalls.run(
+          "change the type of the column " + field.name(),
+          () -> {
+            Transaction change = table.newTransaction();
+            ColumnTypeHistory.change(change, field, logical);
+            change.commitTransaction();
+          });
+    } else {
+      ColumnConversion.of(
+              table,
+              requireDroppable(table, set.column(), "convert"),
+              type,
+              logical,
+              value,
+              context)
+          .run(writer, table, context, progress);
+    }
     return CommandOutput.status(
         "column "
             + field.name()
             + " is "
             + (logical == null ? SqlTypeNames.of(type) : logical.name()));
+  }
+
+  private static boolean isInLayout(Table table, int fieldId) {
+    return table.schema().identifierFieldIds().contains(fieldId)
+        || table.spec().fields().stream().anyMatch(field -> field.sourceId() == fieldId)
+        || table.sortOrder().fields().stream().anyMatch(field -> field.sourceId() == fieldId);
   }
 
   private CommandOutput setType(ColumnCommand.SetType set, QueryContext context, Progress progress)

@@ -95,10 +95,10 @@ final class PredicateReader {
 
   private Expression compared(Expr columnNode, Operation operation, Expr constantNode) {
     NestedField column = column(columnNode);
-    // PostgreSQL's dialect casts a string to the type of the column, which may be an enum.
+    // These macros cast a string to the type of the column, which may be an enum.
     Expr value =
         constantNode instanceof Expr.Call call
-                && call.name().equals("pg_op_as_type_of")
+                && call.name().matches("pg_op_(as_type_of|document|filter_value)")
                 && call.arguments().size() == 2
                 && call.arguments().getFirst() instanceof Expr.Literal literal
                 && literal.kind() == Expr.LiteralKind.STRING

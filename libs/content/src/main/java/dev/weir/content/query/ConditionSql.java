@@ -1,6 +1,7 @@
 package dev.weir.content.query;
 
 import dev.weir.crds.query.QueryFilter;
+import dev.weir.sql.FilterLiterals;
 import dev.weir.sql.SqlText;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -41,14 +42,16 @@ final class ConditionSql {
       case NOT_IN -> "(" + membership(filter, operand) + ") IS NOT TRUE";
       case RANGE ->
           bounds(
-              filter, min -> operand + " >= " + bound(min), max -> operand + " <= " + bound(max));
+              filter,
+              min -> operand + " >= " + bound(min, operand),
+              max -> operand + " <= " + bound(max, operand));
       case DATE_RANGE ->
           bounds(
               filter,
               min -> timeBound(filter, operand, min, false, calendar),
               max -> timeBound(filter, operand, max, true, calendar));
-      case GREATER_THAN -> operand + " > " + bound(filter.values().getFirst());
-      case LESS_THAN -> operand + " < " + bound(filter.values().getFirst());
+      case GREATER_THAN -> operand + " > " + bound(filter.values().getFirst(), operand);
+      case LESS_THAN -> operand + " < " + bound(filter.values().getFirst(), operand);
       case CONTAINS -> text("contains", operand, filter);
       case NOT_CONTAINS -> text("contains", operand, filter) + " IS NOT TRUE";
       case STARTS_WITH -> text("starts_with", operand, filter);
@@ -109,7 +112,7 @@ final class ConditionSql {
 
   private static String in(String operand, List<String> values) {
     return values.stream()
-        .map(ConditionSql::string)
+        .map(value -> FilterLiterals.value(requireNoNul(value), operand))
         .collect(Collectors.joining(", ", operand + " IN (", ")"));
   }
 
@@ -121,8 +124,10 @@ final class ConditionSql {
   }
 
   /** Numbers are not quoted, because a quoted bound would be rounded to the column's type. */
-  private static String bound(String value) {
-    return NUMBER.matcher(value.strip()).matches() ? value.strip() : string(value);
+  private static String bound(String value, String operand) {
+    return NUMBER.matcher(value.strip()).matches()
+        ? value.strip()
+        : FilterLiterals.bound(requireNoNul(value), operand);
   }
 
   private static String timeBound(
@@ -166,10 +171,14 @@ final class ConditionSql {
   }
 
   private static String string(String value) {
+    return SqlText.string(requireNoNul(value));
+  }
+
+  private static String requireNoNul(String value) {
     if (value.indexOf('\0') >= 0) {
       throw QueryErrors.invalid(
           "A filter value contains a NUL character.", "Remove the character.");
     }
-    return SqlText.string(value);
+    return value;
   }
 }

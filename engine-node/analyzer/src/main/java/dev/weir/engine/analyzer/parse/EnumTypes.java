@@ -66,7 +66,7 @@ public final class EnumTypes {
 
   public static WeirException notFound(String storedName, @Nullable SourcePosition position) {
     return new WeirException(
-        ErrorCode.TYPE_MISMATCH,
+        ErrorCode.TABLE_NOT_FOUND,
         "type " + MacroNames.shown(storedName) + " does not exist or is not visible to you",
         "Check the name, define it with CREATE TYPE … AS ENUM, or ask for GRANT SELECT ON TYPE.",
         position,

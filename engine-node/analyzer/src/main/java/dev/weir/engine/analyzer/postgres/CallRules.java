@@ -60,6 +60,21 @@ final class CallRules {
     return result == null ? Operand.of(rename(call, rebuilt)) : result;
   }
 
+  private Operand extreme(Expr.Call call, List<Operand> arguments) {
+    Operand choice = ExpressionRules.choice(translation, call, call.arguments());
+    Operand typed =
+        arguments.stream().filter(each -> each.kind() == Kind.UNKNOWN).findFirst().orElse(null);
+    Fragment sql = choice.sql();
+    if (typed != null) {
+      sql =
+          sql.withArguments(
+              translation.get(call.arguments()).stream()
+                  .map(each -> Comparisons.asLabel(each, typed).sql())
+                  .toList());
+    }
+    return choice.with(sql.withName(call.name()), choice.kind());
+  }
+
   private @Nullable Operand scalar(Expr.Call call, List<Operand> arguments, Fragment rebuilt) {
     if (ArrayRules.isSeries(call)) {
       Fragment list =
@@ -67,8 +82,7 @@ final class CallRules {
       return Operand.of(Fragment.call("unnest", list));
     }
     if (call.name().equals("greatest") || call.name().equals("least")) {
-      Operand choice = ExpressionRules.choice(translation, call, call.arguments());
-      return choice.with(choice.sql().withName(call.name()), choice.kind());
+      return extreme(call, arguments);
     }
     if (call.name().equals(PostgresSyntax.OVERLAPS)) {
       return Operand.of(

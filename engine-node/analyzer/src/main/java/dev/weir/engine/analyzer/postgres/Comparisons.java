@@ -29,12 +29,8 @@ final class Comparisons {
     for (int i = 0; i < nodes.size(); i++) {
       int other = i == 0 ? 1 : 0;
       Operand value = typed(operands.get(i), operands.get(other), nodes.get(other));
-      if (operation.operator().isOrdering()
-          && mayBeLabel(value)
-          && nodes.get(other) instanceof Expr.Column) {
-        // DuckDB would compare an enum with the literal as a string.
-        value =
-            Operand.of(Fragment.call("pg_op_as_type_of", value.sql(), operands.get(other).sql()));
+      if (operation.operator().isOrdering()) {
+        value = asLabel(value, operands.get(other));
       }
       translation.set(
           nodes.get(i),
@@ -44,6 +40,18 @@ final class Comparisons {
             && operation.operator() == Operator.BETWEEN
         ? symmetric(translation.get(nodes))
         : translation.rebuild(operation);
+  }
+
+  /**
+   * Casts a literal to the type of an operand that may be an enum, which DuckDB would compare as a
+   * string.
+   */
+  static Operand asLabel(Operand value, Operand other) {
+    if (!mayBeLabel(value) || other.kind() != Kind.UNKNOWN) {
+      return value;
+    }
+    Fragment call = Fragment.call("pg_op_as_type_of", value.sql(), other.sql());
+    return new Operand(call, Kind.UNKNOWN, null, other.repeats() + 1);
   }
 
   /** Dates and numbers are excluded, so that the most common comparisons stay as they are. */

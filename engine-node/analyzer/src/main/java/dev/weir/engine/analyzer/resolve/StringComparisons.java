@@ -4,6 +4,7 @@ import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.types.LogicalType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +22,7 @@ public final class StringComparisons {
       return List.of();
     }
     Set<String> warnings = new TreeSet<>();
-    for (Expr.Operation operation : statement.root().findAll(Expr.Operation.class)) {
+    for (Expr.Operation operation : listOperations(statement, resolution)) {
       if (operation.operands().stream().noneMatch(StringComparisons::isUntyped)) {
         continue;
       }
@@ -56,6 +57,17 @@ public final class StringComparisons {
                 "Trino reads, compares and sorts the %s column %s as a string."
                     .formatted(column.getValue(), column.getKey()))
         .toList();
+  }
+
+  private static List<Expr.Operation> listOperations(
+      ParsedStatement statement, Resolution resolution) {
+    List<Expr.Operation> all = new ArrayList<>(statement.root().findAll(Expr.Operation.class));
+    for (ResolvedRelation relation : resolution.relations().values()) {
+      if (relation instanceof ResolvedRelation.ResolvedView view) {
+        all.addAll(view.definition().statement().root().findAll(Expr.Operation.class));
+      }
+    }
+    return all;
   }
 
   private static boolean isUntyped(Expr operand) {

@@ -14,6 +14,7 @@ import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Query;
+import dev.weir.types.ColumnTypes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *     in which case the view also shows columns added later; otherwise null
  * @param foreignDialect the query's dialect if another engine wrote it; otherwise null
  * @param macro null unless the view stores a macro
+ * @param types the logical types of the columns at creation, by position from 1
  */
 public record ViewDefinition(
     String metadataLocation,
@@ -46,7 +48,8 @@ public record ViewDefinition(
     Map<String, List<String>> ordered,
     @Nullable TableReference loneStar,
     @Nullable String foreignDialect,
-    @Nullable MacroSignature macro) {
+    @Nullable MacroSignature macro,
+    ColumnTypes types) {
   /** The view property that stores {@link #ordered} as JSON. */
   public static final String ORDERED = "weir.ordered-columns";
 
@@ -80,7 +83,15 @@ public record ViewDefinition(
       if (MacroNames.isStored(name.name())) {
         MacroSignature macro = MacroSignature.load(metadata.properties(), statement);
         return new ViewDefinition(
-            location, statement, defaultNamespace, List.of(), Map.of(), null, foreign, macro);
+            location,
+            statement,
+            defaultNamespace,
+            List.of(),
+            Map.of(),
+            null,
+            foreign,
+            macro,
+            ColumnTypes.NONE);
       }
       TableReference loneStar = DIALECTS.contains(sql.dialect()) ? loneStar(statement) : null;
       String recorded = metadata.properties().get(ORDERED);
@@ -94,7 +105,15 @@ public record ViewDefinition(
         ordered = Map.of(keyOf(read), columns);
       }
       return new ViewDefinition(
-          location, statement, defaultNamespace, columns, ordered, loneStar, foreign, null);
+          location,
+          statement,
+          defaultNamespace,
+          columns,
+          ordered,
+          loneStar,
+          foreign,
+          null,
+          ColumnTypes.of(metadata.schema(), metadata.properties()));
     } catch (JsonProcessingException e) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,

@@ -22,6 +22,12 @@ CREATE MACRO pg_op_tag(name) AS from_json('null', '{"' || name || '":"BOOL"}');
 CREATE MACRO pg_op_tag_if(x, type_pattern) AS
   from_json('null', CASE WHEN regexp_matches(typeof([x]), type_pattern) THEN '{"matches":"BOOL"}' ELSE '"UUID"' END);
 
+CREATE MACRO pg_op_null_like_as(tag STRUCT(matches BOOL), items) AS NULL::VARCHAR, (tag, items) AS items[1];
+
+-- A NULL of the type of x. For an untyped NULL, which cast_to_type refuses, it is a VARCHAR.
+CREATE MACRO pg_op_null_like(x) AS
+  invoke(lambda _pg_list: pg_op_null_like_as(pg_op_tag_if(_pg_list, '^"NULL"\[\]\[\]$'), _pg_list), cast_to_type(NULL, [x]));
+
 CREATE MACRO pg_op_width(type_name) AS coalesce(try_cast(regexp_extract(type_name, '\((\d+),', 1) AS INTEGER), 0);
 
 CREATE MACRO pg_op_scale(type_name) AS coalesce(try_cast(regexp_extract(type_name, ',(\d+)\)', 1) AS INTEGER), 0);
@@ -358,16 +364,20 @@ CREATE MACRO pg_op_literal_as(tag STRUCT(matches BOOL), written, elements, other
   (tag, written, elements, other) AS written;
 
 CREATE MACRO pg_op_literal(written, elements, other) AS
-  invoke(lambda _pg_other: pg_op_literal_as(pg_op_tag_if(_pg_other, '\]\[\]$'), written, elements, _pg_other), cast_to_type(NULL, other));
+  invoke(lambda _pg_other: pg_op_literal_as(pg_op_tag_if(_pg_other, '\]\[\]$'), written, elements, _pg_other), pg_op_null_like(other));
 
 -- A literal such as '1.5', which DuckDB would round to the scale of a decimal that it is compared with.
 CREATE MACRO pg_op_number_as(tag STRUCT(matches BOOL), written, number, other) AS number,
   (tag, written, number, other) AS cast_to_type(written, other);
 
 CREATE MACRO pg_op_number(written, number, other) AS
-  invoke(lambda _pg_other: pg_op_number_as(pg_op_tag_if(_pg_other, '^DECIMAL'), written, number, _pg_other), cast_to_type(NULL, other));
+  invoke(lambda _pg_other: pg_op_number_as(pg_op_tag_if(_pg_other, '^DECIMAL'), written, number, _pg_other), pg_op_null_like(other));
 
-CREATE MACRO pg_op_as_type_of(written, other) AS cast_to_type(written, other);
+CREATE MACRO pg_op_as_type_of(written, other) AS cast_to_type(written, pg_op_null_like(other));
+
+-- The value of a request's filter, which may be an enum's label or an interval in ISO 8601.
+CREATE MACRO pg_op_filter_value(written, other) AS
+  pg_op_as_type_of(CASE WHEN pg_op_type(other) = 'INTERVAL' THEN coalesce(weir_interval_text(written), written) ELSE written END, other);
 
 -- Arrays
 
@@ -532,8 +542,10 @@ CREATE MACRO pg_op_json_text(document, selector) AS
 CREATE MACRO pg_op_document_as(tag STRUCT(matches BOOL), written, other) AS pg_jsonb(written),
   (tag, written, other) AS cast_to_type(written, other);
 
+-- JSON and JSONB columns have one type in DuckDB, so the literal also equals a document with the same text.
 CREATE MACRO pg_op_document(written, other) AS
-  invoke(lambda _pg_other: pg_op_document_as(pg_op_tag_if(_pg_other, '^JSON\[\]$'), written, _pg_other), cast_to_type(NULL, other));
+  CASE WHEN pg_op_type(other) = 'JSON' AND other::VARCHAR = written THEN pg_op_as_type_of(written, other)
+    ELSE invoke(lambda _pg_other: pg_op_document_as(pg_op_tag_if(_pg_other, '^JSON\[\]$'), written, _pg_other), pg_op_null_like(other)) END;
 
 -- A subscript that is a string. DuckDB would reformat the member of a document.
 CREATE MACRO pg_op_member_as(tag STRUCT(matches BOOL), x, selector) AS pg_json_path(x, [selector::VARCHAR]),

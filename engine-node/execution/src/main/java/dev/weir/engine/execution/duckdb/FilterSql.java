@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.parse.Similarity;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
+import dev.weir.sql.FilterLiterals;
 import dev.weir.sql.SqlText;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -31,9 +32,9 @@ final class FilterSql {
         requireValues(filter, 2);
         yield column
             + " BETWEEN "
-            + literal(filter.values().get(0))
+            + bound(filter.values().get(0), column)
             + " AND "
-            + literal(filter.values().get(1));
+            + bound(filter.values().get(1), column);
       }
       case IN -> membership(filter, column);
       case NOT_IN -> {
@@ -62,7 +63,19 @@ final class FilterSql {
 
   private static String comparison(TableFilter filter, String column, String operator) {
     requireValues(filter, 1);
-    return column + " " + operator + " " + literal(filter.values().getFirst());
+    Object value = filter.values().getFirst();
+    boolean equality = operator.equals("=") || operator.equals("<>");
+    return column
+        + " "
+        + operator
+        + " "
+        + (equality ? literal(value, column) : bound(value, column));
+  }
+
+  private static String bound(@Nullable Object value, String column) {
+    return value instanceof String text
+        ? FilterLiterals.bound(text, column)
+        : literal(value, column);
   }
 
   private static String membership(TableFilter filter, String column) {
@@ -70,7 +83,7 @@ final class FilterSql {
     String list =
         values.stream()
             .filter(value -> value != null)
-            .map(FilterSql::literal)
+            .map(value -> literal(value, column))
             .collect(Collectors.joining(", "));
     boolean nulls = values.stream().anyMatch(value -> value == null);
     String in = list.isEmpty() ? "false" : column + " IN (" + list + ")";
@@ -81,7 +94,7 @@ final class FilterSql {
    * Formats a value as a SQL literal. Strings stay untyped so that DuckDB casts them to the
    * column's type.
    */
-  private static String literal(@Nullable Object value) {
+  private static String literal(@Nullable Object value, String column) {
     return switch (value) {
       case null -> "NULL";
       case Boolean flag -> flag.toString();
@@ -91,7 +104,7 @@ final class FilterSql {
       case Double number when number.isNaN() || number.isInfinite() ->
           "CAST('" + number + "' AS DOUBLE)";
       case Double number -> "CAST(" + number + " AS DOUBLE)";
-      default -> SqlText.string(value.toString());
+      default -> FilterLiterals.value(value.toString(), column);
     };
   }
 

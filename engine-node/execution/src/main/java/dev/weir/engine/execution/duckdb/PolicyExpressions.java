@@ -7,7 +7,9 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.StatementParser;
+import dev.weir.engine.analyzer.resolve.EnumOrder;
 import dev.weir.engine.analyzer.resolve.RelationName;
+import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import dev.weir.engine.analyzer.resolve.SnapshotPolicy;
 import dev.weir.engine.analyzer.syntax.Expr;
@@ -84,6 +86,24 @@ public final class PolicyExpressions {
               + relation.name()
               + " is denied because one of its row filters or column masks uses the current user",
           "Ask an administrator to fix the role: a policy must be the same for all members.");
+    }
+  }
+
+  /**
+   * Checks that a relation's policy does not order an enum alphabetically by accident.
+   *
+   * @throws WeirException PERMISSION_DENIED
+   */
+  void requireEnumOrder(ResolvedRelation relation, Resolution resolution) {
+    if (expressions(relation.policy())
+        .filter(Objects::nonNull)
+        .anyMatch(expression -> new EnumOrder(relation, resolution).isLostIn(expression))) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "access to "
+              + relation.name()
+              + " is denied because one of its row filters or column masks compares an enum in string order",
+          "Ask an administrator to fix the role: write cast_to_type('label', column) for the order of the enum, or column::VARCHAR for string order.");
     }
   }
 

@@ -16,6 +16,7 @@ import dev.weir.engine.planner.PlannedTable;
 import dev.weir.engine.planner.StatementPlan;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.sql.EditedText;
+import dev.weir.sql.FilterLiterals;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -124,6 +125,10 @@ final class SessionFactory {
           resolution.relations().isEmpty() && !Dialect.mentions(statement.sql(), "current_schema");
       EditedText text = sql.pinned(statement);
       String template = plain ? null : sql.write();
+      if (!context.request().filters().isEmpty()) {
+        // The parser defines the macros of a statement, but does not see its filters.
+        engine.define(Set.of(FilterLiterals.MACRO));
+      }
       session = connect(statement, leased, text, template, namespace, files, hot);
       return configure(session, context);
     } catch (WeirException e) {

@@ -129,6 +129,7 @@ final class ViewSetSql implements FilterEdits.Views {
       return;
     }
     policies.requireNoUser(relation);
+    policies.requireEnumOrder(relation, resolution);
     if (relation instanceof ResolvedView view && view.definition().macro() != null) {
       if (!MacroNames.isType(view.name().name())) {
         writeMacro(key, view);

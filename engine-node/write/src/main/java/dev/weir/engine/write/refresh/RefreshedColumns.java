@@ -3,6 +3,7 @@ package dev.weir.engine.write.refresh;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.write.table.TableDefinition;
+import dev.weir.types.ColumnTypeHistory;
 import dev.weir.types.ColumnTypes;
 import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
@@ -55,6 +56,7 @@ final class RefreshedColumns {
     Schema query = definition.schema();
     Table table = transaction.table();
     Schema present = table.schema();
+    present.columns().forEach(column -> widenEnum(transaction, column, definition));
     if (match(table, definition)) {
       return;
     }
@@ -85,6 +87,18 @@ final class RefreshedColumns {
         .forEach(
             column ->
                 ColumnTypes.record(transaction, column.name(), definition.types().find(column)));
+  }
+
+  private static void widenEnum(
+      Transaction transaction, Types.NestedField column, TableDefinition query) {
+    Types.NestedField field = query.schema().asStruct().field(column.name());
+    LogicalType present = ColumnTypes.find(column, transaction.table().properties());
+    if (field != null && present != null) {
+      LogicalType wanted = query.types().find(field);
+      if (!present.equals(wanted) && present.widensTo(field.type(), wanted)) {
+        ColumnTypeHistory.change(transaction, column, wanted);
+      }
+    }
   }
 
   private static void requireNotInLayout(Table table, Types.NestedField column) {
