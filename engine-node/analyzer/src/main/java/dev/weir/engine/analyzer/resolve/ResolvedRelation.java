@@ -1,7 +1,6 @@
 package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.contracts.meta.v1.Policy;
-import dev.weir.types.ColumnTypeHistory;
 import dev.weir.types.ColumnTypes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.weir.engine.write.ddl;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.analyzer.resolve.ColumnTypeHistory;
 import dev.weir.engine.analyzer.resolve.StoredConstraints;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.RowState;
@@ -16,7 +17,6 @@ import dev.weir.engine.write.table.WriteStep;
 import dev.weir.storage.iceberg.CommitBase;
 import dev.weir.storage.iceberg.StreamOptions;
 import dev.weir.storage.iceberg.StreamStateFiles;
-import dev.weir.types.ColumnTypeHistory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

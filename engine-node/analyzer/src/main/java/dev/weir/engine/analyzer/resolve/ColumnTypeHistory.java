@@ -1,5 +1,7 @@
-package dev.weir.types;
+package dev.weir.engine.analyzer.resolve;
 
+import dev.weir.types.ColumnTypes;
+import dev.weir.types.LogicalType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
