@@ -12,7 +12,7 @@ import { ResultActions } from './ResultActions.tsx';
 import { ResultChart } from './ResultChart.tsx';
 import { RunState, StaleTag } from './RunState.tsx';
 import { SummaryChart } from './SummaryChart.tsx';
-import { hasQueryOf } from './staleness.ts';
+import { hasOtherCalendar, hasQueryOf } from './staleness.ts';
 import { useOutcome } from './useOutcome.ts';
 
 /** A chart of a query cell's rows as they are, or of its own result if it has a structured query. */
@@ -26,8 +26,9 @@ export function ChartCell(props: CellProps) {
   const { query, error } = useOutcome(props, source);
   const spec = useMemo(() => chart && chartSpecOf(name, chart), [name, chart]);
   if (!chart || !spec || !bound) return null;
-  // The rows of another structured query would get the labels of this one.
-  const result = query.data && (!summarizes || hasQueryOf(query.data.sql, cell)) ? query.data : undefined;
+  // The rows of another structured query or calendar would get the labels of this one.
+  const matches = (recorded: string) => hasQueryOf(recorded, cell) && !hasOtherCalendar(recorded, calendar);
+  const result = query.data && (!summarizes || matches(query.data.sql)) ? query.data : undefined;
   return (
     <>
       <div className="card-head">

@@ -18,6 +18,7 @@ import {
 } from '../../api/index.ts';
 import type { CellRun, Notebook, NotebookCell, NotebookSpec, QueryStatus } from '../../api/types.ts';
 import { leadingTrivia } from '../../ui/sqlLexer.ts';
+import { CALENDAR_QUERY, useWarehouseCalendar } from '../calendar/useWarehouseCalendar.ts';
 import type { ResultData } from '../charts/data.ts';
 import { rowsToRender } from '../charts/rowsToRender.ts';
 import { chartSpecOf } from './cellChart.ts';
@@ -66,6 +67,7 @@ export const resultOf = (client: QueryClient, slug: string, cell: string) =>
 /** Returns the reason for each cell whose result is out of date. */
 export function useStaleCells(slug: string, spec: NotebookSpec): Map<string, string> {
   const client = useQueryClient();
+  const calendar = useWarehouseCalendar().data?.calendar;
   const cells = spec.cells.filter(hasResult);
   const queries = useQueries({
     queries: cells.map(({ name }) => ({ queryKey: resultKey(client, slug, name), ...NEVER_FETCHED })),
@@ -74,7 +76,7 @@ export function useStaleCells(slug: string, spec: NotebookSpec): Map<string, str
     const result = queries[i]?.data as CellResult | undefined;
     return result ? [[name, result] as const] : [];
   });
-  return staleCells(spec, new Map(results));
+  return staleCells(spec, new Map(results), calendar);
 }
 
 /** Hides the error of a cell's last run, and retains its result. */
@@ -149,7 +151,9 @@ export function runCell(
     queryKey: resultKey(client, slug, name),
     queryFn: async ({ signal }) => {
       const cell = spec.cells.find((each) => each.name === name);
-      const sql = cell ? definitionOf(cell, spec.cells) : '';
+      // The server groups by its current calendar, which may be newer than the cached one.
+      const current = cell?.chart ? await client.fetchQuery({ ...CALENDAR_QUERY, staleTime: 0 }) : null;
+      const sql = cell ? definitionOf(cell, spec.cells, current?.calendar) : '';
       const started = await startCell(slug, name, withCellsFor(slug, spec, name), { signal });
       const status = await awaitCompletion(started.query, signal, (now) =>
         client.setQueryData(progress, now),

@@ -14,6 +14,7 @@ const summary = (chart: Partial<CellChart> = {}): NotebookCell => ({
   type: 'Chart',
   chart: { query: 'top', type: 'Table', structuredQuery: { measures: [{ aggregate: 'Count' }] }, ...chart },
 });
+const CALENDAR = { timeZone: 'America/New_York', weekStart: 'Monday', fiscalYearStartMonth: 2 } as const;
 const BASE = 'SELECT * FROM staged WHERE n > $least';
 const NOTEBOOK: NotebookSpec = {
   title: 'T',
@@ -34,7 +35,7 @@ function results(changes: Record<string, { ran: number; snapshot?: number }> = {
     NOTEBOOK.cells.map((cell, i) => {
       const { ran = i, snapshot = 0 } = changes[cell.name] ?? {};
       const result = {
-        sql: definitionOf(cell, NOTEBOOK.cells),
+        sql: definitionOf(cell, NOTEBOOK.cells, CALENDAR),
         reads: ['top', 'chart'].includes(cell.name) ? { 'big-ones': BASE } : {},
         values: ['big-ones', 'top', 'chart'].includes(cell.name) ? { least: '1' } : {},
         status: {
@@ -71,6 +72,13 @@ describe('a result', () => {
   it('should be out of date only if a later run of its input saw newer data', () => {
     expect(stale(NOTEBOOK, results({ top: { ran: 9 } }))).toEqual([]);
     expect(stale(NOTEBOOK, results({ top: { ran: 9, snapshot: 8 } }))).toEqual(['chart']);
+  });
+
+  it('of a chart should be out of date in another calendar', () => {
+    expect([...staleCells(NOTEBOOK, results(), CALENDAR)]).toEqual([]);
+    expect([...staleCells(NOTEBOOK, results(), { ...CALENDAR, fiscalYearStartMonth: 1 })]).toEqual([
+      ['chart', 'The calendar has changed.'],
+    ]);
   });
 
   it('of a chart should survive renames and defaults, but no change of its query', () => {

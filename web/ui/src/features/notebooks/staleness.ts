@@ -1,3 +1,4 @@
+import type { EffectiveCalendar } from '../../api/calendar.ts';
 import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
 import { isSame } from '../resources/changes.ts';
 import { type Inputs, inputsOf } from './dependencies.ts';
@@ -11,17 +12,24 @@ interface ChartDefinition {
   type: CellChart['type'];
   /** The SQL of the query cell. */
   sql: string | undefined;
+  /** The calendar in which it ran. */
+  calendar?: EffectiveCalendar;
 }
 
 const sqlOf = (cells: NotebookCell[], name: string) => cells.find((cell) => cell.name === name)?.sql;
 
 /** Returns the text that a result records of the cell that produced it, as the server does. */
-export function definitionOf({ chart, sql }: NotebookCell, cells: NotebookCell[]): string {
+export function definitionOf(
+  { chart, sql }: NotebookCell,
+  cells: NotebookCell[],
+  calendar?: EffectiveCalendar,
+): string {
   if (!chart) return sql ?? '';
   const definition: ChartDefinition = {
     structuredQuery: chart.structuredQuery,
     type: chart.type,
     sql: sqlOf(cells, chart.query),
+    calendar,
   };
   return JSON.stringify(definition);
 }
@@ -42,10 +50,17 @@ function parseChart(definition: string): Partial<ChartDefinition> {
 export const hasQueryOf = (recorded: string, cell: NotebookCell) =>
   isSame(parseChart(recorded).structuredQuery, parseChart(definitionOf(cell, [])).structuredQuery);
 
+/** Whether a chart ran in another calendar. False if either calendar is unknown. */
+export function hasOtherCalendar(recorded: string, calendar: EffectiveCalendar | undefined): boolean {
+  const used = parseChart(recorded).calendar;
+  return used !== undefined && calendar !== undefined && !isSame(used, calendar);
+}
+
 /** Whether a cell still has a recorded definition. */
 export function isDefinedBy(recorded: string, cell: NotebookCell, cells: NotebookCell[]): boolean {
   if (!cell.chart?.structuredQuery) return recorded === cell.sql;
-  return isSame(parseChart(recorded), parseChart(definitionOf(cell, cells)));
+  const chart = parseChart(recorded);
+  return isSame(chart, parseChart(definitionOf(cell, cells, chart.calendar)));
 }
 
 /** Returns the change to a cell, to a cell that it reads or to a parameter since a result; null if none. */
@@ -80,7 +95,11 @@ const hasNewerData = (other: CellResult, result: CellResult) =>
   );
 
 /** Returns the reason for each cell whose result is out of date, by name and in the order of the notebook. */
-export function staleCells(spec: NotebookSpec, results: Map<string, CellResult>): Map<string, string> {
+export function staleCells(
+  spec: NotebookSpec,
+  results: Map<string, CellResult>,
+  calendar?: EffectiveCalendar,
+): Map<string, string> {
   const stale = new Map<string, string>();
   const inputs = inputsOf(spec);
   /** The cells that change a table that a cell uses, also through the cells that it reads. */
@@ -99,6 +118,7 @@ export function staleCells(spec: NotebookSpec, results: Map<string, CellResult>)
     );
     const reason =
       changeSince(result, spec, cell) ??
+      (cell.chart && hasOtherCalendar(result.sql, calendar) ? 'The calendar has changed.' : null) ??
       (writer &&
         `The cell ${writer}, which changes a table that it uses, ${stale.has(writer) ? 'is out of date' : 'ran later'}.`) ??
       (newer && `The cell ${newer} has read newer data.`);

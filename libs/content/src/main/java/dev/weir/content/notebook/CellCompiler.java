@@ -1,10 +1,10 @@
 package dev.weir.content.notebook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.content.dashboard.Calendars;
 import dev.weir.content.dashboard.ChartQuery;
 import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.content.query.CompiledQuery;
-import dev.weir.content.query.QueryCalendar;
 import dev.weir.content.query.QueryCompiler;
 import dev.weir.content.query.ResultOptions;
 import dev.weir.contracts.error.ErrorCode;
@@ -13,6 +13,7 @@ import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.crds.notebook.Cell;
 import dev.weir.crds.notebook.CellChart;
 import dev.weir.crds.notebook.CellPreparer;
@@ -21,6 +22,7 @@ import dev.weir.crds.notebook.NotebookSpec;
 import dev.weir.crds.notebook.PreparedCell;
 import dev.weir.crds.query.StructuredQuery;
 import dev.weir.report.rows.ReportView.Output;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -50,11 +52,16 @@ public final class CellCompiler implements CellPreparer {
    * @param tables see {@link CellStatement#tables}
    */
   public record Context(
-      Caller caller, NotebookSpec spec, Predicate<String> tables, QueryCalendar calendar) {}
+      Caller caller,
+      NotebookSpec spec,
+      Predicate<String> tables,
+      EffectiveCalendar calendar,
+      Instant now) {}
 
   /** Returns the context for running cells now, in the warehouse's calendar. */
   public Context context(Caller caller, NotebookSpec spec, Predicate<String> tables) {
-    return new Context(caller, spec, tables, sources.calendars().now(caller.tenant(), null));
+    return new Context(
+        caller, spec, tables, sources.calendars().load(caller.tenant()), Instant.now());
   }
 
   @Override
@@ -74,9 +81,7 @@ public final class CellCompiler implements CellPreparer {
     Cell source = chart == null ? cell : findSource(spec, chart);
     CellStatement statement = CellStatement.of(spec, source, context.tables());
     QueryRequest request =
-        statement
-            .request(context.caller(), spec, origin)
-            .withTimeZone(context.calendar().now().getZone());
+        statement.request(context.caller(), spec, origin).withTimeZone(context.calendar().zone());
     String sql = Objects.requireNonNull(source.sql());
     if (chart == null) {
       return new CompiledCell(new PreparedCell(cell.name(), sql, statement, request), null);
@@ -87,7 +92,7 @@ public final class CellCompiler implements CellPreparer {
         QueryCompiler.compile(
             structured,
             ResultSource.source(chart.query()),
-            context.calendar(),
+            Calendars.at(context.calendar(), context.now()),
             switch (output) {
               case ROWS -> ResultOptions.markingComparisons(structured);
               case FILE -> ResultOptions.FILE;
@@ -96,6 +101,7 @@ public final class CellCompiler implements CellPreparer {
     ObjectNode definition = JsonMappers.STRICT.createObjectNode().put("sql", sql);
     definition.set("type", JsonMappers.STRICT.valueToTree(chart.type()));
     definition.set("structuredQuery", JsonMappers.STRICT.valueToTree(chart.structuredQuery()));
+    definition.set("calendar", JsonMappers.STRICT.valueToTree(context.calendar()));
     QueryRequest aggregating =
         request
             .withSql(ResultSource.bind(query.sql(), statement.sql()))

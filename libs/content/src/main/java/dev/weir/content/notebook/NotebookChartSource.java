@@ -101,7 +101,7 @@ public final class NotebookChartSource implements ChartSource {
     EffectiveCalendar page = calendars.load(caller.tenant());
     EffectiveCalendar calendar = calendar(page, asOf.getZone());
     CellCompiler.Context context =
-        new CellCompiler.Context(caller, spec, tables, Calendars.at(calendar, asOf.toInstant()));
+        new CellCompiler.Context(caller, spec, tables, calendar, asOf.toInstant());
     Map<String, CompiledCell> cells = new LinkedHashMap<>();
     for (Cell cell : spec.cells()) {
       CellChart chart = cell.chart();

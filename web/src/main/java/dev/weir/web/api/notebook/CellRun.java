@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the cell name
  * @param sql the cell's SQL at the time of the run; for a chart, a JSON object with its {@code
- *     type}, its {@code structuredQuery} and the {@code sql} of its query cell
+ *     type}, its {@code structuredQuery}, the {@code calendar} and the {@code sql} of its query
+ *     cell
  * @param reads SQL of the other cells that this cell references, by cell name; null if an older
  *     Weir version recorded the run
  * @param values values of the referenced parameters, by name; null if an older Weir version
