@@ -19,7 +19,7 @@ export interface ResultShape {
 }
 
 /** The columns with which a result marks its totals, Other and incomplete periods. */
-const MARKERS = ['_grouping', '_incomplete'];
+const MARKERS = ['_grouping', '_incomplete', '_begins'];
 
 export const isDrawn = (column: ResultColumn) => !MARKERS.includes(column.name);
 

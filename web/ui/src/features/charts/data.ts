@@ -24,6 +24,8 @@ export interface ResultData {
   incomplete?: { column: string; lastDays: Map<unknown, number> };
   /** The last day with data of a compared date range, if the range is incomplete. */
   rangeThrough?: number;
+  /** The first day of the data, if it is inside an earlier period that a row is compared with. */
+  begins?: { day: number; affectsLatest: boolean };
   /** The local start times of the periods on the x axis that have no row. */
   emptyPeriods?: number[];
 }

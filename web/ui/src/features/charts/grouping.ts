@@ -1,5 +1,5 @@
 import type { ResultData } from './data.ts';
-import { withoutIncompleteColumn } from './incomplete.ts';
+import { withoutBeginsColumn, withoutIncompleteColumn } from './incomplete.ts';
 
 /**
  * The last column of a result with totals or Other. Its character `i` describes result column `i`: `v` is a
@@ -21,7 +21,7 @@ function unusedLabel(data: ResultData, count: number, label: string): string {
  * get labels. Rows and the remaining columns keep their indexes. A result without markers is returned unchanged.
  */
 export function withGroupLabels<Data extends ResultData>(data: Data): Data {
-  const known = decoded.get(data) ?? labelGroups(withoutIncompleteColumn(data));
+  const known = decoded.get(data) ?? labelGroups(withoutIncompleteColumn(withoutBeginsColumn(data)));
   decoded.set(data, known);
   return known as Data;
 }

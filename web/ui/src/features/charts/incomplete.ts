@@ -6,6 +6,31 @@ import { labelOf, type ResultData, timeAt } from './data.ts';
 const MARKER_COLUMN = '_incomplete';
 const DATE = /^\d{4}-\d\d-\d\d$/;
 
+/** Moves the column `_begins`, which follows the marker column in a comparison, into `begins`. */
+export function withoutBeginsColumn(data: ResultData): ResultData {
+  const last = data.columns.length - 1;
+  if (data.columns[last]?.name !== '_begins' || data.columns[last - 1]?.name !== MARKER_COLUMN) return data;
+  const rest = {
+    ...data,
+    columns: data.columns.slice(0, last),
+    rows: data.rows.map((row) => row.slice(0, last)),
+  };
+  const at = data.columns.findIndex(({ type }) => typeKind(type) === 'time');
+  const latestOf = (rows: unknown[][]) =>
+    rows.reduce((latest, row) => Math.max(latest, toTime(row[at] ?? null) ?? -Infinity), -Infinity);
+  const marked = data.rows.filter((row) => row[last] !== null);
+  const day = marked[0] ? toTime(marked[0][last]) : null;
+  return day === null
+    ? rest
+    : { ...rest, begins: { day, affectsLatest: latestOf(marked) === latestOf(data.rows) } };
+}
+
+/** Warns of a comparison with the period in which the data begins, if the chart shows that comparison. */
+export const beginningNotices = ({ begins }: ResultData, onlyLatest: boolean): string[] =>
+  begins && (begins.affectsLatest || !onlyLatest)
+    ? [`The data begins on ${dataTime(begins.day, 'day')}, partway through a compared period.`]
+    : [];
+
 /** Moves the marker column into `incomplete`. A result without that column is returned unchanged. */
 export function withoutIncompleteColumn<Data extends ResultData>(data: Data): Data {
   const last = data.columns.length - 1;

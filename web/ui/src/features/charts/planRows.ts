@@ -2,7 +2,7 @@ import { exact, toNumber } from '../../ui/format.ts';
 import { inSentence } from '../../ui/labels.ts';
 import { type Encoded, encoded, measureName, numberAt, type RenderSpec, type ResultData } from './data.ts';
 import { isOther, isTotalRow, withGroupLabels } from './grouping.ts';
-import { rangeNotices, withComparedRange } from './incomplete.ts';
+import { beginningNotices, rangeNotices, withComparedRange } from './incomplete.ts';
 import { withColumnLabels, withFormats } from './measures.ts';
 
 /** A row of a chart plan. */
@@ -42,7 +42,10 @@ export function initialState(chart: RenderSpec, result: ResultData): PlanState {
     data,
     e: encoded(spec, data),
     rows: showsTotals || !data.total ? rows : rows.filter(({ cells }) => !isTotalRow(data, cells)),
-    notices: rangeNotices(chart.notices ?? [], data),
+    notices: [
+      ...rangeNotices(chart.notices ?? [], data),
+      ...beginningNotices(data, spec.type === 'BigNumber'),
+    ],
   };
 }
 

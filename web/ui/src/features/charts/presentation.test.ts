@@ -14,6 +14,7 @@ import { rangeNotices } from './incomplete.ts';
 import { viewOf, WORLD } from './mapView.ts';
 import type { ChartInput } from './option.ts';
 import { planChart } from './plan.ts';
+import { initialState } from './planRows.ts';
 
 const USD = { kind: 'Money', unit: 'USD' } as const;
 const month = { field: 'order.orderDate', name: 'month', grain: 'Month' } as const;
@@ -131,6 +132,20 @@ describe('an incomplete period', () => {
       );
     expect(captionOf('1998-05-06')).toMatch(/The data ends on .*1998, so equal parts are compared/);
     expect(captionOf(null)).not.toContain('equal parts');
+  });
+
+  it('should name the day on which the data begins if that comparison is shown', () => {
+    const columns = { year: 'DATE', previous: 'DOUBLE', _incomplete: 'VARCHAR', _begins: 'VARCHAR' };
+    const rows = [
+      ['1997-01-01', 31, null, '1996-12-01'],
+      ['1998-01-01', 365, null, null],
+    ];
+    const stateOf = (type: 'Table' | 'BigNumber', count: number) =>
+      initialState({ name: 'c', type }, result(columns, rows.slice(0, count)));
+    expect(stateOf('Table', 2).data.columns).toHaveLength(2);
+    expect(stateOf('Table', 2).notices).toEqual([expect.stringMatching(/The data begins on .*1996/)]);
+    expect(stateOf('BigNumber', 1).notices).toHaveLength(1);
+    expect(stateOf('BigNumber', 2).notices).toEqual([]);
   });
 
   it.each([

@@ -55,7 +55,8 @@ final class ChartRunner {
         chart.structured() != null
             && QueryCompiler.comparesEqualParts(
                 chart.structured().query(), chart.structured().compiled())
-            && !status.columns().getLast().name().equals(CompiledQuery.INCOMPLETE);
+            && status.columns().stream()
+                .noneMatch(column -> column.name().equals(CompiledQuery.INCOMPLETE));
     return unmarked ? remarks.withNotice(EQUAL_PARTS) : remarks;
   }
 

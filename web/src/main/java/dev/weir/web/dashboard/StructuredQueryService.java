@@ -230,7 +230,9 @@ public final class StructuredQueryService {
         : new ResultOptions(
             false,
             Boolean.TRUE.equals(request.markIncomplete()),
-            ResultOptions.forDisplay(request.chartType()).fillPeriods());
+            ResultOptions.forDisplay(request.chartType()).fillPeriods(),
+            Boolean.TRUE.equals(request.markIncomplete()),
+            null);
   }
 
   private List<@Nullable String> firstColumn(Caller caller, StructuredQueryRequest request) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Checks empty and incomplete periods against values that follow directly from small tables. */
 class CompiledPeriodsTest {
   private static final ResultOptions LINE = ResultOptions.forDisplay(ChartType.LINE);
-  private static final ResultOptions TABLE = ResultOptions.forDisplay(ChartType.TABLE);
+  private static final ResultOptions TABLE = new ResultOptions(false, true, false);
   private static final QuerySource SOURCE = QuerySource.ofTable(new TableName("default", "t"));
   private static final String SUM = "{'aggregate': 'Sum', 'field': 'v'}";
   private static final String LAST = ", 'sort': [{'by': 'd', 'descending': true}], 'limit': 1";
@@ -302,6 +302,18 @@ class CompiledPeriodsTest {
                       {'field': 'd', 'grain': 'Weekday', 'operator': 'In', 'values': ['Monday']}]""";
 
     assertThat(column(run(by("Day"), SUM, mondaysOfMarch, LINE), 1)).isEqualTo("0 1 0 0 0");
+  }
+
+  @Test
+  void shouldNameTheFirstDayOfTheDataInAComparedPeriod() {
+    createSeries("2024-12-01", "2026-03-31", "1 day", "true");
+    String previous = calculated("PreviousPeriod");
+    String year =
+        ", 'filters': [{'field': 'd', 'operator': 'DateRange', 'min': '2025-01-01', 'max': '2025-12-31'}]";
+
+    assertThat(column(run(by("Year"), previous, "", LINE), 3)).isEqualTo("null 2024-12-01 null");
+    assertThat(column(run("", previous, year, LINE), 2)).isEqualTo("2024-12-01");
+    assertThat(column(run(by("Month"), previous, "", LINE), 3)).doesNotContain("2024");
   }
 
   private void createSeries(String first, String last, String step, String condition) {

@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * The SQL of a structured query. The result has the dimensions, then the measures, then {@link
  * #GROUPING} if the query has totals or an "Other" group, and then {@link #INCOMPLETE} if it was
- * requested and the query groups by period.
+ * requested and the query groups by period, followed by {@link #BEGINS} in a displayed comparison.
  *
  * @param formats default display formats by result column
  * @param titles the titles that the model declares for the fields, joins and measures that the
@@ -36,4 +36,10 @@ public record CompiledQuery(
    * covers, as an ISO date string. It is NULL in other rows.
    */
   public static final String INCOMPLETE = "_incomplete";
+
+  /**
+   * The result column with the first day of the data, as an ISO date string, in the rows whose
+   * earlier period contains that day but starts before it. It is NULL in other rows.
+   */
+  public static final String BEGINS = "_begins";
 }

@@ -283,6 +283,24 @@ final class ExtentSql {
             String.join(" OR ", reasons), isoDay("least(" + String.join(", ", limits) + ")"));
   }
 
+  /** Like {@link #incomplete}, for {@link CompiledQuery#BEGINS}. The query must compare periods. */
+  String begins(String period) {
+    String start =
+        axis.isRange() ? TimeRange.sql(axis.range().start()) : "CAST(" + period + " AS DATE)";
+    List<String> reasons =
+        QueryRules.listComparedPeriods(query).stream()
+            .map(
+                back ->
+                    "(%2$s < %1$s AND %1$s < %3$s)"
+                        .formatted(
+                            "CAST(_extent._first AS DATE)",
+                            axis.shift(start, -back),
+                            axis.shift(start, 1 - back)))
+            .toList();
+    return "CASE WHEN %s THEN %s END"
+        .formatted(String.join(" OR ", reasons), isoDay("_extent._first"));
+  }
+
   private static String isoDay(String time) {
     return "CAST(CAST(" + time + " AS DATE) AS VARCHAR)";
   }

@@ -11,11 +11,17 @@ import org.jspecify.annotations.Nullable;
  * @param labels whether the cells of "Other" and of totals contain a label instead of NULL
  * @param markIncomplete whether a query by period returns {@link CompiledQuery#INCOMPLETE}
  * @param fillPeriods whether the result is drawn on a time axis, which needs rows for empty periods
+ * @param markBeginning whether a comparison also returns {@link CompiledQuery#BEGINS}; needs {@code
+ *     markIncomplete}
  * @param comparisonNote a caveat of the query's comparisons, which becomes a notice and, with
  *     {@code labels}, a column
  */
 public record ResultOptions(
-    boolean labels, boolean markIncomplete, boolean fillPeriods, @Nullable String comparisonNote) {
+    boolean labels,
+    boolean markIncomplete,
+    boolean fillPeriods,
+    boolean markBeginning,
+    @Nullable String comparisonNote) {
   /** The result for API clients, and of the SQL that users see. */
   public static final ResultOptions PLAIN = new ResultOptions(false, false, false);
 
@@ -26,11 +32,11 @@ public record ResultOptions(
 
   /** Creates options without a note. */
   public ResultOptions(boolean labels, boolean markIncomplete, boolean fillPeriods) {
-    this(labels, markIncomplete, fillPeriods, null);
+    this(labels, markIncomplete, fillPeriods, false, null);
   }
 
   public ResultOptions withComparisonNote(@Nullable String note) {
-    return new ResultOptions(labels, markIncomplete, fillPeriods, note);
+    return new ResultOptions(labels, markIncomplete, fillPeriods, markBeginning, note);
   }
 
   /** Returns the options for plain rows that mark the periods that are compared only in part. */
@@ -44,6 +50,6 @@ public record ResultOptions(
    * @param type null if unknown
    */
   public static ResultOptions forDisplay(@Nullable ChartType type) {
-    return new ResultOptions(false, true, type != null && WITH_AXIS.contains(type));
+    return new ResultOptions(false, true, type != null && WITH_AXIS.contains(type), true, null);
   }
 }

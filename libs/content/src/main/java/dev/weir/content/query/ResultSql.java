@@ -86,6 +86,9 @@ final class ResultSql {
       from.append("\nCROSS JOIN _extent");
       String name = options.markIncomplete() ? CompiledQuery.INCOMPLETE : INCOMPLETE_IN_FILE;
       columns.add(extent.incomplete(value(axis.dimension())) + " AS " + name);
+      if (options.markBeginning() && QueryCompiler.comparesPeriods(query)) {
+        columns.add(extent.begins(value(axis.dimension())) + " AS " + CompiledQuery.BEGINS);
+      }
     }
     List<String> order = order(measures);
     return fields.with(tables)

@@ -54,10 +54,11 @@ public record ReportRows(
     return new ReportRows(title, rest, link, spec, flow, charts, tables, zone, access);
   }
 
-  /** Returns a copy without the column that marks incomplete periods for the chart script. */
+  /** Returns a copy without the columns that mark incomplete periods for the chart script. */
   public ReportRows withoutDisplayColumn() {
     Map<String, ChartRows> plain = new LinkedHashMap<>(charts);
-    plain.replaceAll((name, chart) -> chart.withoutLastColumn("_incomplete"));
+    plain.replaceAll(
+        (name, chart) -> chart.withoutLastColumn("_begins").withoutLastColumn("_incomplete"));
     return new ReportRows(title, note, link, spec, flow, plain, tables, zone, access);
   }
 
