@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param readsBase whether its value comes from the base table; conditions do not count
  * @param readsJoined whether its value comes from a joined table
  * @param tables the positions of the joins that it reads, and {@link #BASE}; conditions count
- * @param addsJoined whether it adds a value of a joined table to a value of the base table
+ * @param addsJoined whether it adds a value of a joined table to a value of the base table or of an
+ *     earlier join
  */
 record SqlExpression(
     String sql, boolean readsBase, boolean readsJoined, Set<Integer> tables, boolean addsJoined) {
@@ -177,11 +178,15 @@ record SqlExpression(
      */
     private boolean addsJoined() {
       Deque<TokenSpan> terms = new ArrayDeque<>(List.of(tokens));
-      while (!terms.isEmpty() && reads(tokens, SqlExpression::readsBase)) {
+      // A sum counts each row of the first table once, and repeats the rows of the others.
+      int first = tables.stream().min(Integer::compare).orElse(BASE);
+      Predicate<SqlExpression> countedOnce =
+          value -> first == BASE ? value.readsBase() : value.tables().contains(first);
+      while (!terms.isEmpty() && reads(tokens, countedOnce)) {
         TokenSpan term = terms.pop();
         List<TokenSpan> parts = term.split(i -> term.get(i).isSymbolIn("+-"));
         int open = term.at(0).isWordIn(WRAPPERS) ? 1 : 0;
-        if (!reads(term, SqlExpression::readsBase)) {
+        if (!reads(term, countedOnce)) {
           if (reads(term, SqlExpression::readsJoined)) {
             return true;
           }

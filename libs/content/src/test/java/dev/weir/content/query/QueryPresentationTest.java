@@ -105,6 +105,8 @@ class QueryPresentationTest {
       value = {
         "round((gross - coalesce(order.freight, 0)), 2) | true",
         "total | true",
+        "order.freight + product.cost | true",
+        "order.freight * (1 + product.tax) | false",
         "gross * (1 - order.discount) | false",
         "quantity * (price - product.cost) | false",
         "gross - quantity * product.cost | false",
