@@ -201,6 +201,14 @@ class ModelSqlIT {
         .forEach(
             (statement, error) ->
                 assertThat(admin.fail(access.named(statement)).toString()).contains(error));
+    for (String value : List.of("coalesce(customer.rebate, 0)", "2 * customer.rebate::DOUBLE")) {
+      assertThat(admin.fail(access.named("SELECT sum(" + value + ") FROM MODEL('#')")).toString())
+          .contains("once for every matching row");
+    }
+    String sums =
+        "SELECT sum(if(customer.rebate > 1, 1, 0)), sum((customer.state LIKE 'T%')::INT), sum(amount * customer.rebate), sum(max(customer.rebate)) OVER ()";
+    assertThat(sql(sums + " FROM MODEL('#')"))
+        .isEqualTo(sql(sums.replace("customer.", "") + JOINED));
     String orders = "(SELECT MEASURE(orders) FROM MODEL('#') WHERE customer_id = customer.id)";
     for (String correlated :
         List.of(

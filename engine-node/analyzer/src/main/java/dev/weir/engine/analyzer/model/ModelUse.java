@@ -5,6 +5,7 @@ import dev.weir.contracts.query.SqlModel;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.sql.EditedText.Edit;
 import dev.weir.sql.SqlText;
@@ -15,12 +16,26 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One {@code MODEL('name')} of a query, with the fields and measures that its SELECT uses. */
 final class ModelUse {
   private static final Set<String> ADDITIVE = Set.of("sum", "avg", "mean", "median");
+  private static final Set<Operator> VALUE_OPERATORS =
+      Set.of(
+          Operator.COALESCE,
+          Operator.ARRAY,
+          Operator.SUBSCRIPT,
+          Operator.SLICE,
+          Operator.FIELD,
+          Operator.OTHER);
+
+  /** The variants of LIKE, and the common functions that return a boolean. */
+  private static final Pattern PREDICATES =
+      Pattern.compile("!?~~.?|.*contains|(starts|ends)_with|regexp_(matches|full_match)");
 
   private final QueryText text;
   private final FromItem.TableFunction item;
@@ -181,18 +196,44 @@ final class ModelUse {
   }
 
   private void requireCountedOnce(Expr.Call call) {
-    if (ADDITIVE.contains(call.name())
-        && !call.modified()
-        && call.arguments().size() == 1
-        && call.arguments().getFirst() instanceof Expr.Column column
-        && select.from() == item
-        && model.repeats(fieldOf(column))) {
+    if (!ADDITIVE.contains(call.name())
+        || call.modified()
+        || call.arguments().size() != 1
+        || select.from() != item) {
+      return;
+    }
+    List<String> fields = listValueFields(call.arguments().getFirst(), call.window());
+    if (!fields.isEmpty() && fields.stream().allMatch(model::repeats)) {
       throw text.refuse(
           call,
           "%s(%s) would count each value once for every matching row of the model's base table"
-              .formatted(call.name(), SqlText.name(fieldOf(column))),
+              .formatted(call.name(), SqlText.name(fields.getFirst())),
           "Define a measure of this field in the model, which counts each row of the joined table once, and select it with MEASURE(name).");
     }
+  }
+
+  /**
+   * Lists the fields from which an expression takes its value. Conditions do not count.
+   *
+   * @param inWindow whether a function in it may be an aggregate, which has no repeated values
+   */
+  private List<String> listValueFields(Expr value, boolean inWindow) {
+    boolean mayAggregate =
+        inWindow
+            && value.findAll(Expr.Call.class).stream()
+                .anyMatch(call -> call.name().chars().anyMatch(Character::isLetter));
+    return mayAggregate ? List.of() : valueColumns(value).map(this::fieldOf).toList();
+  }
+
+  private static Stream<Expr.Column> valueColumns(Node node) {
+    return switch (node) {
+      case Expr.Column column -> Stream.of(column);
+      case Expr.Case choice -> choice.results().stream().flatMap(ModelUse::valueColumns);
+      case Expr.Operation operation when !VALUE_OPERATORS.contains(operation.operator()) ->
+          Stream.empty();
+      case Expr.Call call when PREDICATES.matcher(call.name()).matches() -> Stream.empty();
+      default -> node.children().stream().flatMap(ModelUse::valueColumns);
+    };
   }
 
   /**
