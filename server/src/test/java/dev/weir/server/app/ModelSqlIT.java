@@ -304,7 +304,7 @@ class ModelSqlIT {
 
     JsonNode saved = ok(access.tryPut(access.user, model + renames, next));
 
-    assertThat(saved.path("warnings")).hasSize(1);
+    assertThat(saved.path("warnings")).containsExactlyInAnyOrderElementsOf(effect.path("warnings"));
     JsonNode after = ok(post(admin, own + "/charts/bars/data", bars));
     assertThat(after.path("rows")).isEqualTo(before);
     assertThat(after.path("columns").findValuesAsText("name"))

@@ -75,17 +75,7 @@ public final class ModelChanges {
       return new ModelWarnings(List.of(), List.of(), listCaveats(next));
     }
     ModelChange change = planChange(caller, stored, next, renames);
-    List<String> warnings =
-        DependencyWarnings.list(
-            () -> {
-              // The search has more privileges than the caller, so it must not reveal other tables.
-              ModelChecks checks = new ModelChecks(gateway, catalog, caller, change.after());
-              return checks.run(false).isEmpty()
-                  ? dependents.list(change, DependencyWarnings.RESOURCE_TIMEOUT)
-                  : List.of();
-            },
-            visible,
-            DependencyWarnings.RESOURCE_TIMEOUT);
+    List<String> warnings = listBreakage(caller, change, visible);
     List<Dependent> updated =
         change.updates().stream()
             .filter(update -> update.obstacle() == null)
@@ -97,6 +87,20 @@ public final class ModelChanges {
             .map(dashboard -> "Saving updates " + dashboard + ".")
             .toList(),
         listCaveats(next));
+  }
+
+  /** Warns of the content that a change breaks. The change must not be stored yet. */
+  List<String> listBreakage(Caller caller, ModelChange change, Predicate<ContentSummary> visible) {
+    return DependencyWarnings.list(
+        () -> {
+          // The search has more privileges than the caller, so it must not reveal other tables.
+          ModelChecks checks = new ModelChecks(gateway, catalog, caller, change.after());
+          return checks.run(false).isEmpty()
+              ? dependents.list(change, DependencyWarnings.RESOURCE_TIMEOUT)
+              : List.of();
+        },
+        visible,
+        DependencyWarnings.RESOURCE_TIMEOUT);
   }
 
   static List<String> listCaveats(QuerySource model) {

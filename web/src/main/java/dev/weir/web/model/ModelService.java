@@ -10,12 +10,14 @@ import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.content.dependency.DashboardUpdate;
 import dev.weir.content.dependency.DependencyFinder;
 import dev.weir.content.dependency.DependencyWarnings;
+import dev.weir.content.dependency.ModelChange;
 import dev.weir.content.dependency.ModelRenames;
 import dev.weir.content.query.QuerySource;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.RemovalWarnings;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Reason;
@@ -33,6 +35,7 @@ import dev.weir.web.api.model.ModelSummary;
 import dev.weir.web.api.model.SourceFields;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.content.ContentStore;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -125,19 +128,27 @@ public final class ModelService {
       Caller caller, String slug, String json, OptionalLong version, @Nullable String renames) {
     Slug name = Slug.parse(slug);
     List<DashboardUpdate> updates = List.of();
+    List<String> warnings = new ArrayList<>();
     OptionalLong expected = version;
     if (renames != null && !renames.isEmpty()) {
       StoredContent old = store.readWithoutVisit(caller, slug);
       // The names of another version may not match, and the conflict is the better error.
       if (version.orElse(old.version()) == old.version()) {
         QuerySource next = QuerySource.ofModel(slug, store.parse(name, json).getSpec(), List.of());
-        updates = changes.planChange(caller, old, next, renames).updates();
+        ModelChange change = changes.planChange(caller, old, next, renames);
+        if (old.summary().mayEdit(caller)) {
+          warnings.addAll(changes.listBreakage(caller, change, user -> user.mayRead(caller)));
+        }
+        // Unless the search failed, it has named the dashboards that have an obstacle.
+        boolean failed = warnings.contains(RemovalWarnings.UNDETERMINED);
+        updates =
+            change.updates().stream().filter(one -> failed || one.obstacle() == null).toList();
       }
       expected = OptionalLong.of(version.orElse(old.version()));
     }
     StoredContent stored = store.put(caller, name, json, expected);
-    List<String> warnings =
-        DependencyWarnings.describe(updater.apply(caller, updates), user -> user.mayRead(caller));
+    warnings.addAll(
+        DependencyWarnings.describe(updater.apply(caller, updates), user -> user.mayRead(caller)));
     return toResponse(caller, stored, List.of(), true, warnings);
   }
 

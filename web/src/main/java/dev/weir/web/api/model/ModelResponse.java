@@ -16,7 +16,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param problems the ways in which the model no longer matches its tables
  * @param usedBy the dashboards, notebooks and reports that use the model and that the caller may
  *     view
- * @param warnings after a save, the dashboards that did not follow its renames
+ * @param warnings after a save with renames, the content that it broke
  * @param caveats the definitions that are valid but probably wrong
  */
 public record ModelResponse(
