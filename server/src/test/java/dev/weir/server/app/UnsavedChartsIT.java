@@ -124,6 +124,8 @@ class UnsavedChartsIT {
             errorCode(
                 post(admin, "data", "{" + months + ", `calendar`: {`timeZone`: `Mars/Olympus`}}")))
         .isEqualTo("BAD_REQUEST");
+    assertThat(post(admin, "data", "{" + months + ", `calendar`: {`weekStart`: `Funday`}}").body())
+        .contains("Valid values are Monday, Tuesday");
   }
 
   @Test

@@ -3,12 +3,15 @@ package dev.weir.web.server.error;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.validation.Suggestion;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,18 @@ final class JsonFailures {
                   unknown.getPropertyName(),
                   unknown.getKnownPropertyIds().stream().map(String::valueOf).sorted().toList())
               .orElse("Valid fields are " + unknown.getKnownPropertyIds() + "."),
+          position(failure),
+          failure);
+    }
+    if (failure instanceof InvalidFormatException invalid
+        && invalid.getTargetType() != null
+        && invalid.getTargetType().isEnum()) {
+      return new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The field '" + path(invalid) + "' of the request body has an unknown value.",
+          Stream.of(invalid.getTargetType().getEnumConstants())
+              .map(value -> JsonMappers.STRICT.convertValue(value, String.class))
+              .collect(Collectors.joining(", ", "Valid values are ", ".")),
           position(failure),
           failure);
     }
