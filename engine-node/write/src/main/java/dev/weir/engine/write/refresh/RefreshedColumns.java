@@ -2,8 +2,8 @@ package dev.weir.engine.write.refresh;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.resolve.ColumnTypeHistory;
 import dev.weir.engine.write.table.TableDefinition;
-import dev.weir.types.ColumnTypeHistory;
 import dev.weir.types.ColumnTypes;
 import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
