@@ -58,7 +58,8 @@ class AlertTest {
         rows(
             List.of(
                 new ResultColumn("change", "BIGINT", true),
-                new ResultColumn("_incomplete", "VARCHAR", true)),
+                new ResultColumn("_incomplete", "VARCHAR", true),
+                new ResultColumn("_begins", "VARCHAR", true)),
             "[[4,null],[5,\"2026-05-06\"]]");
 
     assertThat(Alert.of(above("change", 3), chart).text()).endsWith("row 1: 4, above 3");

@@ -59,9 +59,11 @@ public record ConditionRows(List<ResultColumn> columns, List<JsonNode> rows) {
 
   /** Returns the last day that a row's period covers, if the chart marks it as incomplete. */
   public Optional<String> findIncompleteThrough(int row) {
-    return INCOMPLETE.contains(columns.getLast().name())
-        ? Optional.ofNullable(rows.get(row).path(columns.size() - 1).textValue())
-        : Optional.empty();
+    return IntStream.range(0, columns.size())
+        .boxed()
+        .filter(i -> INCOMPLETE.contains(columns.get(i).name()))
+        .findFirst()
+        .map(i -> rows.get(row).path(i).textValue());
   }
 
   /** Returns the positions of the numeric columns. */
