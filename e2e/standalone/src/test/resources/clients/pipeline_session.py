@@ -12,23 +12,23 @@ TOKEN = os.environ["WEIR_TOKEN"]
 URL = f"postgresql://token:{TOKEN}@127.0.0.1:{PORT}/postgres"
 
 
-def execute(sql):
+def execute(sql: str) -> object:
     with psycopg.connect(URL, autocommit=True) as connection:
         cursor = connection.execute(sql)
         return cursor.fetchall() if cursor.description else None
 
 
-def expect(sql, expected):
+def expect(sql: str, expected: object) -> None:
     actual = execute(sql)
     assert actual == expected, f"{sql}: {actual!r} is not {expected!r}"
 
 
-def run(tool, *arguments):
+def run(tool: str, *arguments: str) -> None:
     # The environment has moved since its installation, so the scripts name a wrong interpreter.
     subprocess.run([sys.executable, Path(sys.executable).with_name(tool), *arguments], check=True)
 
 
-def use_dlt():
+def use_dlt() -> list[str]:
     import dlt
 
     pipeline = dlt.pipeline("cities", pipelines_dir=os.getcwd(), destination=dlt.destinations.postgres(URL), dataset_name="loaded")
@@ -41,7 +41,7 @@ def use_dlt():
     return ["loaded", "loaded_staging"]
 
 
-def use_sqlmesh():
+def use_sqlmesh() -> list[str]:
     Path("models").mkdir()
     Path("config.yaml").write_text(
         f"""
@@ -68,7 +68,7 @@ players = sa.Table("players", metadata, sa.Column("id", sa.Integer, primary_key=
 """
 
 
-def use_alembic():
+def use_alembic() -> list[str]:
     execute("CREATE SCHEMA migrated")
     os.environ["PGOPTIONS"] = "-c search_path=migrated"
     run("alembic", "init", "migrations")

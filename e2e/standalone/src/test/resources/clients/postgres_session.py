@@ -86,10 +86,10 @@ def use_sqlalchemy() -> None:
     expect(stored.to_dict("list"), frame.to_dict("list"))
     with engine.begin() as connection:
         connection.exec_driver_sql("DROP TABLE shop.visits")
-    use_orm(sqlalchemy.create_engine(engine.url.set(database="postgres")))
+    use_orm()
 
 
-def use_orm(engine) -> None:
+def use_orm() -> None:
     import sqlalchemy
     from sqlalchemy.orm import DeclarativeBase, Mapped, Session, mapped_column
 
@@ -103,6 +103,7 @@ def use_orm(engine) -> None:
         floors: Mapped[int] = mapped_column(server_default="2")
         parent: Mapped[int | None] = mapped_column(sqlalchemy.ForeignKey("stores.id"))
 
+    engine = sqlalchemy.create_engine(f"postgresql+psycopg://token:{TOKEN}@127.0.0.1:{PORT}/postgres")
     Base.metadata.create_all(engine)
     with Session(engine) as session:
         stores = [Store(city="Oslo"), Store(city="Bern")]

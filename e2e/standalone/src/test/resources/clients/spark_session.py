@@ -23,7 +23,7 @@ notices = []
 weir.add_notice_handler(lambda notice: notices.append(notice.message_primary))
 
 
-def expect_in_both(expected):
+def expect_in_both(expected: object) -> None:
     sql = "SELECT id, city FROM weir.sparked.trips ORDER BY id"
     for actual in ([tuple(row) for row in spark.sql(sql).collect()], weir.execute(sql).fetchall()):
         assert actual == expected, f"{actual!r} is not {expected!r}"
