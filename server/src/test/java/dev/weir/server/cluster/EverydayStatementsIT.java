@@ -215,6 +215,7 @@ class EverydayStatementsIT {
     for (var grant :
         List.of(
             TestingWarehouse.select("memos").setRowFilter("lvl <= 'internal'"),
+            TestingWarehouse.select("memos").setRowFilter("lvl <= cast_to_type('internal', lvl)"),
             TestingWarehouse.select("memos")
                 .putColumnMasks("body", "if(coalesce(lvl, lvl) <= 'internal', body, '')"))) {
       warehouse.putRole("memo_clerks", clerk, grant.addPrivileges(Privilege.DELETE));
@@ -224,14 +225,14 @@ class EverydayStatementsIT {
           .open(clerk)
           .fails("DELETE FROM memos WHERE body = 'b'", ErrorCode.PERMISSION_DENIED);
     }
-    for (String label :
-        List.of(
-            "cast_to_type('internal', lvl)",
-            "'internal'::ENUM('public', 'internal', 'confidential')")) {
-      warehouse.putRole(
-          "memo_clerks", clerk, TestingWarehouse.select("memos").setRowFilter("lvl <= " + label));
-      assertThat(warehouse.open(clerk).rows("SELECT body FROM memos")).isEqualTo("[[a]]");
-    }
+    warehouse.putRole(
+        "memo_clerks",
+        clerk,
+        TestingWarehouse.select("memos")
+            .setRowFilter("lvl <= 'internal'::ENUM('public', 'internal', 'confidential')"));
+    assertThat(warehouse.open(clerk).rows("SELECT body FROM memos")).isEqualTo("[[a]]");
+    admin.run("CREATE OR REPLACE TABLE memos AS SELECT lvl::VARCHAR AS lvl, body FROM memos");
+    warehouse.open(clerk).fails("FROM memos", ErrorCode.PERMISSION_DENIED);
   }
 
   @Test

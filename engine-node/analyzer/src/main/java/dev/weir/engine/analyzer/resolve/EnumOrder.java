@@ -46,19 +46,18 @@ public final class EnumOrder {
     }
   }
 
-  /** Returns whether an expression orders an enum column against a value of another type. */
+  /** Returns whether an expression orders an enum against a value of another type. */
   public boolean isLostIn(ParsedStatement expression) {
-    return !columns.isEmpty()
-        && expression.root().findAll(Expr.class).stream()
-            .anyMatch(
-                node ->
-                    switch (node) {
-                      case Expr.Operation operation ->
-                          operation.operator().isOrdering() && mixesTypes(operation.operands());
-                      case Expr.Call call ->
-                          EXTREMES.contains(call.name()) && mixesTypes(call.arguments());
-                      default -> false;
-                    });
+    return expression.root().findAll(Expr.class).stream()
+        .anyMatch(
+            node ->
+                switch (node) {
+                  case Expr.Operation operation ->
+                      operation.operator().isOrdering() && mixesTypes(operation.operands());
+                  case Expr.Call call ->
+                      EXTREMES.contains(call.name()) && mixesTypes(call.arguments());
+                  default -> false;
+                });
   }
 
   private boolean mixesTypes(List<Expr> operands) {
@@ -76,7 +75,11 @@ public final class EnumOrder {
       case Expr.Case choice -> choice.results().stream().flatMap(this::listLabels);
       case Expr.Operation choice when choice.operator() == Operator.COALESCE ->
           choice.operands().stream().flatMap(this::listLabels);
-      case Expr.Call call when call.name().matches("cast_to_type|if") ->
+      // Its order would change with the column's type, as in an earlier snapshot, so it equals no
+      // type.
+      case Expr.Call call when call.name().equals("cast_to_type") ->
+          Stream.of(List.of(), List.of(call.name()));
+      case Expr.Call call when call.name().equals("if") ->
           call.arguments().stream().skip(1).flatMap(this::listLabels);
       case Expr.Call call when call.name().matches("greatest|least|ifnull|nullif") ->
           call.arguments().stream().flatMap(this::listLabels);

@@ -103,7 +103,7 @@ public final class PolicyExpressions {
           "access to "
               + relation.name()
               + " is denied because one of its row filters or column masks compares an enum in string order",
-          "Ask an administrator to fix the role: write cast_to_type('label', column) for the order of the enum, or column::VARCHAR for string order.");
+          "Ask an administrator to fix the role: list the labels with IN, or cast the bound to ENUM(…) with the column's labels.");
     }
   }
 

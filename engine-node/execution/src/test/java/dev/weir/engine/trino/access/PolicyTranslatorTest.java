@@ -10,12 +10,17 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.StatementParser;
+import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationName;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.execution.duckdb.DuckEngine;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -61,6 +66,26 @@ class PolicyTranslatorTest {
             WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.PERMISSION_DENIED))
         .hasMessageContaining("sales.t")
         .hasMessageContainingAll(texts);
+  }
+
+  @Test
+  void shouldCloseATableWhosePolicyOrdersAnEnum() {
+    TableMetadata table =
+        TableMetadata.newTableMetadata(
+            SCHEMA, PartitionSpec.unpartitioned(), "t", Map.of("weir.type.2", "ENUM('s', 'm')"));
+    Function<String, TrinoPolicy> filtered =
+        filter ->
+            translator.translate(
+                List.of(
+                    new ResolvedTable(
+                        new RelationName("sales", "t"),
+                        Policy.newBuilder().addRowFilters(filter).build(),
+                        new Pin(null, null),
+                        table,
+                        SCHEMA,
+                        null)));
+    assertThat(filtered.apply("name <> 's'").rowFilter()).contains("'s'");
+    assertThatThrownBy(() -> filtered.apply("name <= 's'")).hasMessageContaining("ENUM");
   }
 
   @Test

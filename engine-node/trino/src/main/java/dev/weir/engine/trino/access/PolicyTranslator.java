@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Type.TypeID;
@@ -37,6 +38,10 @@ final class PolicyTranslator {
   private final StatementParser parser;
   private final Cache<Key, TrinoPolicy> translated =
       Caffeine.newBuilder().maximumSize(CACHED_MAX).build();
+
+  /** Matches every expression that orders values, and some others. */
+  private static final Pattern ORDERING =
+      Pattern.compile("(?i)<(?!>)|(?<!<)>|between|greatest|least");
 
   private record Key(Policy policy, StructType columns) {}
 
@@ -93,7 +98,8 @@ final class PolicyTranslator {
   }
 
   /**
-   * Trino evaluates a policy on stored strings. DuckDB too compares an enum with a string as one.
+   * Trino evaluates a policy on stored strings. For an enum, only their equality has the same
+   * meaning.
    */
   private static void requireStoredMeaning(ResolvedTable table) {
     List<String> expressions = new ArrayList<>(table.policy().getRowFiltersList());
@@ -107,7 +113,9 @@ final class PolicyTranslator {
                           expression, table.schema().findColumnName(column.getKey())))
               .map(column -> column.getValue().kind())
               .toList();
-      if (!kinds.isEmpty() && !kinds.equals(List.of(LogicalType.Kind.ENUM))) {
+      if (!kinds.isEmpty()
+          && (!kinds.equals(List.of(LogicalType.Kind.ENUM))
+              || ORDERING.matcher(expression).find())) {
         throw closed(table.name(), "its policy", "columns of the types " + kinds, null);
       }
     }
