@@ -28,6 +28,11 @@ public final class DialectBenchmark implements Benchmark {
   }
 
   @Override
+  public boolean onlyOnRequest() {
+    return true;
+  }
+
+  @Override
   public void measure(BenchRun run) throws Exception {
     Map<String, String> statements = BenchQueries.tpch(run.tpchScale());
     Path data = TpchData.directory(run.cache(), run.tpchScale());
@@ -40,12 +45,15 @@ public final class DialectBenchmark implements Benchmark {
                 weir.process().token(),
                 Map.of("dialect", "postgresql"))) {
       ConformanceCheck.load(run, weir.rest(), duck, data, TpchData.PRIMARY_KEYS);
-      ConformanceCheck.compare(
+      ConformanceCheck.report(
           run,
           "TPC-H results in PostgreSQL's dialect equal to DuckDB's",
-          postgres,
-          duck,
-          statements);
+          statements.keySet(),
+          name ->
+              postgres
+                  .query(statements.get(name))
+                  .withDoubles()
+                  .differenceTo(duck.query(statements.get(name)).withDoubles()));
       List<Quantity> sums =
           QuerySetTimer.sumOfMedians(
               run,

@@ -72,6 +72,18 @@ public final class MaterializedResult {
     };
   }
 
+  /** Returns a copy whose numbers are all doubles, for a dialect that gives them other types. */
+  public MaterializedResult withDoubles() {
+    MaterializedResult result = new MaterializedResult();
+    for (List<@Nullable Object> row : rows) {
+      result.rows.add(
+          row.stream()
+              .map(value -> value instanceof Number number ? (Object) number.doubleValue() : value)
+              .toList());
+    }
+    return result;
+  }
+
   public int rowCount() {
     return rows.size();
   }
