@@ -25,6 +25,7 @@ import dev.weir.web.testing.TestingWebWarehouse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -105,7 +106,9 @@ class CollaborationServiceIT {
       ada.awaitText("😀");
       other.awaitText("Why so late");
       reader.awaitText("Why so late");
-      while (!stored(one, "both").contains("Why so late") || !stored(two, "both").contains("😀")) {
+      // Each server caches the notebook, and the next step overwrites it with one server's copy.
+      while (!Stream.of(stored(one, "both"), stored(two, "both"))
+          .allMatch(spec -> spec.contains("Why so late") && spec.contains("😀"))) {
         Thread.sleep(20);
       }
 

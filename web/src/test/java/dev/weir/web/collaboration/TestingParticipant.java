@@ -63,10 +63,11 @@ final class TestingParticipant implements Participant {
    * Edits the notebook as a browser would. Other participants see the edit once it is acknowledged.
    */
   void write(CollaborationService.EditSession session, UnaryOperator<String> change) {
-    String now = spec();
+
     Change created;
     synchronized (this) {
-      created = script.change(List.copyOf(parts), change.apply(now));
+      // An edit that arrived between reading and changing the copy would be reverted.
+      created = script.change(List.copyOf(parts), change.apply(spec()));
       parts.add(Objects.requireNonNull(created.edit(), "nothing was changed"));
     }
     session.edit(created.edit());
