@@ -177,9 +177,11 @@ public final class DefaultExpressions {
       var unused =
           new FunctionInstaller(duck.connection().unwrap(DuckDBConnection.class))
               .installFor(stored);
-      // DuckDB's own DEFAULT clause rejects aggregates, window functions and UNNEST.
-      statement.execute("CREATE TABLE probe (value " + typed.type() + " DEFAULT " + stored + ")");
-      statement.execute("INSERT INTO probe DEFAULT VALUES");
+      // A WHERE clause rejects aggregates, window functions and UNNEST. DuckDB's own DEFAULT clause
+      // would also reject the lambdas inside macros.
+      statement.execute("SELECT 1 WHERE " + sql + " IS NULL");
+      statement.execute(
+          "CREATE TABLE probe AS SELECT CAST(" + stored + " AS " + typed.type() + ") AS value");
       return sql;
     } catch (SQLException failure) {
       throw rejected(failure);
