@@ -81,10 +81,18 @@ public record ColumnTypes(Map<Integer, LogicalType> byFieldId) {
     return byFieldId.get(field.fieldId());
   }
 
-  /** Returns the name that declares the column's type, even if Weir cannot read that type. */
+  /**
+   * Returns the name of the column's type in a list of columns, even if Weir cannot read that type.
+   */
   public static String name(NestedField field, Map<String, String> properties) {
     LogicalType type = find(field, properties);
-    return type == null ? SqlTypeNames.forDisplay(field.type()) : type.name();
+    return type == null ? SqlTypeNames.forDisplay(field.type()) : type.displayName();
+  }
+
+  /** Like {@link #name}, for a definition that recreates the column. */
+  public static String declaration(NestedField field, Map<String, String> properties) {
+    LogicalType type = find(field, properties);
+    return type == null ? name(field, properties) : type.name();
   }
 
   /** Returns the type that the column has in a query. */

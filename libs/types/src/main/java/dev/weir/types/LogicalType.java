@@ -8,6 +8,7 @@ import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
 import dev.weir.sql.TypeName;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.iceberg.types.Type;
@@ -19,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * {@link ColumnTypes} records the type. Only top-level columns have one. Immutable.
  *
  * @param labels the values of an enum, in order; otherwise empty
+ * @param sized null unless the kind is {@link Kind#SIZED}
  */
-public record LogicalType(Kind kind, List<String> labels) {
+public record LogicalType(Kind kind, List<String> labels, @Nullable SizedType sized) {
   /** The maximum length of an enum's definition, which every metadata file of its table repeats. */
   private static final int ENUM_LENGTH_MAX = 100_000;
 
@@ -32,7 +34,9 @@ public record LogicalType(Kind kind, List<String> labels) {
     JSONB,
     INTERVAL,
     ENUM,
-    HUGEINT
+    HUGEINT,
+    /** Any {@link SizedType}. */
+    SIZED
   }
 
   /**
@@ -41,6 +45,10 @@ public record LogicalType(Kind kind, List<String> labels) {
    * @throws WeirException TYPE_MISMATCH for an invalid enum
    */
   public static @Nullable LogicalType declared(TypeName name) {
+    SizedType sized = SizedType.declared(name);
+    if (sized != null) {
+      return new LogicalType(Kind.SIZED, List.of(), sized);
+    }
     Kind kind =
         switch (SqlType.of(name)) {
           case JSON -> Kind.JSON;
@@ -52,7 +60,7 @@ public record LogicalType(Kind kind, List<String> labels) {
         };
     return kind == null
         ? null
-        : new LogicalType(kind, kind == Kind.ENUM ? labelsOf(name) : List.of());
+        : new LogicalType(kind, kind == Kind.ENUM ? labelsOf(name) : List.of(), null);
   }
 
   /** Like {@link #declared}, for a query's column. A sum of integers is stored as a DECIMAL. */
@@ -94,6 +102,9 @@ public record LogicalType(Kind kind, List<String> labels) {
 
   /** Returns the name that declares a column of this type. */
   public String name() {
+    if (sized != null) {
+      return sized.name();
+    }
     return kind == Kind.ENUM
         ? labels.stream().map(SqlText::string).collect(Collectors.joining(", ", "ENUM(", ")"))
         : kind.name();
@@ -101,7 +112,17 @@ public record LogicalType(Kind kind, List<String> labels) {
 
   /** Returns the type that the values have in DuckDB. */
   public String engineName() {
-    return isJson() ? "JSON" : name();
+    return isJson() ? "JSON" : displayName();
+  }
+
+  /** Returns the name in a list of columns. Clients recognize a sized type by its base type. */
+  public String displayName() {
+    return sized == null ? name() : SqlTypeNames.of(sized.base());
+  }
+
+  /** Returns whether stored values compare and sort like the values that they stand for. */
+  public boolean hasStoredOrder() {
+    return kind == Kind.HUGEINT || kind == Kind.SIZED;
   }
 
   public boolean isJson() {
@@ -110,6 +131,9 @@ public record LogicalType(Kind kind, List<String> labels) {
 
   /** Returns the type that other Iceberg engines see. */
   public Type storage() {
+    if (sized != null) {
+      return sized.base();
+    }
     return kind == Kind.HUGEINT ? HUGEINT_STORAGE : Types.StringType.get();
   }
 
@@ -118,8 +142,15 @@ public record LogicalType(Kind kind, List<String> labels) {
     return kind != Kind.INTERVAL && kind != Kind.JSONB;
   }
 
-  /** Returns whether this is an enum whose stored strings are all valid in another column type. */
+  /**
+   * Returns whether this is an enum or a sized type whose stored values are all valid in another
+   * column type.
+   */
   public boolean widensTo(Type stored, @Nullable LogicalType other) {
+    if (sized != null) {
+      return stored.equals(storage())
+          && (other == null || (other.sized != null && sized.fitsIn(other.sized)));
+    }
     return kind == Kind.ENUM
         && stored.equals(storage())
         && (other == null
@@ -142,6 +173,7 @@ public record LogicalType(Kind kind, List<String> labels) {
           case INTERVAL -> "weir_to_interval(" + value + ")";
           case ENUM -> decode("CAST(" + value + " AS VARCHAR)");
           case HUGEINT -> value;
+          case SIZED -> Objects.requireNonNull(sized).limit(decode(value));
         };
     return "CAST(" + valid + " AS " + SqlTypeNames.of(storage()) + ")";
   }

@@ -161,7 +161,7 @@ class PostgresDialectIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"constraints.sql", "generated-rows.sql"})
+  @ValueSource(strings = {"constraints.sql", "generated-rows.sql", "assignments.sql"})
   void shouldAcceptAndRejectRowsLikePostgres(String script) throws Exception {
     SoftAssertions softly = new SoftAssertions();
     try (TestingPostgresDatabase database = TestingPostgresDatabase.create();
@@ -189,6 +189,35 @@ class PostgresDialectIT {
       assertThat(insert.executeUpdate()).isEqualTo(1);
     }
     assertThat(run(postgres, "SELECT id FROM keyed ORDER BY 1")).isEqualTo("id: 1, 2");
+  }
+
+  @Test
+  void shouldEnforceALengthOnlyIfPostgresDialectDeclaresIt() throws Exception {
+    run(weir, "CREATE TABLE unlimited (code VARCHAR(2)); INSERT INTO unlimited VALUES ('abc')");
+    run(postgres, "CREATE TABLE limited (code varchar(2))");
+    String create = run(weir, "SHOW CREATE TABLE limited").split("\\|", 3)[2];
+    run(weir, "DROP TABLE limited; " + create);
+
+    assertThat(failure(weir, "INSERT INTO limited FROM unlimited").getSQLState())
+        .isEqualTo("22001");
+    CopyManager copy = postgres.unwrap(PGConnection.class).getCopyAPI();
+    assertThatThrownBy(() -> copy.copyIn("COPY limited FROM STDIN", new StringReader("a\nabc\n")))
+        .hasMessageContaining("longer than 2 characters");
+    assertThat(run(weir, "SELECT count(*) FROM limited")).endsWith(": 0");
+    assertThat(failure(postgres, "CREATE TABLE void (a varchar(0))").getMessage())
+        .contains("must be 1 to");
+  }
+
+  @Test
+  void shouldReportTheDifferencesThatRemainInCommands() throws SQLException {
+    try (Statement statement = postgres.createStatement()) {
+      statement.execute("CREATE TABLE padded (a char(3), b varchar(3)[])");
+
+      assertThat(statement.getWarnings().getMessage()).contains("without padding");
+      assertThat(statement.getWarnings().getNextWarning().getMessage()).contains("has no effect");
+    }
+    assertThat(failure(postgres, "DELETE FROM padded USING n RETURNING *").getSQLState())
+        .isEqualTo("0A000");
   }
 
   @Test

@@ -127,7 +127,7 @@ final class TableDescription {
     boolean visible = columnProfile != null && relation.showsBounds(column.name());
     // The bounds of stored strings are not those of their logical type.
     LogicalType logical = ColumnTypes.find(column, properties);
-    boolean ordered = logical == null || logical.kind() == LogicalType.Kind.HUGEINT;
+    boolean ordered = logical == null || logical.hasStoredOrder();
     Object min = visible && ordered ? columnProfile.min() : null;
     Object max = visible && ordered ? columnProfile.max() : null;
     return new TableColumn(

@@ -220,6 +220,11 @@ public final class CommandDispatcher implements CommandRunner {
   }
 
   @Override
+  public List<ResultColumn> listColumns(TableIdentifier table, QueryContext context) {
+    return insertTargets.listColumns(table, context);
+  }
+
+  @Override
   public Activity enter(Caller caller) {
     return transactions.enter(caller);
   }

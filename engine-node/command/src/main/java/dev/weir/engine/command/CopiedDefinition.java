@@ -92,7 +92,7 @@ final class CopiedDefinition {
             field ->
                 new ColumnDefinition(
                     field.name(),
-                    IcebergTypeMapping.parse(ColumnTypes.name(field, properties)),
+                    IcebergTypeMapping.parse(ColumnTypes.declaration(field, properties)),
                     field.isRequired(),
                     field.doc(),
                     defaults.describe(field)))

@@ -158,7 +158,7 @@ public final class DdlFormatter {
     return "  "
         + SqlText.readable(field.name())
         + " "
-        + ColumnTypes.name(field, table.properties())
+        + ColumnTypes.declaration(field, table.properties())
         + (field.isRequired() ? " NOT NULL" : "")
         + (defaultSql == null
             ? ""

@@ -37,9 +37,8 @@ final class StoredPredicates {
   private static boolean holds(Expression.Operation operation, LogicalType type) {
     return switch (operation) {
       case IS_NULL, NOT_NULL -> true;
-      case EQ, IN ->
-          type.kind() == LogicalType.Kind.ENUM || type.kind() == LogicalType.Kind.HUGEINT;
-      default -> type.kind() == LogicalType.Kind.HUGEINT;
+      case EQ, IN -> type.kind() == LogicalType.Kind.ENUM || type.hasStoredOrder();
+      default -> type.hasStoredOrder();
     };
   }
 }

@@ -6,8 +6,12 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.SqlDialect;
+import dev.weir.engine.analyzer.postgres.Assignments;
+import dev.weir.engine.analyzer.postgres.LockingClause;
 import dev.weir.engine.analyzer.postgres.StatementTranslator;
 import dev.weir.engine.analyzer.postgres.TranslatedStatement;
+import dev.weir.sql.EditedText;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -47,6 +51,39 @@ final class DialectTranslator {
     } catch (WeirException failure) {
       throw statement.explain(failure);
     }
+  }
+
+  /**
+   * Like the other overload, for a statement that may run, and whose values must therefore be read
+   * as the types of their columns.
+   */
+  <T> T apply(
+      QueryRequest request,
+      boolean trino,
+      Assignments.Catalog catalog,
+      Function<QueryRequest, T> action) {
+    if (isNative(request, trino)) {
+      return action.apply(request);
+    }
+    EditedText typed = Assignments.cast(request.sql(), catalog);
+    if (typed.text().equals(request.sql())) {
+      return apply(request, trino, action);
+    }
+    try {
+      return apply(request.withSql(typed.text()), trino, action);
+    } catch (WeirException failure) {
+      throw new TranslatedStatement(request.sql(), typed, false).explain(failure);
+    }
+  }
+
+  /** Lists the differences from PostgreSQL that remain in a request that has been translated. */
+  List<String> listWarnings(QueryRequest request, boolean trino) {
+    if (isNative(request, trino)) {
+      return List.of();
+    }
+    return LockingClause.find(request.sql()).isPresent()
+        ? List.of(LockingClause.WARNING)
+        : translations.get(request.sql()).warnings();
   }
 
   private static boolean isNative(QueryRequest request, boolean trino) {

@@ -8,7 +8,6 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.Removal;
-import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandRunner;
@@ -17,7 +16,6 @@ import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.InsertTarget;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.postgres.LockingClause;
 import dev.weir.engine.analyzer.resolve.RemovalPreview;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.execution.duckdb.DuckSession;
@@ -106,22 +104,24 @@ final class QueryExecution implements AutoCloseable {
     TrackedQuery unused =
         rewrite(
             query.context(),
-            query.limits().isTrino(),
+            query.limits(),
             expanded -> {
               query.rewritten(expanded);
-              if (written.dialect() != SqlDialect.DUCKDB
-                  && LockingClause.find(written.sql()).isPresent()) {
-                query.warn(LockingClause.WARNING);
-              }
+              dialects.listWarnings(written, query.limits().isTrino()).forEach(query::warn);
               executeExpanded(query, sink);
               return query;
             });
   }
 
   /** Applies an action to the statement in its cluster's dialect, with its models expanded. */
-  private <T> T rewrite(QueryContext context, boolean trino, Function<QueryContext, T> action) {
+  private <T> T rewrite(
+      QueryContext context, ClusterLimits limits, Function<QueryContext, T> action) {
+    boolean trino = limits.isTrino();
     return dialects.apply(
-        context.request(), trino, request -> expand(context.withRequest(request), trino, action));
+        context.request(),
+        trino,
+        new AssignmentCatalog(context, trino, dialects, commands, query -> describe(query, limits)),
+        request -> expand(context.withRequest(request), trino, action));
   }
 
   private <T> T translate(QueryRequest request, Function<QueryRequest, T> action) {
@@ -219,7 +219,7 @@ final class QueryExecution implements AutoCloseable {
 
   /** Describes a statement's result from table schemas alone, without reading data files. */
   StatementDescription describe(QueryContext context, ClusterLimits limits) {
-    return rewrite(context, limits.isTrino(), expanded -> describeExpanded(expanded, limits));
+    return rewrite(context, limits, expanded -> describeExpanded(expanded, limits));
   }
 
   private StatementDescription describeExpanded(QueryContext context, ClusterLimits limits) {
@@ -247,7 +247,7 @@ final class QueryExecution implements AutoCloseable {
 
   /** Returns the part of its cluster that a query would need; nothing for any other statement. */
   ClusterWarmer.Need needOf(QueryContext context, ClusterLimits limits) {
-    return rewrite(context, limits.isTrino(), expanded -> needOfExpanded(expanded, limits));
+    return rewrite(context, limits, expanded -> needOfExpanded(expanded, limits));
   }
 
   private ClusterWarmer.Need needOfExpanded(QueryContext context, ClusterLimits limits) {
@@ -260,8 +260,7 @@ final class QueryExecution implements AutoCloseable {
 
   /** Implements {@link SqlGateway#describeAfter}. */
   StatementDescription describeAfter(Removal removal, QueryContext context, ClusterLimits limits) {
-    return rewrite(
-        context, limits.isTrino(), expanded -> describeExpandedAfter(removal, expanded, limits));
+    return rewrite(context, limits, expanded -> describeExpandedAfter(removal, expanded, limits));
   }
 
   private StatementDescription describeExpandedAfter(

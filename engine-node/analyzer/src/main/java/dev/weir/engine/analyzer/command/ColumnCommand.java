@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The ALTER TABLE statements that change columns. */
 public sealed interface ColumnCommand extends TableCommand.Family {
+  /** Returns the table that has the columns. */
+  TableIdentifier table();
+
   /** A parsed {@code ALTER TABLE … ADD COLUMN} statement. */
   record AddColumn(TableIdentifier table, ColumnDefinition column, boolean ifNotExists)
       implements ColumnCommand {

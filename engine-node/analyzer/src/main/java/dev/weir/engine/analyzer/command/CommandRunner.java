@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.iceberg.catalog.TableIdentifier;
 
 /**
  * Parses and runs every statement that is not a query. Thread-safe.
@@ -56,6 +57,11 @@ public interface CommandRunner {
    */
   default Optional<InsertTarget> findInsertTarget(DataCommand.Insert insert, QueryContext context) {
     return Optional.empty();
+  }
+
+  /** Lists the columns of a table that a command writes; none if the caller sees no such table. */
+  default List<ResultColumn> listColumns(TableIdentifier table, QueryContext context) {
+    return List.of();
   }
 
   /**

@@ -1,7 +1,9 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.types.SizedType;
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The table of an INSERT … VALUES, as far as a server needs it to merge executions of the statement
@@ -28,8 +30,10 @@ public record InsertTarget(
    *
    * @param type the SQL type name
    * @param required whether NULL is rejected
+   * @param sized the length or precision; null if the column has none
    */
-  public record Column(String name, String type, boolean required, boolean hasDefault) {}
+  public record Column(
+      String name, String type, boolean required, boolean hasDefault, @Nullable SizedType sized) {}
 
   /** Searches the table for primary keys. */
   @FunctionalInterface

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FunctionException extends RuntimeException {
   public static final String NOT_SUPPORTED = "0A000";
+  public static final String STRING_TOO_LONG = "22001";
   public static final String OUT_OF_RANGE = "22003";
   public static final String NULL_NOT_ALLOWED = "22004";
   public static final String INVALID_DATETIME_FORMAT = "22007";

@@ -62,6 +62,7 @@ final class FragmentRewriter {
         return tablesOf(rewriter.rewriteQuery("SELECT 1 FROM " + text));
       }
       if (sources.returned() != null && sources.returned().offset() == offset) {
+        requireNoJoinedStar(text);
         return listOf(rewriter.rewriteQuery("SELECT " + text + " FROM weir_rows"));
       }
       if (isAtom(head)) {
@@ -77,6 +78,15 @@ final class FragmentRewriter {
       // Its position would refer to the fragment.
       throw new WeirException(
           refusal.code(), String.valueOf(refusal.getMessage()), refusal.hint(), refusal);
+    }
+  }
+
+  /** In PostgreSQL, the star also stands for the columns of the joined tables. */
+  private void requireNoJoinedStar(String list) {
+    if (sources.from() != null
+        && TokenSpan.of(list).splitAtCommas().stream().anyMatch(item -> item.is(0, "*"))) {
+      throw Translation.unsupported(
+          "RETURNING * with FROM or USING", "Name the changed table, as in RETURNING t.*.");
     }
   }
 
@@ -161,7 +171,7 @@ final class FragmentRewriter {
                         && before.get(i).folded().equals(after.get(i).folded()));
   }
 
-  private static TokenSpan unwrap(TokenSpan enclosed) {
+  static TokenSpan unwrap(TokenSpan enclosed) {
     TokenSpan tokens = enclosed;
     while (tokens.is(0, "(") && tokens.closing(0) == tokens.size() - 1) {
       tokens = tokens.inside(0);

@@ -55,12 +55,13 @@ public final class StatementTranslator {
     }
     boolean definesExternalSystem =
         command.get() instanceof ConnectionCommand || command.get() instanceof StreamCommand;
-    return new TranslatedStatement(
-        sql,
+    ColumnSizes sizes = new ColumnSizes(command.get());
+    EditedText edited =
         definesExternalSystem
             ? EditedText.of(sql, List.of())
-            : translateCommand(sql, command.get(), parts),
-        command.get().descriptor().execution().queryOnTrino());
+            : translateCommand(sql, command.get(), parts, sizes);
+    return new TranslatedStatement(
+        sql, edited, command.get().descriptor().execution().queryOnTrino(), sizes.warnings());
   }
 
   private TranslatedStatement translateQuery(String sql) {
@@ -99,7 +100,8 @@ public final class StatementTranslator {
         + create.query().text();
   }
 
-  private EditedText translateCommand(String sql, Command command, List<StatementPart> parts) {
+  private EditedText translateCommand(
+      String sql, Command command, List<StatementPart> parts, ColumnSizes sizes) {
     String folded = fold(sql);
     FragmentRewriter fragments = new FragmentRewriter(rewriter, command);
     Deque<Edit> pending =
@@ -114,7 +116,7 @@ public final class StatementTranslator {
       String text = apply(inside, folded, part);
       String translated =
           switch (part.kind()) {
-            case TYPE -> PostgresRewriter.rewriteType(text);
+            case TYPE -> sizes.rewrite(PostgresRewriter.rewriteType(text));
             case NAMESPACE -> inside.isEmpty() ? mapNamespace(text) : text;
             case FRAGMENT ->
                 translateFragment(sql.substring(part.start(), part.end()), text, part, fragments);

@@ -17,10 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param edited the translation
  * @param evaluatesQuery whether the statement is a query, or a write whose rows the engine of its
  *     cluster computes
+ * @param warnings the differences from PostgreSQL that remain
  */
-public record TranslatedStatement(String written, EditedText edited, boolean evaluatesQuery) {
+public record TranslatedStatement(
+    String written, EditedText edited, boolean evaluatesQuery, List<String> warnings) {
   /** The tokens of {@code namespace.name}. */
   private static final int NAME_TOKENS = 3;
+
+  /** Creates a statement without warnings. */
+  public TranslatedStatement(String written, EditedText edited, boolean evaluatesQuery) {
+    this(written, edited, evaluatesQuery, List.of());
+  }
 
   /** Returns the statement in DuckDB's dialect. */
   public String sql() {

@@ -31,6 +31,7 @@ final class Types {
           Map.entry("double", "float8"),
           Map.entry("decimal", "numeric"),
           Map.entry("boolean", "bool"),
+          Map.entry("blob", "bytea"),
           Map.entry("timestamp with time zone", "timestamptz"),
           Map.entry("time with time zone", "timetz"));
 

@@ -86,7 +86,7 @@ public record RelationShape(
     LogicalType logical = ColumnTypes.find(field, properties);
     return new Column(
         field.name(),
-        logical == null ? type(field.type()) : logical.name(),
+        logical == null ? type(field.type()) : logical.displayName(),
         field.isRequired(),
         schema.identifierFieldIds().contains(field.fieldId()),
         field.doc(),

@@ -499,7 +499,7 @@ CREATE MACRO pg_op_at_zone(place, x) AS
 
 -- Rounds the seconds of a timestamp, time or interval to a multiple of the unit, in microseconds.
 CREATE MACRO pg_op_rounded_seconds(x, unit) AS
-  x + to_microseconds((microsecond(x) + sign(microsecond(x)) * (unit // 2)) // unit * unit - microsecond(x));
+  x + to_microseconds(coalesce((microsecond(x) + sign(microsecond(x)) * (unit // 2)) // unit * unit - microsecond(x), 0));
 
 CREATE MACRO pg_op_round_seconds(x, unit) AS
   invoke(lambda _pg_x:

@@ -5,6 +5,15 @@ CREATE MACRO weir_output(x) AS
   invoke(lambda _pg_out: CASE WHEN typeof(_pg_out) = 'BOOLEAN' THEN left(_pg_out::VARCHAR, 1) ELSE weir_text(_pg_out) END, x);
 CREATE MACRO weir_text(x) AS pg_op_text(x);
 
+-- A new value of a varchar(n) column.
+CREATE MACRO weir_limit_length(x, n) AS
+  invoke(lambda _weir_text:
+    CASE
+      WHEN _weir_text IS NULL OR length(_weir_text) <= n THEN _weir_text
+      WHEN length(rtrim(_weir_text, ' ')) <= n THEN left(_weir_text, n)
+      ELSE weir_raise('22001', 'a value of ' || length(_weir_text) || ' characters is too long for a column of length ' || n)
+    END, x);
+
 CREATE MACRO btrim(string) AS trim(string, ' '), (string, characters) AS trim(string, characters);
 CREATE MACRO pg_trim(string) AS trim(string, ' ');
 CREATE MACRO pg_ltrim(string) AS ltrim(string, ' ');

@@ -112,6 +112,7 @@ final class PolicyTranslator {
                       ColumnReferences.mentions(
                           expression, table.schema().findColumnName(column.getKey())))
               .map(column -> column.getValue().kind())
+              .filter(kind -> kind != LogicalType.Kind.SIZED)
               .toList();
       if (!kinds.isEmpty()
           && (!kinds.equals(List.of(LogicalType.Kind.ENUM))

@@ -3,6 +3,7 @@ package dev.weir.engine.write.dml;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.analyzer.command.ValuesList;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.session.SqlSession;

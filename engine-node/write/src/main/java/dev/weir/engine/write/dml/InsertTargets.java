@@ -4,6 +4,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.InsertTarget;
 import dev.weir.engine.session.QueryContext;
@@ -21,10 +22,13 @@ import dev.weir.engine.write.table.DynamicTableGuard;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.storage.iceberg.ConstraintRule;
+import dev.weir.types.ColumnTypes;
+import dev.weir.types.LogicalType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -90,17 +94,35 @@ public record InsertTargets(TableWriter writer, CatalogProvider catalogs, TableA
         keys -> findStored(table, layout, keys, restarted(context)));
   }
 
+  /** Lists a table's columns; none if it is missing, which the statement itself then reports. */
+  public List<ResultColumn> listColumns(TableIdentifier name, QueryContext context) {
+    Optional<Relation> relation =
+        access.find(name, context).filter(found -> found.getKind() == RelationKind.TABLE);
+    if (relation.isEmpty()) {
+      return List.of();
+    }
+    Table table = catalogs.loadTable(TableAccess.identifier(relation.get()), context.caller());
+    return table.schema().columns().stream()
+        .map(
+            field ->
+                new ResultColumn(
+                    field.name(), ColumnTypes.name(field, table.properties()), field.isOptional()))
+        .toList();
+  }
+
   private static List<InsertTarget.Column> columns(List<String> names, TableLayout layout) {
     return names.stream().map(name -> column(name, layout)).toList();
   }
 
   private static InsertTarget.Column column(String name, TableLayout layout) {
     Types.NestedField field = layout.column(name);
+    LogicalType logical = layout.types().find(field);
     return new InsertTarget.Column(
         field.name(),
         layout.types().engineName(field),
         field.isRequired(),
-        !layout.defaultSql(field).matches("(?i)\\(*NULL\\)*"));
+        !layout.defaultSql(field).matches("(?i)\\(*NULL\\)*"),
+        logical == null ? null : logical.sized());
   }
 
   /** Gives a later search the whole timeout of the statement. */

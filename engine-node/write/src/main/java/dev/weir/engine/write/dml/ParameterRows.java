@@ -4,6 +4,7 @@ import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.DataCommand.Assignment;
 import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.analyzer.command.ValuesList;
 import dev.weir.sql.SqlText;
 import java.nio.file.Path;
 import java.util.List;

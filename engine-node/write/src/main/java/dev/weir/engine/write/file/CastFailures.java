@@ -6,6 +6,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.function.FunctionException;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.types.LogicalType;
+import dev.weir.types.SizedType;
 import dev.weir.types.SqlTypeNames;
 import java.sql.SQLException;
 import org.apache.iceberg.types.Types;
@@ -48,6 +49,16 @@ public final class CastFailures {
       String value,
       SQLException failure) {
 
+    if (logical != null && logical.sized() instanceof SizedType sized && sized.type().isString()) {
+      String tooLong =
+          "%s, column %s: '%s' is longer than %s characters"
+              .formatted(place, field.name(), shortened(value), sized.size());
+      return new WeirException(
+          ErrorCode.VALUE_ERROR,
+          new FunctionException(FunctionException.STRING_TOO_LONG, tooLong).toString(),
+          "Nothing was written. Shorten the value, or widen the column with ALTER COLUMN … TYPE.",
+          failure);
+    }
     String message =
         "%s, column %s: '%s' is not a valid %s, or is out of range"
             .formatted(place, field.name(), shortened(value), typeName(field, logical));
@@ -66,6 +77,7 @@ public final class CastFailures {
     return switch (type.kind()) {
       case JSON, JSONB, ENUM -> FunctionException.INVALID_TEXT;
       case INTERVAL -> FunctionException.INVALID_DATETIME_FORMAT;
+      case SIZED -> FunctionException.INVALID_DATETIME_FORMAT;
       case HUGEINT -> FunctionException.OUT_OF_RANGE;
     };
   }

@@ -7,12 +7,14 @@ import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.types.IcebergTypeMapping;
+import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
 import dev.weir.types.ValueLoss;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
@@ -25,9 +27,14 @@ import org.duckdb.DuckDBConnection;
  * @param relation SQL for a FROM clause
  * @param position a SQL expression for a row's position, such as {@code line 4}
  * @param rawValues SQL expressions for the unconverted values, by table column
+ * @param values the same for the converted values
  */
 record LossCheck(
-    DuckDBConnection connection, String relation, String position, Map<String, String> rawValues) {
+    DuckDBConnection connection,
+    String relation,
+    String position,
+    Map<String, String> rawValues,
+    Map<String, String> values) {
 
   private record Probe(Types.NestedField column, ValueLoss loss, String expression) {}
 
@@ -53,15 +60,15 @@ record LossCheck(
             "SELECT " + counts + " FROM " + relation,
             rows -> {
               rows.next();
-              long[] values = new long[probes.size()];
-              for (int i = 0; i < values.length; i++) {
-                values[i] = rows.getLong(i + 1);
+              long[] totals = new long[probes.size()];
+              for (int i = 0; i < totals.length; i++) {
+                totals[i] = rows.getLong(i + 1);
               }
-              return values;
+              return totals;
             });
     for (int i = 0; i < found.length; i++) {
       if (found[i] > 0) {
-        report(probes.get(i), locate(run, probes.get(i)), found[i], context, progress);
+        report(probes.get(i), layout, locate(run, probes.get(i)), found[i], context, progress);
       }
     }
   }
@@ -76,12 +83,12 @@ record LossCheck(
         layout.schema().columns().stream()
             .filter(field -> rawValues.containsKey(field.name()))
             .toList();
-    String values =
+    String selected =
         columns.stream()
             .map(field -> rawValues.get(field.name()))
             .collect(Collectors.joining(", "));
     List<Map.Entry<String, String>> types =
-        MappedSource.describe(run, connection, "SELECT " + values + " FROM " + relation);
+        MappedSource.describe(run, connection, "SELECT " + selected + " FROM " + relation);
     for (ValueLoss loss : ValueLoss.values()) {
       for (int i = 0; i < columns.size(); i++) {
         Types.NestedField column = columns.get(i);
@@ -95,7 +102,22 @@ record LossCheck(
         }
       }
     }
+    columns.forEach(column -> findSecondsProbe(column, layout).ifPresent(probes::add));
     return probes;
+  }
+
+  /** Finds the values that a column such as {@code timestamp(0)} rounds. */
+  private Optional<Probe> findSecondsProbe(Types.NestedField column, TableLayout layout) {
+    LogicalType type = layout.types().find(column);
+    if (type == null || type.sized() == null || type.sized().type().isString()) {
+      return Optional.empty();
+    }
+    String value = "TRY_CAST(" + values.get(column.name()) + " AS " + type.engineName() + ")";
+    return Optional.of(
+        new Probe(
+            column,
+            ValueLoss.ROUNDED,
+            "CAST(nullif(" + value + ", " + type.encode(value) + ") AS VARCHAR)"));
   }
 
   private String locate(CancellableSqlRunner run, Probe probe)
@@ -115,8 +137,14 @@ record LossCheck(
   }
 
   private static void report(
-      Probe probe, String value, long rows, QueryContext context, Progress progress) {
-    String type = SqlTypeNames.of(probe.column().type());
+      Probe probe,
+      TableLayout layout,
+      String value,
+      long rows,
+      QueryContext context,
+      Progress progress) {
+    LogicalType logical = layout.types().find(probe.column());
+    String type = logical == null ? SqlTypeNames.of(probe.column().type()) : logical.name();
     if (probe.loss() == ValueLoss.NARROWED || context.origin().kind() == Origin.Kind.FLIGHT_SQL) {
       throw new WeirException(
           ErrorCode.VALUE_ERROR,

@@ -103,14 +103,16 @@ public class MappedSource implements WriteSource {
   public void checkLoss(TableLayout layout, QueryContext context, Progress progress)
       throws SQLException, InterruptedException {
     Map<String, String> sent = new HashMap<>();
+    Map<String, String> converted = new HashMap<>();
     columns.forEach(
         (name, column) -> {
           if (column.rawValue() != null) {
             sent.put(name, column.rawValue());
+            converted.put(name, column.expression());
           }
         });
     String place = (line == null ? "'row ' || " : "'line ' || ") + "(" + positionExpression() + ")";
-    new LossCheck(connection, relation, place, sent).run(layout, context, progress);
+    new LossCheck(connection, relation, place, sent, converted).run(layout, context, progress);
   }
 
   @Override

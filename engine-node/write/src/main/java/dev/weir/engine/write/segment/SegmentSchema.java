@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.arrow.vector.types.pojo.Field;
 import org.apache.iceberg.Schema;
@@ -154,11 +155,14 @@ public final class SegmentSchema {
           case INTERVAL -> IntervalLiteral.findText(text) != null;
           case ENUM -> type.labels().contains(text);
           case HUGEINT -> true;
+          case SIZED -> Objects.requireNonNull(type.sized()).accepts(text);
         };
     if (!valid) {
       throw new InvalidValueException(
           ErrorCode.TYPE_MISMATCH,
-          InvalidValueException.describe(text) + " is not a valid " + type.kind());
+          InvalidValueException.describe(text)
+              + " is not a valid "
+              + (type.sized() == null ? type.kind() : type.name()));
     }
   }
 }

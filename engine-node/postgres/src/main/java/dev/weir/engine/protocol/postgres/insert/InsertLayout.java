@@ -4,6 +4,8 @@ import dev.weir.engine.analyzer.command.InsertTarget;
 import dev.weir.engine.analyzer.command.InsertTarget.Column;
 import dev.weir.engine.protocol.postgres.insert.InsertShape.OnConflict;
 import dev.weir.engine.protocol.postgres.type.PgValue;
+import dev.weir.types.PgType;
+import dev.weir.types.SizedType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -43,12 +45,23 @@ public final class InsertLayout {
         computes = true;
       }
     }
-    columns.forEach(column -> types.add(ExactType.ofEngine(column.type())));
+    columns.forEach(column -> types.add(typeOf(column)));
     this.key = target.key().stream().mapToInt(target.columns()::indexOf).toArray();
     this.predictable = target.predictable() && !computes;
     this.overwrites =
         onConflict == OnConflict.REPLACE
             || (shape.assigned().isEmpty() && replaced.containsAll(target.columns()));
+  }
+
+  private @Nullable ExactType typeOf(Column column) {
+    SizedType sized = column.sized();
+    if (sized != null && sized.type() != PgType.VARCHAR && target.key().contains(column)) {
+      // Different values can be trimmed or rounded to the same key.
+      return null;
+    }
+    return sized != null && sized.type().isString()
+        ? new ExactType(PgType.VARCHAR, List.of(sized.size()))
+        : ExactType.ofEngine(column.type());
   }
 
   public InsertTarget target() {

@@ -1,6 +1,5 @@
-package dev.weir.engine.write.dml;
+package dev.weir.engine.analyzer.command;
 
-import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param query the whole query, which may be parenthesized and have ORDER BY and LIMIT
  * @param rows at least one row; rows may differ in length
  */
-record ValuesList(SqlSlice query, List<List<SqlSlice>> rows) {
+public record ValuesList(SqlSlice query, List<List<SqlSlice>> rows) {
 
   /**
    * Parses a VALUES list. Returns null for any other query, including a set operation, and for a
    * malformed list.
    */
-  static @Nullable ValuesList of(SqlSlice query) {
+  public static @Nullable ValuesList of(SqlSlice query) {
     TokenSpan tokens = query.tokens();
     int at = 0;
     while (tokens.is(at, "(")) {
@@ -42,7 +41,7 @@ record ValuesList(SqlSlice query, List<List<SqlSlice>> rows) {
   /**
    * Returns the text between the parentheses of {@code VALUES (a, b)}; null for any other query.
    */
-  static @Nullable SqlSlice singleRow(SqlSlice query) {
+  public static @Nullable SqlSlice singleRow(SqlSlice query) {
     return query
         .tokens()
         .match("VALUES ( _ )")

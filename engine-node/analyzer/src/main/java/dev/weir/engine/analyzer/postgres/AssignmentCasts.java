@@ -1,0 +1,69 @@
+package dev.weir.engine.analyzer.postgres;
+
+import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.sql.TokenSpan;
+import dev.weir.sql.TypeName;
+import dev.weir.types.SqlType;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which {@link Assignments} need a cast. DuckDB would round {@code '1.5'} for an integer,
+ * read {@code '01/02/03'} as a date of the year 1, and store a float as the text {@code 7.0}. Other
+ * values get no cast, because a large INSERT of plain literals needs no syntax tree. Stateless.
+ */
+final class AssignmentCasts {
+  private static final Pattern INTEGER = Pattern.compile("-?\\d+");
+  private static final Pattern BOOLEAN = Pattern.compile("(?i)t|f|true|false|0|1");
+
+  private static final Pattern ISO =
+      Pattern.compile(
+          "(\\d{4}-\\d\\d-\\d\\d[ T]?)?(\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,6})?(Z|[+-]\\d\\d(:\\d\\d)?)?)?");
+  private static final List<String> CONSTANTS = List.of("NULL", "TRUE", "FALSE");
+
+  private AssignmentCasts() {}
+
+  /** Returns whether both dialects read a string as the same value of a type. */
+  static boolean readsAlike(String text, TypeName type) {
+    return switch (SqlType.of(type).family()) {
+      case INTEGER -> INTEGER.matcher(text).matches();
+      case BOOLEAN -> BOOLEAN.matcher(text).matches();
+      case DATE, TIME, TIMESTAMP -> ISO.matcher(text).matches();
+      case BINARY, INTERVAL -> false;
+      case LIST -> !text.stripLeading().startsWith("{");
+      default -> true;
+    };
+  }
+
+  /** Returns whether both dialects convert the values of one of DuckDB's types to the same text. */
+  static boolean printsAlike(String type) {
+    return switch (SqlType.of(type).family()) {
+      case DECIMAL, FLOATING, BINARY, INTERVAL, LIST -> false;
+      default -> true;
+    };
+  }
+
+  static boolean isText(@Nullable TypeName type) {
+    return type != null && SqlType.of(type) == SqlType.VARCHAR;
+  }
+
+  /** Returns false for the values that writes recognize by their form, and for constants. */
+  static boolean isComputed(SqlSlice value) {
+    TokenSpan tokens = FragmentRewriter.unwrap(value.tokens());
+    if (tokens.size() == 1) {
+      return tokens.getFirst().isName()
+          && !tokens.getFirst().isWordIn(CONSTANTS)
+          && !value.isDefault();
+    }
+    boolean copied = tokens.size() == 3 && tokens.is(0, "EXCLUDED", ".");
+    boolean text =
+        tokens.size() == 4 && (tokens.is(1, ":", ":", "TEXT") || tokens.is(1, ":", ":", "VARCHAR"));
+    return !copied && !text;
+  }
+
+  /** Returns the type for a cast. It has no length, to which the cast would truncate. */
+  static String nameOf(TypeName type) {
+    return type.isList() ? nameOf(type.member(0)) + "[]" : isText(type) ? "text" : type.name();
+  }
+}

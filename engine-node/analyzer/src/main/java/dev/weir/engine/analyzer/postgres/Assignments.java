@@ -1,0 +1,263 @@
+package dev.weir.engine.analyzer.postgres;
+
+import dev.weir.contracts.query.ResultColumn;
+import dev.weir.engine.analyzer.command.ColumnCommand;
+import dev.weir.engine.analyzer.command.CommandParser;
+import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.MergeClause;
+import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.command.ValuesList;
+import dev.weir.sql.EditedText;
+import dev.weir.sql.EditedText.Edit;
+import dev.weir.sql.StatementPart;
+import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
+import dev.weir.sql.TypeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the implicit conversions of the values that a statement assigns to columns explicit, so
+ * that {@link Casts} gives them PostgreSQL's meaning. This is the only step of the translation that
+ * needs the catalog. Single-use.
+ */
+public final class Assignments {
+  /** The types that one statement depends on. They are requested only if a value needs them. */
+  public interface Catalog {
+    /** Lists the columns of the statement's table; none if it does not exist. */
+    List<ResultColumn> listTargets();
+
+    /** Lists the columns of a query in PostgreSQL's dialect; none if it is invalid. */
+    List<ResultColumn> describe(String query);
+  }
+
+  private static final List<String> AFTER_SELECT_LIST =
+      List.of("FROM", "WHERE", "GROUP", "ORDER", "LIMIT");
+
+  private final Catalog catalog;
+  private final List<Edit> edits = new ArrayList<>();
+  private final List<TypeName> byPosition = new ArrayList<>();
+  private final Map<String, TypeName> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+  private boolean loaded;
+
+  private Assignments(Catalog catalog) {
+    this.catalog = catalog;
+  }
+
+  /** Returns the statement with the casts, still in PostgreSQL's dialect. */
+  public static EditedText cast(String sql, Catalog catalog) {
+    Assignments assignments = new Assignments(catalog);
+    List<StatementPart> parts = new ArrayList<>();
+    switch (CommandParser.parse(sql, parts::add).orElse(null)) {
+      case DataCommand change -> assignments.castValues(change);
+      case TableCommand.CreateTable _, ColumnCommand _ -> assignments.castDefaults(sql, parts);
+      case null, default -> {}
+    }
+    return EditedText.of(sql, assignments.edits);
+  }
+
+  private void castValues(DataCommand command) {
+    switch (command) {
+      case DataCommand.Returning returning -> castValues(returning.change());
+      case DataCommand.Update update -> castAssignments(update.assignments());
+      case DataCommand.Merge merge -> merge.clauses().forEach(this::castClause);
+      case DataCommand.Insert insert -> {
+        if (insert.mapping() == DataCommand.Mapping.BY_POSITION) {
+          castSource(insert);
+        }
+        if (insert.conflict() != null) {
+          castAssignments(insert.conflict().assignments());
+        }
+      }
+      case DataCommand.Copy _, DataCommand.Delete _, DataCommand.Truncate _ -> {}
+    }
+  }
+
+  private void castClause(MergeClause clause) {
+    if (clause.action() instanceof MergeClause.Update update) {
+      castAssignments(update.assignments());
+    } else if (clause.action() instanceof MergeClause.Insert insert) {
+      castRow(insert.columns(), insert.values());
+    }
+  }
+
+  private void castSource(DataCommand.Insert insert) {
+    ValuesList values = ValuesList.of(insert.query());
+    if (values == null) {
+      loadColumns();
+      castSelectedStrings(insert.columns(), listSelected(insert.query()));
+      castSelectedToText(insert);
+    } else if (values.rows().stream().map(List::size).distinct().count() == 1) {
+      values.rows().forEach(row -> castRow(insert.columns(), row));
+    }
+  }
+
+  private void castRow(List<String> names, List<SqlSlice> row) {
+    for (int i = 0; i < row.size(); i++) {
+      int position = i;
+      castValue(row.get(i), () -> findType(names, position));
+    }
+    if (names.isEmpty() && !row.isEmpty()) {
+      loadColumns();
+      if (row.size() < byPosition.size()) {
+        enclose(row.getLast(), "", ", DEFAULT".repeat(byPosition.size() - row.size()));
+      }
+    }
+  }
+
+  /** The casts follow the query, because they would change its order and its groups. */
+  private void castSelectedToText(DataCommand.Insert insert) {
+    List<String> names = insert.columns();
+    if (IntStream.range(0, byPosition.size())
+        .noneMatch(i -> AssignmentCasts.isText(findType(names, i)))) {
+      return;
+    }
+    String query = insert.query().text();
+    List<ResultColumn> selected =
+        catalog.describe(
+            insert.with() == null
+                ? query
+                : insert.with().clause().text()
+                    + "\nSELECT * FROM ("
+                    + query
+                    + "\n) AS weir_source");
+    List<String> aliases = new ArrayList<>();
+    List<String> items = new ArrayList<>();
+    for (int i = 0; i < selected.size(); i++) {
+      boolean cast =
+          AssignmentCasts.isText(findType(names, i))
+              && !AssignmentCasts.printsAlike(selected.get(i).type());
+      aliases.add("c" + i);
+      items.add("c" + i + (cast ? "::text" : ""));
+    }
+    if (!items.equals(aliases)) {
+      enclose(
+          insert.query(),
+          " SELECT " + String.join(", ", items) + " FROM (",
+          "\n) AS weir_source (" + String.join(", ", aliases) + ") ");
+    }
+  }
+
+  /** Returns no items for a set operation, in which PostgreSQL gives a string the type text. */
+  private static List<SqlSlice> listSelected(SqlSlice query) {
+    TokenSpan tokens = FragmentRewriter.unwrap(query.tokens());
+    if (tokens.topLevel().anyMatch(i -> tokens.get(i).isWordIn(SqlSlice.SET_OPERATORS))) {
+      return List.of();
+    }
+    TokenSpan rest =
+        tokens.from(Math.min(tokens.size(), tokens.find(i -> tokens.is(i, "SELECT")) + 1));
+    int end =
+        rest.find(i -> rest.get(i).isWordIn(AFTER_SELECT_LIST) && !rest.is(i - 1, "DISTINCT"));
+    return rest.slice(0, end).splitAtCommas().stream()
+        .filter(item -> !item.isEmpty())
+        .map(item -> query.subSlice(withoutAlias(item)))
+        .toList();
+  }
+
+  private static TokenSpan withoutAlias(TokenSpan item) {
+    int after = item.after(0);
+    boolean aliased =
+        item.is(after, "AS")
+            || (item.size() == after + 1
+                && item.getLast().isName()
+                && !item.is(after, "ISNULL")
+                && !item.is(after, "NOTNULL"));
+    return aliased ? item.slice(0, after) : item;
+  }
+
+  private void castSelectedStrings(List<String> names, List<SqlSlice> items) {
+    int position = 0;
+    for (; position < items.size() && !isStar(items.get(position)); position++) {
+      castString(
+          items.get(position).text(), items.get(position).offset(), findType(names, position));
+    }
+    // The width of a star is unknown, so the items after it count from the end.
+    int shift = (names.isEmpty() ? byPosition : names).size() - items.size();
+    for (int i = items.size() - 1; i > position && !isStar(items.get(i)); i--) {
+      castString(items.get(i).text(), items.get(i).offset(), findType(names, i + shift));
+    }
+  }
+
+  private static boolean isStar(SqlSlice item) {
+    return item.text().endsWith("*");
+  }
+
+  private @Nullable TypeName findType(List<String> names, int position) {
+    if (position < 0 || position >= (names.isEmpty() ? byPosition : names).size()) {
+      return null;
+    }
+    return names.isEmpty() ? byPosition.get(position) : byName.get(names.get(position));
+  }
+
+  private void castAssignments(List<DataCommand.Assignment> assignments) {
+    assignments.forEach(each -> castValue(each.value(), () -> byName.get(each.column())));
+  }
+
+  private void castValue(SqlSlice value, Supplier<@Nullable TypeName> type) {
+    if (findString(value.text()) != null) {
+      loadColumns();
+      castString(value.text(), value.offset(), type.get());
+    } else if (AssignmentCasts.isComputed(value)) {
+      loadColumns();
+      if (AssignmentCasts.isText(type.get())) {
+        enclose(value, "(", ")::text ");
+      }
+    }
+  }
+
+  private void enclose(SqlSlice slice, String before, String after) {
+    int end = slice.offset() + slice.text().length();
+    edits.add(new Edit(slice.offset(), slice.offset(), before));
+    edits.add(new Edit(end, end, after));
+  }
+
+  private void castDefaults(String sql, List<StatementPart> parts) {
+    String declared = "";
+    int end = 0;
+    for (StatementPart part : parts) {
+      String text = sql.substring(part.start(), part.end());
+      TokenSpan before = TokenSpan.of(sql.substring(end, part.start()));
+      end = part.end();
+      Token string = findString(text);
+      if (part.kind() == StatementPart.Kind.TYPE) {
+        declared = text;
+      } else if (string != null && before.is(before.size() - 2, "SET", "DEFAULT")) {
+        loadColumns();
+        castString(text, part.start(), byName.get(before.at(before.size() - 3).value()));
+      } else if (string != null && before.is(before.size() - 1, "DEFAULT")) {
+        castString(text, part.start(), TypeName.parse(declared));
+      }
+    }
+  }
+
+  private void loadColumns() {
+    if (!loaded) {
+      loaded = true;
+      for (ResultColumn column : catalog.listTargets()) {
+        byPosition.add(TypeName.parseLenient(column.type()));
+        byName.put(column.name(), byPosition.getLast());
+      }
+    }
+  }
+
+  private void castString(String value, int offset, @Nullable TypeName type) {
+    Token string = findString(value);
+    if (string != null && type != null && !AssignmentCasts.readsAlike(string.value(), type)) {
+      int end = offset + string.end();
+      edits.add(new Edit(end, end, "::" + AssignmentCasts.nameOf(type) + " "));
+    }
+  }
+
+  private static @Nullable Token findString(String value) {
+    TokenSpan tokens = FragmentRewriter.unwrap(TokenSpan.of(value));
+    return tokens.size() == 1 && tokens.getFirst().kind() == Token.Kind.STRING
+        ? tokens.getFirst()
+        : null;
+  }
+}

@@ -1,0 +1,61 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.ResultColumn;
+import dev.weir.contracts.query.StatementDescription;
+import dev.weir.engine.analyzer.command.ColumnCommand;
+import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.postgres.Assignments;
+import dev.weir.engine.session.QueryContext;
+import java.util.List;
+import java.util.function.Function;
+import org.apache.iceberg.catalog.TableIdentifier;
+
+/**
+ * Looks up the types for the {@link Assignments} of a statement, with its caller's privileges.
+ *
+ * @param context the statement in PostgreSQL's dialect
+ */
+record AssignmentCatalog(
+    QueryContext context,
+    boolean trino,
+    DialectTranslator dialects,
+    CommandRunner commands,
+    Function<QueryContext, StatementDescription> describer)
+    implements Assignments.Catalog {
+  @Override
+  public List<ResultColumn> listTargets() {
+    context.caller().requireNoViewer();
+    return dialects.apply(context.request(), trino, this::listTranslatedTargets);
+  }
+
+  private List<ResultColumn> listTranslatedTargets(QueryRequest request) {
+    TableIdentifier table =
+        switch (commands.parse(request.sql()).orElseThrow()) {
+          case DataCommand change -> change.table();
+          case ColumnCommand change -> change.table();
+          default -> throw new IllegalArgumentException("the statement assigns no columns");
+        };
+    try (CommandRunner.Activity activity = commands.enter(context.caller())) {
+      return commands.listColumns(table, context.withRequest(request));
+    }
+  }
+
+  @Override
+  public List<ResultColumn> describe(String query) {
+    try {
+      return describer
+          .apply(context.withRequest(context.request().withSql(query)).withParameters(List.of()))
+          .columns();
+    } catch (WeirException failure) {
+      if (failure.code() == ErrorCode.UNAVAILABLE) {
+        throw failure;
+      }
+      // The statement itself reports the error, with its position.
+      return List.of();
+    }
+  }
+}

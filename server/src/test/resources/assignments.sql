@@ -1,0 +1,52 @@
+-- One statement per line, which must have the same result or SQLSTATE in PostgreSQL.
+-- Lengths and precisions
+CREATE TABLE sized (code varchar(3) PRIMARY KEY, note character varying(5) DEFAULT 'none', flag char, land char(3), seen timestamp(0), sent timestamp(3) with time zone, clock time(1))
+INSERT INTO sized VALUES ('abc', 'ñandú', 'y', 'de ', '2024-12-31 23:59:59.5', '2024-01-01 10:00:00.12351+02', '10:00:00.25')
+INSERT INTO sized (code) VALUES ('ok'), ('long')
+INSERT INTO sized (code) VALUES (1234)
+INSERT INTO sized (code, flag) VALUES ('x', 'no')
+INSERT INTO sized (code) VALUES ('a1'); INSERT INTO sized (code) VALUES ('a222')
+INSERT INTO sized (code, note) VALUES ('😀😀😀', 'ab       ') RETURNING note || '.'
+INSERT INTO sized (code) SELECT note FROM sized
+INSERT INTO sized (code, seen) VALUES ('inf', 'infinity')
+INSERT INTO sized (code) VALUES ('abc') ON CONFLICT (code) DO UPDATE SET note = 'too long'
+UPDATE sized SET note = note || note
+UPDATE sized SET seen = seen + interval '0.6 seconds' WHERE land = 'de' RETURNING seen::text
+MERGE INTO sized USING (SELECT 'four' AS k) s ON code = k WHEN NOT MATCHED THEN INSERT (code) VALUES (k)
+SELECT code, note, flag, land || '.', length(land), seen::text, extract(epoch FROM sent), clock::text FROM sized ORDER BY ascii(code)
+CREATE TABLE sized_copy (LIKE sized)
+INSERT INTO sized_copy (code) VALUES ('long')
+ALTER TABLE sized ADD COLUMN extra varchar(2) DEFAULT 'abc'
+ALTER TABLE sized ADD COLUMN extra varchar(2) DEFAULT 'ab'
+ALTER TABLE sized RENAME extra TO other
+UPDATE sized SET other = 'abc'
+ALTER TABLE sized ALTER note TYPE varchar(4)
+ALTER TABLE sized ALTER note TYPE varchar(4) USING left(note, 4)
+ALTER TABLE sized ALTER code TYPE varchar(4)
+ALTER TABLE sized ALTER other TYPE text
+INSERT INTO sized (code, other) VALUES ('four', 'any length')
+INSERT INTO sized (code) VALUES ('fiver')
+SELECT code, note, other FROM sized WHERE code > 'a' AND code < 'g' ORDER BY 1
+-- Strings without a cast
+CREATE TABLE untyped (id int PRIMARY KEY, ok boolean DEFAULT 'on', day date NOT NULL DEFAULT '01/02/03', bytes bytea DEFAULT '\x00ff', tags text[] DEFAULT '{}', counts int[], span interval, seen timestamp, sent timestamptz)
+INSERT INTO untyped (id) VALUES (' 1 ')
+INSERT INTO untyped (id) VALUES ('2.5')
+INSERT INTO untyped VALUES (2, 'off', '3/4/05', '\xdead', '{a,"b, c",NULL}', '{1,2}', '1-2', '2024-01-01 10:00:00+02', '2024-07-01 10:00 PST'), ('3', 't', '2024-02-29', 'plain', '{}', NULL, 'P1D', 'Jan 5, 2024 3:04 pm', '2024-01-01T10:00:00Z')
+INSERT INTO untyped (id, counts) VALUES (4, '{1.5}')
+INSERT INTO untyped (Day, id, bytes) SELECT '05/06/07' AS d, s.*, ('\x0102') b FROM (SELECT 4) s
+INSERT INTO untyped (id, span) VALUES (4, '3 4:05:06') ON CONFLICT (id) DO UPDATE SET span = excluded.span, counts = '{7}'
+UPDATE public.untyped SET (day, tags) = ('06/07/08', $${it's}$$), bytes = '\xbeef'WHERE id = 3
+MERGE INTO untyped USING (VALUES (1), (5)) s (k) ON id = k WHEN MATCHED THEN UPDATE SET counts = '{8,9}' WHEN NOT MATCHED THEN INSERT (id, day) VALUES (k, '07/08/09')
+ALTER TABLE untyped ALTER COLUMN day SET DEFAULT '08/09/10'
+INSERT INTO untyped (id, bytes) VALUES (6, '\x0606'); INSERT INTO untyped (id, bytes) VALUES (7, '\x0707')
+INSERT INTO missing VALUES ('1')
+SELECT id, ok, day, encode(bytes, 'hex'), tags::text, counts::text, span::text, seen::text, extract(epoch FROM sent) FROM untyped ORDER BY id
+-- Other types as text, and rows that omit their last columns
+CREATE TABLE printed (id int PRIMARY KEY, label text DEFAULT 'none', rate float DEFAULT 2)
+INSERT INTO printed VALUES (1), (2)
+INSERT INTO printed VALUES (3, 7::float8), (4, 1.5::numeric), (5, ARRAY[1, 2]), (6, interval '2 months'), (7, NULL), (8, DEFAULT)
+UPDATE printed SET label = rate WHERE id = 1
+WITH s AS (SELECT 9, 9::float8 UNION ALL SELECT 10, 10) INSERT INTO printed (id, label) SELECT * FROM s ORDER BY 2 LIMIT 1 ON CONFLICT DO NOTHING
+MERGE INTO printed USING (SELECT 11 AS k, 3::float8 AS v) s ON id = k WHEN NOT MATCHED THEN INSERT VALUES (k, v)
+INSERT INTO printed SELECT 12, wrong, 1
+SELECT * FROM printed ORDER BY id
