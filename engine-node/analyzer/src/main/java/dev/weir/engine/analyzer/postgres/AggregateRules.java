@@ -3,6 +3,7 @@ package dev.weir.engine.analyzer.postgres;
 import dev.weir.engine.analyzer.postgres.Operand.Kind;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Fragment;
+import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
@@ -16,13 +17,14 @@ import org.jspecify.annotations.Nullable;
 final class AggregateRules {
   private final Translation translation;
 
-  /** No table has an interval column, so few statements need the costlier sum that allows one. */
+  /** Whether a column may be a computed interval, whose sum takes five times as long to bind. */
   private final boolean computesIntervals;
 
   AggregateRules(Translation translation, Query root) {
     this.translation = translation;
     this.computesIntervals =
-        root.findAll(Expr.class).stream().anyMatch(AggregateRules::mayBeInterval);
+        root.findAll(Expr.class).stream()
+            .anyMatch(each -> mayBeInterval(each) && definesColumn(each));
   }
 
   /** Returns null if the call needs no rule of this class. */
@@ -44,7 +46,7 @@ final class AggregateRules {
               ? withDefault(translation.get(call.arguments()), named)
               : null;
       case "ntile" -> Operand.of(named.cast(Fragment.type("INTEGER")), Kind.INTEGER);
-      case "sum", "avg" -> argument == null ? null : sumOrAverage(call.name(), argument, named);
+      case "sum", "avg" -> argument == null ? null : sumOrAverage(call, argument, named);
       // PostgreSQL finds distinct values by sorting, and queries rely on that order.
       case "array_agg", "string_agg", "json_agg", "jsonb_agg" ->
           call.arguments().isEmpty()
@@ -55,12 +57,17 @@ final class AggregateRules {
     };
   }
 
-  private Operand sumOrAverage(String name, Operand argument, Fragment call) {
+  private Operand sumOrAverage(Expr.Call written, Operand argument, Fragment call) {
+    String name = written.name();
     if (argument.kind() == Kind.DOUBLE) {
       return Operand.of(call, Kind.DOUBLE);
     }
     boolean intervals =
-        argument.kind() == Kind.INTERVAL || (computesIntervals && argument.kind() == Kind.UNKNOWN);
+        argument.kind() == Kind.INTERVAL
+            || (argument.kind() == Kind.UNKNOWN
+                && (computesIntervals
+                    || written.findAll(Expr.class).stream()
+                        .anyMatch(AggregateRules::mayBeInterval)));
     Fragment numbers =
         intervals
             ? call.withArguments(List.of(Fragment.call("pg_op_summand", argument.sql())))
@@ -116,6 +123,16 @@ final class AggregateRules {
     return translation.rebuild(call).withName(call.name());
   }
 
+  private static boolean definesColumn(Expr expression) {
+    Node outer = expression;
+    while (outer.parent() instanceof Expr parent) {
+      outer = parent;
+    }
+    return outer.parent() instanceof Query.Select select
+        ? select.parent() != null && outer != select.where()
+        : !(outer.parent() instanceof FromItem.Join);
+  }
+
   /** An interval that is directly added to a point in time does not count. */
   private static boolean mayBeInterval(Expr expression) {
     if (expression instanceof Expr.Call call
@@ -138,6 +155,7 @@ final class AggregateRules {
   }
 
   private static boolean isIntervalCast(Expr expression) {
-    return expression instanceof Expr.Cast cast && cast.type().name().endsWith("INTERVAL");
+    return (expression instanceof Expr.Cast cast && cast.type().name().endsWith("INTERVAL"))
+        || DateTimeRules.isCountOfUnits(expression);
   }
 }

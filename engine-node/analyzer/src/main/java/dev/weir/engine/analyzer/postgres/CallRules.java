@@ -94,6 +94,9 @@ final class CallRules {
       values.set(1, ArrayRules.asList(arguments.get(1)));
       return Operand.of(Fragment.call(call.name(), values));
     }
+    if (DateTimeRules.isCountOfUnits(call)) {
+      return new Operand(rebuilt, Kind.INTERVAL, call.name(), 0);
+    }
     if (COUNTING.contains(call.name())) {
       return Operand.of(rename(call, rebuilt).cast(Fragment.type("INTEGER")), Kind.INTEGER);
     }

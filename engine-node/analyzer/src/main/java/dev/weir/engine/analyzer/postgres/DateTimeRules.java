@@ -77,4 +77,10 @@ final class DateTimeRules {
         "*",
         Fragment.literal(Expr.LiteralKind.NUMERIC, unit));
   }
+
+  /** Returns whether an expression is DuckDB's expansion of the form {@code INTERVAL 90 DAY}. */
+  static boolean isCountOfUnits(Expr expression) {
+    return expression instanceof Expr.Call call
+        && call.name().matches("to_(year|month|week|day|hour|minute|second)s");
+  }
 }

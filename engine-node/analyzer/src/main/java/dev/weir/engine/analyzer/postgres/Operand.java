@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A rewritten expression, with what its syntax reveals about it.
  *
- * @param literal the text of a string or number literal, or of an interval literal with one field
+ * @param literal the text of a string or number literal; any text for an interval with one field
  * @param repeats the nesting depth of the macros in it that bind an argument more than once
  */
 record Operand(Fragment sql, Kind kind, @Nullable String literal, int repeats) {

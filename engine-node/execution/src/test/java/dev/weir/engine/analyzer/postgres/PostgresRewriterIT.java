@@ -85,6 +85,15 @@ class PostgresRewriterIT {
   }
 
   @Test
+  void shouldPrepareOnlySumsOfComputedDifferencesForIntervals() throws SQLException {
+    assertThat(engines.prepare("SELECT sum(price), max(qty - step) FROM t WHERE qty - step > 0"))
+        .doesNotContain("pg_op_total");
+    assertThat(
+            engines.prepare("SELECT avg(price) FROM t WHERE day1 < current_date - INTERVAL 90 DAY"))
+        .doesNotContain("pg_op_total", "pg_op_subtract");
+  }
+
+  @Test
   void shouldBindNestedOperatorsInLinearTime() {
     String sql =
         "SELECT "

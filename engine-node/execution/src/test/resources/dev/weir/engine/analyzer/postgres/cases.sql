@@ -79,6 +79,7 @@ SELECT qty FROM t UNION SELECT step FROM t ORDER BY 1 DESC
 SELECT sum(qty), sum(views), sum(price), sum(score), sum(weight), avg(qty), avg(price), avg(score), sum(qty) / count(*), sum(views) / count(*), sum(rate::decimal) FROM t
 SELECT sum(gone - seen), avg(gone - seen), sum(DISTINCT qty) FILTER (WHERE paid), avg(qty) FILTER (WHERE false), array_agg(DISTINCT code), count(DISTINCT label) + max(CASE WHEN label IS NULL THEN 1 ELSE 0 END) FROM t
 SELECT percentile_cont(0.3) WITHIN GROUP (ORDER BY price), percentile_cont(0.3) WITHIN GROUP (ORDER BY qty DESC), percentile_disc(0.5) WITHIN GROUP (ORDER BY qty), stddev_pop(score) FROM t
+WITH d AS (SELECT gone - seen AS span FROM t) SELECT sum(span), avg(span) FROM d
 SELECT corr(qty, 1), regr_slope(qty, step), regr_count(qty, step), string_agg(code, NULL ORDER BY id) FROM t
 rank() OVER (ORDER BY price / qty), rank() OVER (ORDER BY price / rate DESC, id::text::int, day1::text::date), 2.5 / id, rate / id
 lag(qty, 1, 0.5) OVER (ORDER BY id), lead(price, 1, 0) OVER (ORDER BY id)
