@@ -5,7 +5,6 @@ import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Fragment;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
-import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +51,12 @@ final class AggregateRules {
           call.arguments().isEmpty()
               ? null
               : Operand.of(withSeparator(call, named).withDistinctSorted());
+      case "stddev", "stddev_pop", "stddev_samp", "variance", "var_pop", "var_samp" ->
+          new Operand(
+              Fragment.call("pg_op_statistic", named, named.withName("min")),
+              Kind.UNKNOWN,
+              null,
+              Operand.REPEATS_MAX);
       case "quantile_cont" -> argument == null ? null : Operand.of(percentile(call));
       default -> null;
     };
@@ -92,11 +97,10 @@ final class AggregateRules {
   /** DuckDB converts the default to the type of the value, and not both to a common type. */
   private static @Nullable Operand withDefault(List<Operand> arguments, Fragment call) {
     Operand fallback = arguments.getLast();
-    if (fallback.kind() != Kind.NUMERIC && fallback.kind() != Kind.DOUBLE) {
+    if (!fallback.kind().mayBeDecimal() && fallback.kind() != Kind.DOUBLE) {
       return null;
     }
-    Fragment type = Fragment.call("pg_op_as_type_of", Fragment.NULL, fallback.sql());
-    Fragment value = Fragment.operation(Operator.COALESCE, arguments.getFirst().sql(), type);
+    Fragment value = Choices.withCommonType(arguments.getFirst().sql(), fallback);
     return Operand.of(call.withArguments(List.of(value, arguments.get(1).sql(), fallback.sql())));
   }
 

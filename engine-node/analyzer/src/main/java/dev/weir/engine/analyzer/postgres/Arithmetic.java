@@ -126,7 +126,7 @@ final class Arithmetic {
   static Kind common(List<Operand> branches) {
     List<Kind> kinds =
         branches.stream().map(Operand::kind).filter(kind -> kind != Kind.NULL).toList();
-    for (Kind decisive : List.of(Kind.DOUBLE, Kind.TEXT, Kind.INTERVAL, Kind.OTHER)) {
+    for (Kind decisive : List.of(Kind.DOUBLE, Kind.TEXT, Kind.INTERVAL, Kind.JSON, Kind.OTHER)) {
       if (kinds.contains(decisive)) {
         return decisive;
       }

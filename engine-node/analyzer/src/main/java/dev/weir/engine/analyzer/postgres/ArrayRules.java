@@ -81,6 +81,16 @@ final class ArrayRules {
     if (operation.operator() == Operator.SUBSCRIPT && (key == Kind.STRING || key == Kind.TEXT)) {
       return Fragment.call("pg_op_member", Operand.sql(translation.get(operation.operands())));
     }
+
+    if (operation.operator() == Operator.SUBSCRIPT && key != Kind.PARAMETER) {
+      boolean last =
+          !(operation.parent() instanceof Expr.Operation outer
+              && outer.operator() == Operator.SUBSCRIPT
+              && outer.operands().getFirst() == operation);
+      return Fragment.call(
+          last ? "pg_op_last_element" : "pg_op_element",
+          Operand.sql(translation.get(operation.operands())));
+    }
     for (Expr index : operation.operands().subList(1, operation.operands().size())) {
       Operand value = translation.get(index);
       boolean plain = value.literal() != null && !value.literal().startsWith("-");
@@ -101,7 +111,9 @@ final class ArrayRules {
     List<Fragment> operands = new ArrayList<>(List.of(translation.get(operand).sql()));
     ArrayLiteral literal = ArrayLiteral.find(translation.get(array).string());
     if (literal != null && !literal.isNested()) {
-      operands.addAll(literal.toFragments(Fragment::string));
+      operands.addAll(
+          literal.toFragments(
+              text -> UntypedLiterals.read(Operand.string(text), translation.get(operand)).sql()));
     } else if (array instanceof Expr.Operation constructor
         && constructor.operator() == Operator.ARRAY) {
       operands.addAll(Operand.sql(translation.get(constructor.operands())));

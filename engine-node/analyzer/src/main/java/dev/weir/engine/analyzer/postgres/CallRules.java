@@ -57,22 +57,12 @@ final class CallRules {
         result = scalar(call, arguments, rebuilt);
       }
     }
-    return result == null ? Operand.of(rename(call, rebuilt)) : result;
+    return result == null ? Operand.of(rename(call, rebuilt), JsonRules.resultOf(call)) : result;
   }
 
-  private Operand extreme(Expr.Call call, List<Operand> arguments) {
-    Operand choice = ExpressionRules.choice(translation, call, call.arguments());
-    Operand typed =
-        arguments.stream().filter(each -> each.kind() == Kind.UNKNOWN).findFirst().orElse(null);
-    Fragment sql = choice.sql();
-    if (typed != null) {
-      sql =
-          sql.withArguments(
-              translation.get(call.arguments()).stream()
-                  .map(each -> Comparisons.asLabel(each, typed).sql())
-                  .toList());
-    }
-    return choice.with(sql.withName(call.name()), choice.kind());
+  private Operand extreme(Expr.Call call) {
+    Operand choice = new Choices(translation).rewrite(call, call.arguments());
+    return choice.with(choice.sql().withName(call.name()), choice.kind());
   }
 
   private @Nullable Operand scalar(Expr.Call call, List<Operand> arguments, Fragment rebuilt) {
@@ -82,7 +72,7 @@ final class CallRules {
       return Operand.of(Fragment.call("unnest", list));
     }
     if (call.name().equals("greatest") || call.name().equals("least")) {
-      return extreme(call, arguments);
+      return extreme(call);
     }
     if (call.name().equals(PostgresSyntax.OVERLAPS)) {
       return Operand.of(
@@ -92,7 +82,7 @@ final class CallRules {
     if (call.name().matches("jsonb_(set|insert)") && arguments.size() > 2) {
       List<Fragment> values = new ArrayList<>(Operand.sql(arguments));
       values.set(1, ArrayRules.asList(arguments.get(1)));
-      return Operand.of(Fragment.call(call.name(), values));
+      return Operand.of(Fragment.call(call.name(), values), Kind.JSON);
     }
     if (DateTimeRules.isCountOfUnits(call)) {
       return new Operand(rebuilt, Kind.INTERVAL, call.name(), 0);
@@ -135,6 +125,10 @@ final class CallRules {
   }
 
   private @Nullable Operand binary(Expr.Call call, Operand a, Operand b) {
+    Operand json = JsonRules.rewrite(call.name(), a, b);
+    if (json != null) {
+      return json;
+    }
     return switch (call.name()) {
       case "+", "-" -> Arithmetic.add(a, call.name(), b);
       case "*" -> Arithmetic.multiply(a, b);
@@ -143,7 +137,10 @@ final class CallRules {
       case "^", "pow", "power" -> Arithmetic.power(a, b);
       case "round", "trunc" -> Arithmetic.toDigits(call.name(), a, b);
       case "||" -> concatenate(a, b);
-      case "@>", "<@", "&&" ->
+      case "nullif" -> Choices.nullIf(a, b);
+      case "@>" -> contains(a, b);
+      case "<@" -> contains(b, a);
+      case "&&" ->
           Operand.of(
               Fragment.infix(
                   ArrayRules.asTypeOf(a, b).sql(), call.name(), ArrayRules.asTypeOf(b, a).sql()),
@@ -152,14 +149,6 @@ final class CallRules {
       case "date_trunc" -> DateTimeRules.truncate(a, b);
       case "timezone" -> DateTimeRules.atTimeZone(a, b);
       case PostgresSyntax.XOR -> Operand.of(Fragment.call("xor", a.sql(), b.sql()));
-      case PostgresSyntax.JSON_MEMBER ->
-          Operand.of(Fragment.call("pg_op_json", a.sql(), b.sql()), Kind.OTHER);
-      case PostgresSyntax.JSON_MEMBER_TEXT ->
-          Operand.of(Fragment.call("pg_op_json_text", a.sql(), b.sql()), Kind.TEXT);
-      case PostgresSyntax.JSON_PATH ->
-          Operand.of(Fragment.call("pg_json_path", a.sql(), ArrayRules.asList(b)), Kind.OTHER);
-      case PostgresSyntax.JSON_PATH_TEXT ->
-          Operand.of(Fragment.call("pg_json_path_text", a.sql(), ArrayRules.asList(b)), Kind.TEXT);
       default -> null;
     };
   }
@@ -170,7 +159,22 @@ final class CallRules {
     }
     return Operand.of(
         Fragment.call(
-            "pg_op_concat", ArrayRules.asTypeOf(a, b).sql(), ArrayRules.asTypeOf(b, a).sql()));
+            "pg_op_concat",
+            UntypedLiterals.readContainer(a, b).sql(),
+            UntypedLiterals.readContainer(b, a).sql()),
+        a.kind() == Kind.JSON || b.kind() == Kind.JSON ? Kind.JSON : Kind.UNKNOWN);
+  }
+
+  private static Operand contains(Operand whole, Operand part) {
+    return Operand.of(
+        Fragment.call("pg_op_contains", container(whole, part), container(part, whole)),
+        Kind.OTHER);
+  }
+
+  private static Fragment container(Operand value, Operand other) {
+    return value.kind() == Kind.PARAMETER
+        ? Fragment.call("pg_op_parameter", value.sql(), other.sql())
+        : ArrayRules.asTypeOf(value, other).sql();
   }
 
   private static boolean isTextual(Operand value) {

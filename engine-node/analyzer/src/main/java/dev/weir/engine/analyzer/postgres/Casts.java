@@ -27,18 +27,6 @@ final class Casts {
     return cast(cast.operand(), cast.type());
   }
 
-  /**
-   * Returns the length to which a result column is padded; 0 if it is no cast to {@code char(n)}.
-   * Operators ignore the padding, so it is added only there.
-   */
-  int paddedLength(Expr item) {
-    return item instanceof Expr.Cast cast
-            && !Types.isArray(cast.type())
-            && types.internalName(cast.type()).equals("bpchar")
-        ? Types.parameter(cast.type(), 0, 0)
-        : 0;
-  }
-
   /** Rounds the seconds of a timestamp, time or interval. */
   static Fragment roundSeconds(Fragment value, int digits) {
     return digits >= SECOND_DIGITS
@@ -87,6 +75,9 @@ final class Casts {
                   .toList());
       return Operand.of(list, Kind.OTHER);
     }
+    if (text == null && !value.kind().isUntyped() && kind(types.internalName(type)) == Kind.TEXT) {
+      value = value.in("pg_op_texts", Kind.OTHER);
+    }
     return value.with(value.sql().cast(translation.get(type).sql()), Kind.OTHER);
   }
 
@@ -124,7 +115,7 @@ final class Casts {
           case "jsonb" -> Fragment.call("pg_jsonb", value.sql());
           case "date", "timestamp", "timestamptz", "time", "timetz" ->
               roundSeconds(
-                  (text == null ? isoText(value).sql() : DateTimeLiteral.rewrite(text, name))
+                  (text == null ? temporal(value, name).sql() : DateTimeLiteral.rewrite(text, name))
                       .cast(target),
                   Types.parameter(type, 0, SECOND_DIGITS));
           case "interval" -> interval(value, type, plain);
@@ -135,6 +126,12 @@ final class Casts {
         name.equals("interval") && text != null && text.matches("[+-]?\\d+ ?[a-zA-Z]*");
     return new Operand(
         result, kind(name), oneField ? text : null, value.repeats() + (guarded ? 1 : 0));
+  }
+
+  private static Operand temporal(Operand value, String type) {
+    return type.equals("time") && !value.kind().isUntyped()
+        ? isoText(value).in("pg_op_local", Kind.UNKNOWN)
+        : isoText(value);
   }
 
   private static Operand isoText(Operand value) {
@@ -201,17 +198,9 @@ final class Casts {
       case "float8" -> Kind.DOUBLE;
       case "text", "varchar", "bpchar", "char", "name" -> Kind.TEXT;
       case "interval" -> Kind.INTERVAL;
-      case "bool",
-          "date",
-          "timestamp",
-          "timestamptz",
-          "time",
-          "timetz",
-          "uuid",
-          "bytea",
-          "json",
-          "jsonb" ->
+      case "bool", "date", "timestamp", "timestamptz", "time", "timetz", "uuid", "bytea" ->
           Kind.OTHER;
+      case "json", "jsonb" -> Kind.JSON;
       default -> Kind.UNKNOWN;
     };
   }

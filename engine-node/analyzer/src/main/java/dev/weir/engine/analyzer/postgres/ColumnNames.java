@@ -43,6 +43,7 @@ final class ColumnNames {
     return switch (inner) {
       case Expr.Column column -> column.path().getLast();
       case Expr.Call call -> function(call);
+      case Expr.Cast _ -> "date";
       case Expr.Subquery subquery -> subquery(subquery);
       case Expr.Operation operation ->
           switch (operation.operator()) {
@@ -57,9 +58,13 @@ final class ColumnNames {
     };
   }
 
-  private static @Nullable Expr namingOperand(Expr expression) {
+  private @Nullable Expr namingOperand(Expr expression) {
     return switch (expression) {
-      case Expr.Cast cast -> cast.operand();
+      // DuckDB parses date(x) as a cast.
+      case Expr.Cast cast ->
+          translation.isWrittenAs(cast, "date(") && !Translation.isWritten(cast.type())
+              ? null
+              : cast.operand();
       case Expr.Case choice -> choice.results().getLast();
       case Expr.Operation operation ->
           switch (operation.operator()) {

@@ -22,15 +22,21 @@ final class Comparisons {
   Fragment rewrite(Expr.Operation operation) {
     List<Expr> nodes = operation.operands();
     List<Operand> operands = translation.get(nodes);
+    if (operands.stream().anyMatch(operand -> operand.kind() == Kind.JSON)) {
+      operands =
+          operands.stream()
+              .map(operand -> JsonRules.key(operand, operation.operator().isOrdering()))
+              .toList();
+    }
     // PostgreSQL converts the values of IN to the type of a real.
     boolean widens =
         operation.operator() != Operator.IN
             && operands.stream().anyMatch(Comparisons::differsAsReal);
     for (int i = 0; i < nodes.size(); i++) {
       int other = i == 0 ? 1 : 0;
-      Operand value = typed(operands.get(i), operands.get(other), nodes.get(other));
+      Operand value = UntypedLiterals.read(operands.get(i), operands.get(other));
       if (operation.operator().isOrdering()) {
-        value = asLabel(value, operands.get(other));
+        value = UntypedLiterals.asLabel(value, operands.get(other));
       }
       translation.set(
           nodes.get(i),
@@ -42,52 +48,12 @@ final class Comparisons {
         : translation.rebuild(operation);
   }
 
-  /**
-   * Casts a literal to the type of an operand that may be an enum, which DuckDB would compare as a
-   * string.
-   */
-  static Operand asLabel(Operand value, Operand other) {
-    if (!mayBeLabel(value) || other.kind() != Kind.UNKNOWN) {
-      return value;
-    }
-    Fragment call = Fragment.call("pg_op_as_type_of", value.sql(), other.sql());
-    return new Operand(call, Kind.UNKNOWN, null, other.repeats() + 1);
-  }
-
-  /** Dates and numbers are excluded, so that the most common comparisons stay as they are. */
-  private static boolean mayBeLabel(Operand value) {
-    String text = value.string();
-    return text != null && !text.isEmpty() && !Character.isDigit(text.charAt(0));
-  }
-
   private static boolean differsAsReal(Operand value) {
     if (value.kind() != Kind.NUMERIC || value.literal() == null) {
       return false;
     }
     BigDecimal number = new BigDecimal(value.literal());
     return number.floatValue() != number.doubleValue();
-  }
-
-  private static Operand typed(Operand value, Operand other, Expr otherNode) {
-    String text = value.string();
-    if (text == null) {
-      return value;
-    }
-    if (otherNode instanceof Expr.Cast cast && cast.type().name().equals("JSONB")) {
-      return value.in("pg_jsonb", Kind.OTHER);
-    }
-    if (other.kind() == Kind.UNKNOWN
-        && text.matches("(?s)\\s*[\\[{].*")
-        && ArrayLiteral.find(text) == null) {
-      Fragment call = Fragment.call("pg_op_document", value.sql(), other.sql());
-      return new Operand(call, Kind.UNKNOWN, null, other.repeats() + 1);
-    }
-    Operand number = value.asNumber();
-    if (number.kind() == Kind.NUMERIC && text.contains(".") && other.kind().mayBeDecimal()) {
-      Fragment call = Fragment.call("pg_op_number", value.sql(), number.sql(), other.sql());
-      return new Operand(call, Kind.UNKNOWN, null, other.repeats() + 1);
-    }
-    return ArrayRules.asTypeOf(value, other);
   }
 
   private static Fragment symmetric(List<Operand> operands) {

@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.postgres;
 
 import dev.weir.engine.analyzer.syntax.Fragment;
+import java.time.Duration;
 import java.time.Month;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +32,26 @@ final class DateTimeLiteral {
   private static final Pattern ZONE =
       Pattern.compile("(?i)(?<=\\d)\\s+([a-z]{3,5}(?:[+-][\\d:]+)?)$");
 
+  private static final Pattern LONG_FRACTION =
+      Pattern.compile("\\b([01]?\\d|2[0-3]):([0-5]\\d):([0-5]\\d)(\\.\\d{6}[5-9]\\d*)");
+
   private DateTimeLiteral() {}
+
+  /**
+   * Returns whether a text of any type is a date or time that DuckDB reads differently. Plain
+   * digits are more often a key, and DuckDB refuses them as a date.
+   */
+  static boolean needsRewrite(String text) {
+    if (text.length() > LENGTH_MAX || text.matches("\\d*")) {
+      return false;
+    }
+    Matcher zone = ZONE.matcher(text);
+    if (zone.find() && !zone.group(1).matches("(?i)UTC|GMT")) {
+      return TimeZones.isFixed(zone.group(1));
+    }
+    return text.matches("(?i)now|today|tomorrow|yesterday")
+        || !rounded(meridiem(isoDate(text))).equals(text);
+  }
 
   /**
    * Returns the operand for a cast.
@@ -48,7 +68,9 @@ final class DateTimeLiteral {
       case "allballs" -> Fragment.string("00:00:00");
       default ->
           Fragment.string(
-              text.length() > LENGTH_MAX ? text : zone(meridiem(isoDate(text.strip())), type));
+              text.length() > LENGTH_MAX
+                  ? text
+                  : zone(rounded(meridiem(isoDate(text.strip()))), type));
     };
   }
 
@@ -94,6 +116,27 @@ final class DateTimeLiteral {
                   Integer.parseInt(time.group(1)) % 12
                       + (time.group(3).equalsIgnoreCase("p") ? 12 : 0);
               return String.format(Locale.ROOT, "%02d%s", hour, time.group(2));
+            });
+  }
+
+  /** DuckDB cuts off a fraction of a microsecond. It reads 24:00:00 as the end of the day. */
+  private static String rounded(String text) {
+    return LONG_FRACTION
+        .matcher(text)
+        .replaceFirst(
+            time -> {
+              Duration sum =
+                  Duration.ofHours(Long.parseLong(time.group(1)))
+                      .plusMinutes(Long.parseLong(time.group(2)))
+                      .plusSeconds(Long.parseLong(time.group(3)))
+                      .plusNanos(1000 * (long) Math.rint(Double.parseDouble(time.group(4)) * 1e6));
+              return String.format(
+                  Locale.ROOT,
+                  "%02d:%02d:%02d.%06d",
+                  sum.toHours(),
+                  sum.toMinutesPart(),
+                  sum.toSecondsPart(),
+                  sum.toNanosPart() / 1000);
             });
   }
 

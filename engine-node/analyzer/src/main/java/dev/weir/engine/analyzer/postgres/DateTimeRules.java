@@ -21,7 +21,10 @@ final class DateTimeRules {
     if (name == null) {
       return Operand.of(Fragment.call("pg_op_date_part", field.sql(), source.sql()), Kind.DOUBLE);
     }
-    Fragment part = Fragment.call("date_part", field.sql(), source.sql());
+    // The other fields of infinity are NULL in PostgreSQL too.
+    boolean monotonic = name.matches("(?i)epoch|y.*|isoyear|dec.*|c.*|mils?|millenni.*|julian");
+    String function = !monotonic ? "date_part" : exact ? "pg_op_finite_part" : "pg_op_float_part";
+    Fragment part = Fragment.call(function, field.sql(), source.sql());
     Fragment value =
         switch (name.toLowerCase(Locale.ROOT)) {
           case "epoch" -> exact ? Fragment.call("pg_op_epoch", source.sql()) : part;

@@ -43,6 +43,9 @@ final class ExpressionRules {
   private final ArrayRules arrays;
   private final RowComparisons rows;
   private final Comparisons comparisons;
+  private final Choices choices;
+  private final CharPadding padding;
+  private final WholeRows wholeRows;
 
   /** DuckDB can fail internally if a typed macro binds a column of an outer query. */
   private final Set<Node> correlatable = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -56,6 +59,9 @@ final class ExpressionRules {
     this.arrays = new ArrayRules(translation);
     this.rows = new RowComparisons(translation);
     this.comparisons = new Comparisons(translation);
+    this.choices = new Choices(translation);
+    this.padding = new CharPadding(translation);
+    this.wholeRows = new WholeRows(translation, root);
     root.walk(
         node -> {
           boolean seesOuterColumns =
@@ -80,25 +86,11 @@ final class ExpressionRules {
         && translation.isWrittenAs(column, name);
   }
 
-  /** Rewrites an expression that yields one of its branches, in their common type. */
-  static Operand choice(Translation translation, Expr parent, List<Expr> branches) {
-    List<Operand> values = translation.get(branches);
-    Kind kind = Arithmetic.common(values);
-    boolean text = values.stream().anyMatch(value -> value.asNumber().kind() == Kind.STRING);
-    int repeats = 0;
-    if (kind.mayBeDecimal()
-        && !text
-        && values.stream().filter(value -> value.kind().mayBeDecimal()).count() > 1) {
-      for (Expr branch : branches) {
-        Operand narrowed = translation.get(branch).narrowed();
-        translation.set(branch, narrowed);
-        repeats = Math.max(repeats, narrowed.repeats());
-      }
-    }
-    return new Operand(translation.rebuild(parent), kind, null, repeats);
-  }
-
-  Operand rewrite(Expr expression, Fragment rebuilt) {
+  Operand rewrite(Expr expression, Fragment unchanged) {
+    boolean padded = padding.convertOperands(expression);
+    boolean sorted = JsonRules.convertWindowKeys(translation, expression);
+    boolean checked = wholeRows.checkOperand(expression);
+    Fragment rebuilt = padded || sorted || checked ? translation.rebuild(expression) : unchanged;
     return switch (expression) {
       case Expr.Literal literal -> literal(literal, rebuilt);
       case Expr.Parameter _ -> Operand.of(rebuilt, Kind.PARAMETER);
@@ -111,7 +103,7 @@ final class ExpressionRules {
       case Expr.TypeName type -> Operand.of(types.rewrite(type, rebuilt));
       case Expr.Cast cast -> casts.rewrite(cast, rebuilt);
       case Expr.Call call -> calls.rewrite(call, rebuilt.withNullsLargest());
-      case Expr.Case choice -> choice(translation, choice, choice.results());
+      case Expr.Case choice -> choices.rewrite(choice, choice.results());
       case Expr.Operation operation -> operation(operation, rebuilt);
       case Expr.Subquery subquery -> Operand.of(arrays.any(subquery, rebuilt));
       case Expr.Star _, Expr.Positional _, Expr.Lambda _, Expr.Other _ -> Operand.of(rebuilt);
@@ -156,9 +148,9 @@ final class ExpressionRules {
       return Operand.of(comparisons.rewrite(operation), Kind.OTHER);
     }
     return switch (operator) {
-      case COALESCE -> choice(translation, operation, operation.operands());
+      case COALESCE -> choices.rewrite(operation, operation.operands());
       case ARRAY -> {
-        Operand array = choice(translation, operation, operation.operands());
+        Operand array = choices.rewrite(operation, operation.operands());
         yield array.with(array.sql(), Kind.OTHER);
       }
       case SUBSCRIPT, SLICE -> Operand.of(arrays.subscript(operation));

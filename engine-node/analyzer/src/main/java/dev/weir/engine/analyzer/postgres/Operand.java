@@ -33,7 +33,8 @@ record Operand(Fragment sql, Kind kind, @Nullable String literal, int repeats) {
     DOUBLE,
     TEXT,
     INTERVAL,
-    /** Neither a number, nor text, nor an interval. */
+    JSON,
+    /** None of the above. */
     OTHER;
 
     boolean isUntyped() {

@@ -115,7 +115,9 @@ public final class PostgresRewriter {
     Translation translation = new Translation(parsed.dialect().query().text());
     CaseConflicts conflicts = CaseConflicts.find(parsed.query());
     ExpressionRules expressions = new ExpressionRules(translation, conflicts, parsed.query());
-    SelectRules selects = new SelectRules(translation, conflicts, parsed.query(), namesResult);
+    SetOperationRules sets = new SetOperationRules(translation, conflicts, parsed.query());
+    SelectRules selects =
+        new SelectRules(translation, conflicts, sets, parsed.query(), namesResult);
     FromRules from = new FromRules(translation);
     for (Node node : parsed.query().findAll(Node.class).reversed()) {
       Fragment rebuilt = translation.rebuild(node);
@@ -124,11 +126,21 @@ public final class PostgresRewriter {
           switch (node) {
             case Expr expression -> expressions.rewrite(expression, rebuilt);
             case Query.Select select -> Operand.of(selects.rewrite(select));
-            case Query.OrderBy _ -> Operand.of(rebuilt.withNullsLargest());
+            case Query.SetOperation operation -> Operand.of(sets.rewrite(operation));
+            case FromItem.Values values when namesResult -> Operand.of(sets.rewrite(values));
+            case Query.OrderBy order -> Operand.of(rewriteOrder(translation, order));
             case FromItem item -> Operand.of(from.rewrite(item, rebuilt));
             case Query _, Query.Cte _, Query.Modifier _ -> Operand.of(rebuilt);
           });
     }
     return printer.print(parsed.query(), translation.editor());
+  }
+
+  private static Fragment rewriteOrder(Translation translation, Query.OrderBy order) {
+    // The keys of an ordered-set aggregate are its input.
+    if (!(order.parent() instanceof Expr.Call call && call.name().matches("mode|quantile_.*"))) {
+      order.keys().forEach(key -> translation.set(key, JsonRules.sortKey(translation.get(key))));
+    }
+    return translation.rebuild(order).withNullsLargest();
   }
 }

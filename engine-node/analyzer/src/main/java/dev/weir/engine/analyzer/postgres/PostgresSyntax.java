@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prepares PostgreSQL's SQL for DuckDB's parser. It folds unquoted names, and replaces syntax that
@@ -26,6 +28,9 @@ final class PostgresSyntax {
   static final String JSON_MEMBER_TEXT = "~>>";
   static final String JSON_PATH = "~>>>";
   static final String JSON_PATH_TEXT = "~>>>>";
+  static final String JSON_HAS = "~>@";
+  static final String JSON_HAS_ANY = "~>|";
+  static final String JSON_HAS_ALL = "~>&";
   static final String XOR = "~<>";
 
   /** The prefix of a type with a precision or, for an interval, with fields. */
@@ -46,6 +51,9 @@ final class PostgresSyntax {
       Set.of("TIME", "TIMETZ", "TIMESTAMP", "TIMESTAMPTZ");
   private static final Set<String> QUANTIFIERS = Set.of("ANY", "SOME", "ALL");
 
+  private static final Pattern ESCAPE =
+      Pattern.compile("(?s)\\\\(?:u(\\p{XDigit}{4})|U(00(?:0\\p{XDigit}|10)\\p{XDigit}{4})|.)");
+
   private final String sql;
   private final TokenSpan tokens;
   private final List<Edit> edits = new ArrayList<>();
@@ -58,12 +66,13 @@ final class PostgresSyntax {
     this.tokens = TokenSpan.of(sql);
   }
 
-  /** Accepts any text. */
+  /** Accepts malformed SQL, which the parser then reports. */
   static String normalize(String sql) {
     PostgresSyntax syntax =
         new PostgresSyntax(
             EditedText.replaceTokens(
-                sql, token -> token.kind() == Token.Kind.WORD ? fold(token) : null));
+                sql,
+                token -> token.kind() == Token.Kind.WORD ? fold(token) : decodeUnicode(token)));
     int index = 0;
     while (index < syntax.tokens.size()) {
       index = syntax.read(index);
@@ -78,6 +87,25 @@ final class PostgresSyntax {
       characters[i] = characters[i] < 0x80 ? Character.toLowerCase(characters[i]) : characters[i];
     }
     return new String(characters);
+  }
+
+  /** DuckDB drops the backslash of a Unicode escape. Returns null for a token without escapes. */
+  private static @Nullable String decodeUnicode(Token token) {
+    if (token.kind() != Token.Kind.STRING || !token.text().regionMatches(true, 0, "e'", 0, 2)) {
+      return null;
+    }
+    return ESCAPE
+        .matcher(token.text())
+        .replaceAll(
+            escape -> {
+              String digits = escape.group(escape.group(1) == null ? 2 : 1);
+              if (digits == null) {
+                return "$0";
+              }
+              int code = Integer.parseInt(digits, 16);
+              // A quote or backslash must stay escaped.
+              return code < 0x80 ? "\\\\%03o".formatted(code) : Character.toString(code);
+            });
   }
 
   /** Edits overlap only in invalid SQL. */
@@ -98,8 +126,15 @@ final class PostgresSyntax {
         && tokens.closing(i) > 0
         && tokens.is(tokens.closing(i) + 1, "OVERLAPS")) {
       periods.put(tokens.closing(i), i);
+    } else if (token.isSymbol('[')
+        && tokens.closing(i) > 0
+        && tokens.is(tokens.closing(i) + 1, "[")) {
+      requireNoSlice(i);
+      requireNoSlice(tokens.closing(i) + 1);
     } else if (token.isSymbolIn("-#<")) {
       return operator(i);
+    } else if (token.kind() == Token.Kind.PARAMETER && token.length() == 1) {
+      return existence(i);
     } else if (tokens.is(i, "NOT", "SIMILAR", "TO")) {
       return replace(i, i + 3, "not " + SIMILAR);
     } else if (tokens.is(i, "SIMILAR", "TO")) {
@@ -126,6 +161,19 @@ final class PostgresSyntax {
     return i + 1;
   }
 
+  /**
+   * The tree does not distinguish {@code a[1:2][1]}, with two dimensions, from {@code (a[1:2])[1]}.
+   */
+  private void requireNoSlice(int open) {
+    TokenSpan bounds = tokens.inside(open);
+    if (bounds.find(i -> bounds.is(i, ":") && !bounds.is(i - 1, ":") && !bounds.is(i + 1, ":"))
+        < bounds.size()) {
+      throw Translation.unsupported(
+          "a slice of several dimensions",
+          "Select single elements, or slice only the first dimension.");
+    }
+  }
+
   private int operator(int i) {
     for (Map.Entry<String, String> operator : OPERATORS) {
       if (sql.startsWith(operator.getKey(), tokens.get(i).start())) {
@@ -133,6 +181,20 @@ final class PostgresSyntax {
       }
     }
     return i + 1;
+  }
+
+  /** A question mark is an operator where the next token could not follow a parameter. */
+  private int existence(int i) {
+    boolean several =
+        tokens.at(i + 1).isSymbolIn("|&") && tokens.get(i + 1).start() == tokens.get(i).end();
+    int next = several ? i + 2 : i + 1;
+    Token operand = tokens.at(next);
+    boolean operator =
+        operand.kind() == Token.Kind.STRING
+            || (operand.kind() == Token.Kind.PARAMETER && operand.length() > 1)
+            || (several ? operand.isWord("ARRAY") : operand.isSymbol('('));
+    String marker = !several ? JSON_HAS : tokens.is(i + 1, "|") ? JSON_HAS_ANY : JSON_HAS_ALL;
+    return operator ? replace(i, next, " " + marker + " ") : i + 1;
   }
 
   private boolean followsMatch(int i) {

@@ -5,6 +5,7 @@ import dev.weir.engine.analyzer.syntax.Fragment;
 import dev.weir.engine.analyzer.syntax.Operator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares row constructors field by field. DuckDB treats a NULL field as an ordinary value. */
@@ -25,7 +26,13 @@ final class RowComparisons {
           || (!rows.isEmpty() && rows.getFirst().size() != row.arguments().size())) {
         return null;
       }
-      rows.add(Operand.sql(translation.get(row.arguments())));
+      List<Operand> fields = translation.get(row.arguments());
+      List<Operand> first =
+          translation.get(((Expr.Call) operation.operands().getFirst()).arguments());
+      rows.add(
+          IntStream.range(0, fields.size())
+              .mapToObj(i -> read(fields.get(i), first.get(i), operation.operator()))
+              .toList());
     }
     Operator operator = operation.operator();
     return switch (operator) {
@@ -40,8 +47,27 @@ final class RowComparisons {
       case LESS, LESS_OR_EQUAL -> order(rows.getFirst(), rows.getLast(), Operator.LESS, operator);
       case GREATER, GREATER_OR_EQUAL ->
           order(rows.getFirst(), rows.getLast(), Operator.GREATER, operator);
+      case BETWEEN ->
+          translation.isWrittenAs(operation, PostgresSyntax.SYMMETRIC)
+              ? Fragment.operation(
+                  Operator.OR,
+                  between(rows.getFirst(), rows.get(1), rows.getLast()),
+                  between(rows.getFirst(), rows.getLast(), rows.get(1)))
+              : between(rows.getFirst(), rows.get(1), rows.getLast());
       default -> null;
     };
+  }
+
+  private static Fragment read(Operand field, Operand other, Operator operator) {
+    Operand value = UntypedLiterals.read(field, other);
+    return (operator.isOrdering() ? UntypedLiterals.asLabel(value, other) : value).sql();
+  }
+
+  private static Fragment between(List<Fragment> row, List<Fragment> low, List<Fragment> high) {
+    return Fragment.operation(
+        Operator.AND,
+        order(row, low, Operator.GREATER, Operator.GREATER_OR_EQUAL),
+        order(row, high, Operator.LESS, Operator.LESS_OR_EQUAL));
   }
 
   private static Fragment equal(List<Fragment> left, List<Fragment> right) {

@@ -8,39 +8,42 @@ import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Rewrites the select list of a SELECT: the names and types of its columns, and their uses. */
 final class SelectRules {
-  /** Each star repeats all columns of USING. */
-  private static final int STARS_MAX = 4;
 
   private final Translation translation;
   private final CaseConflicts conflicts;
   private final ColumnNames names;
-  private final Casts casts;
+  private final CharPadding padding;
+  private final StarRules stars;
+  private final SetOperationRules sets;
   private final Query root;
   private final boolean namesResult;
-
-  /** For each set operation, the positions at which an operand computes an unbounded number. */
-  private final Map<Query, BitSet> unboundedColumns = new IdentityHashMap<>();
 
   /**
    * @param namesResult whether the columns of {@code root} need names
    */
-  SelectRules(Translation translation, CaseConflicts conflicts, Query root, boolean namesResult) {
+  SelectRules(
+      Translation translation,
+      CaseConflicts conflicts,
+      SetOperationRules sets,
+      Query root,
+      boolean namesResult) {
     this.translation = translation;
     this.conflicts = conflicts;
     this.names = new ColumnNames(translation);
-    this.casts = new Casts(translation);
+    this.padding = new CharPadding(translation);
+    this.stars = new StarRules(translation, root);
+    this.sets = sets;
     this.root = root;
     this.namesResult = namesResult;
   }
@@ -84,14 +87,26 @@ final class SelectRules {
           : translation.rebuild(select);
     }
     Set<String> groupReferences = groupReferences(select);
+    Map<String, List<Expr.Literal>> positionKeys =
+        select.groupBy().stream()
+            .filter(Expr.Literal.class::isInstance)
+            .map(Expr.Literal.class::cast)
+            .collect(Collectors.groupingBy(Expr.Literal::text));
     for (int i = 0; i < select.items().size(); i++) {
       Expr item = select.items().get(i);
-      if (!expands(item)) {
+      if (item instanceof Expr.Star star && outer != select) {
+        sets.narrow(star);
+      } else if (!expands(item)) {
         Operand original = translation.get(item);
         // DuckDB would group by the converted value, and then reject other uses of the original.
-        boolean grouped =
-            groupReferences.contains(item.alias()) || groupReferences.contains("#" + (i + 1));
-        Operand value = grouped ? original : convert(select, i, original);
+        boolean grouped = groupReferences.contains(item.alias());
+        Operand value =
+            grouped && padding.length(item) == 0 ? original : convert(select, i, original);
+        if (value != original) {
+          positionKeys
+              .getOrDefault(String.valueOf(i + 1), List.of())
+              .forEach(key -> translation.set(key, Operand.of(original.sql().withAlias(""))));
+        }
         String name = names.of(item);
         boolean implied =
             item.alias().isEmpty()
@@ -102,43 +117,18 @@ final class SelectRules {
             item,
             implied
                 ? value
-                : Operand.of(value.sql().withAlias(result ? name : conflicts.rename(name))));
+                : Operand.of(
+                    value.sql().withAlias(result ? name : conflicts.rename(name)), value.kind()));
       }
     }
     select.modifiers().stream()
         .filter(Query.OrderBy.class::isInstance)
         .forEach(order -> resolveKeys(select, (Query.OrderBy) order));
-    return withJoinColumnsFirst(select, translation.rebuild(select));
-  }
-
-  /** In PostgreSQL, a star yields the columns of USING first. */
-  private Fragment withJoinColumnsFirst(Query.Select select, Fragment rebuilt) {
-    Set<String> leading = new LinkedHashSet<>();
-    for (FromItem item = select.from(); item instanceof FromItem.Join join; item = join.left()) {
-      if (join.using().isEmpty() || join.right() instanceof FromItem.Join) {
-        return rebuilt;
-      }
-      leading.addAll(join.using());
-    }
-    List<Fragment> items = new ArrayList<>();
-    int stars = 0;
-    for (Expr item : select.items()) {
-      Fragment value = translation.get(item).sql();
-      if (item instanceof Expr.Star star && star.isPlain() && star.qualifier().isEmpty()) {
-        if (!leading.isEmpty() && ++stars > STARS_MAX) {
-          throw Translation.unsupported(
-              "more than " + STARS_MAX + " stars over a join with USING", "List the columns.");
-        }
-        leading.forEach(name -> items.add(Fragment.column(List.of(name))));
-        value = value.withExcluded(leading);
-      }
-      items.add(value);
-    }
-    return rebuilt.withItems(items);
+    return stars.rewrite(select);
   }
 
   /** The model expander names a measure. */
-  private static boolean expands(Expr item) {
+  static boolean expands(Expr item) {
     boolean[] found = {
       item instanceof Expr.Star || (item instanceof Expr.Call call && call.name().equals("measure"))
     };
@@ -170,9 +160,7 @@ final class SelectRules {
   private static Set<String> groupReferences(Query.Select select) {
     Set<String> references = new HashSet<>();
     for (Expr key : select.groupBy()) {
-      if (key instanceof Expr.Literal position) {
-        references.add("#" + position.text());
-      } else if (key instanceof Expr.Column column && column.path().size() == 1) {
+      if (key instanceof Expr.Column column && column.path().size() == 1) {
         references.add(column.path().getFirst());
       }
     }
@@ -181,42 +169,15 @@ final class SelectRules {
 
   private Operand convert(Query.Select select, int index, Operand value) {
     Query outer = outermost(select);
+    Expr item = select.items().get(index);
+    if (padding.length(item) > 0) {
+      return select == root ? padding.pad(item) : padding.requireFull(item);
+    }
     if (outer.parent() instanceof Query.Recursive recursive && recursive.anchor() == outer) {
       // DuckDB casts the rows of each step to the types of the first.
       return value.kind().mayBeDecimal() ? value.in("pg_op_unbounded", value.kind()) : value;
     }
-    if (outer != select) {
-      return unboundedColumns.computeIfAbsent(outer, SelectRules::findUnbounded).get(index)
-          ? value.narrowed()
-          : value;
-    }
-    int length = select == root ? casts.paddedLength(select.items().get(index)) : 0;
-    return length == 0
-        ? value
-        : value.with(
-            Fragment.call("rpad", value.sql(), Fragment.integer(length), Fragment.string(" ")),
-            Kind.TEXT);
-  }
-
-  private static BitSet findUnbounded(Query operation) {
-    BitSet positions = new BitSet();
-    for (Query.Select select : operands(operation)) {
-      for (int i = 0; i < select.items().size(); i++) {
-        int position = i;
-        select
-            .items()
-            .get(i)
-            .walk(
-                node -> {
-                  if ((node instanceof Expr.Call call && call.name().matches("/|avg"))
-                      || (node instanceof Expr.TypeName type && type.name().equals("DECIMAL"))) {
-                    positions.set(position);
-                  }
-                  return node instanceof Expr;
-                });
-      }
-    }
-    return positions;
+    return outer == select ? value : value.narrowed();
   }
 
   private static boolean isRenamed(Query query, FromItem.Values values) {
@@ -255,7 +216,10 @@ final class SelectRules {
               : "";
       Set<String> variants = spellings.getOrDefault(CaseConflicts.fold(name), Set.of());
       Integer position = positions.get(name);
-      if (position == null && !variants.isEmpty()) {
+      Operand item = findItem(select, key, position);
+      if (item != null && item.kind() == Kind.JSON) {
+        translation.set(key, JsonRules.sortKey(item));
+      } else if (position == null && !variants.isEmpty()) {
         // Within an expression, DuckDB prefers an input column.
         translation.set(
             key, Operand.of(Fragment.operation(Operator.COALESCE, translation.get(key).sql())));
@@ -269,5 +233,18 @@ final class SelectRules {
       }
     }
     translation.set(order, Operand.of(translation.rebuild(order).withNullsLargest()));
+  }
+
+  /** Returns the result column that a key of ORDER BY denotes by its name or number. */
+  private @Nullable Operand findItem(Query.Select select, Expr key, @Nullable Integer named) {
+    int position = named == null ? 0 : named;
+    if (key instanceof Expr.Literal number
+        && number.text().matches("\\d{1,4}")
+        && !CaseConflicts.hasStar(select)) {
+      position = Integer.parseInt(number.text());
+    }
+    return position < 1 || position > select.items().size()
+        ? null
+        : translation.get(select.items().get(position - 1));
   }
 }

@@ -29,6 +29,11 @@ final class TimeZones {
 
   private TimeZones() {}
 
+  static boolean isFixed(String zone) {
+    String name = zone.toUpperCase(Locale.ROOT);
+    return ABBREVIATIONS.containsKey(name) || POSIX.matcher(name).matches();
+  }
+
   /**
    * Returns the seconds east of Greenwich, or null if DuckDB knows the zone by this name.
    *

@@ -84,7 +84,16 @@ public sealed interface Expr extends Node {
       @Nullable Expr filter,
       boolean window,
       boolean modified)
-      implements Expr {}
+      implements Expr {
+    /** Returns whether a child is a key of the ORDER BY of the window. */
+    public boolean isWindowKey(Node child) {
+      return origin
+          .json
+          .path("orders")
+          .valueStream()
+          .anyMatch(key -> key.path("expression") == child.origin().json);
+    }
+  }
 
   /** An operator that is not a function. NOT IN and NOT BETWEEN parse as two operations. */
   record Operation(Origin origin, Operator operator, List<Expr> operands) implements Expr {}

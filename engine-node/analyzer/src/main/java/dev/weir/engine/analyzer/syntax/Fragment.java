@@ -40,6 +40,11 @@ public final class Fragment {
     return new Fragment(json);
   }
 
+  /** Returns {@code qualifier.*}. */
+  public static Fragment star(String qualifier) {
+    return new Fragment(expression("STAR", "STAR").put("relation_name", qualifier));
+  }
+
   public static Fragment call(String name, Fragment... arguments) {
     return call(name, List.of(arguments));
   }
@@ -127,6 +132,28 @@ public final class Fragment {
     ObjectNode copy = copy();
     columns.forEach(copy.putArray("exclude_list")::add);
     return new Fragment(copy);
+  }
+
+  /** Turns a star into {@code COLUMNS(*)}, which repeats the enclosing call for each column. */
+  public Fragment asColumns() {
+    return new Fragment(copy().put("columns", true));
+  }
+
+  /** Returns a scalar subquery for the column of this query at a zero-based position. */
+  public Fragment selectColumn(int index) {
+    List<String> names = IntStream.rangeClosed(0, index).mapToObj(i -> "_column" + i).toList();
+    ObjectNode from = SyntaxTree.JSON.createObjectNode().put("type", "SUBQUERY");
+    from.putObject("subquery").set("node", json);
+    ObjectNode subquery =
+        expression("SUBQUERY", "SUBQUERY")
+            .put("subquery_type", "SCALAR")
+            .put("comparison_type", "INVALID");
+    ObjectNode select = subquery.putObject("subquery").putObject("node");
+    select.put("type", "SELECT_NODE").put("aggregate_handling", "STANDARD_HANDLING");
+    select.putObject("cte_map");
+    select.putArray("select_list").add(column(List.of(names.getLast())).json);
+    select.set("from_table", new Fragment(from).withAlias("_rows").withColumnAliases(names).json);
+    return new Fragment(subquery);
   }
 
   /** Replaces the select list of a SELECT. */

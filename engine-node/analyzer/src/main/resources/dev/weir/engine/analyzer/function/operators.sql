@@ -72,7 +72,9 @@ CREATE MACRO pg_op_add_as(tag STRUCT(matches BOOL), a, b) AS pg_op_add_once(a, b
 
 CREATE MACRO pg_op_add(a, b) AS pg_op_add_as(pg_op_tag_if((a, b), 'FLOAT|DATE|TIMESTAMP WITH'), a, b);
 
-CREATE MACRO pg_op_difference_as(tag STRUCT(dates BOOL), a, b) AS CAST(a - b AS INTEGER),
+CREATE MACRO pg_op_difference_as(tag STRUCT(dates BOOL), a, b) AS
+    CASE WHEN isinf(a) OR isinf(b) THEN weir_raise('22008', 'cannot subtract infinite dates: ' || a || ' - ' || b)::INTEGER
+      ELSE CAST(a - b AS INTEGER) END,
   -- DuckDB would count calendar days, which have 23 to 25 hours.
   (tag STRUCT(instants BOOL), a, b) AS timezone('UTC', a::TIMESTAMPTZ) - timezone('UTC', b::TIMESTAMPTZ),
   (tag STRUCT(shift BOOL), a, b) AS pg_op_shifted(a, -b),
@@ -219,6 +221,12 @@ CREATE MACRO pg_op_total(total, inputs) AS
   CASE WHEN typeof(inputs) = 'INTERVAL[]' THEN cast_to_type(pg_op_interval_total(inputs), pg_op_total_type(total, inputs))
     ELSE cast_to_type(total, pg_op_total_type(total, inputs)) END;
 
+-- The variance or deviation of exact numbers is a numeric.
+CREATE MACRO pg_op_statistic_as(tag STRUCT(matches BOOL), x) AS x, (tag, x) AS printf('%.15g', x)::DECIMAL(38, 18);
+
+CREATE MACRO pg_op_statistic(x, sample) AS
+  invoke(lambda _pg_x, _pg_tag: pg_op_statistic_as(_pg_tag, _pg_x), x, pg_op_tag_if(sample, '^(DOUBLE|FLOAT)'));
+
 -- percentile_cont interpolates in double precision, whereas DuckDB would round to the scale of a decimal.
 CREATE MACRO pg_op_continuous_as(tag STRUCT(matches BOOL), x) AS x::DOUBLE, (tag, x) AS x;
 
@@ -301,6 +309,20 @@ CREATE MACRO pg_op_text_kind(type_name) AS
 
 CREATE MACRO pg_op_text(x) AS invoke(lambda _pg_value: pg_op_text_as(pg_op_tag(pg_op_text_kind(pg_op_type(_pg_value))), _pg_value), x);
 
+-- The operand of a cast to an array of text.
+CREATE MACRO pg_op_texts_as(tag STRUCT(matches BOOL), x) AS list_transform(x, lambda _pg_element: pg_op_scalar_text(_pg_element)),
+  (tag, x) AS x;
+
+CREATE MACRO pg_op_texts(x) AS
+  invoke(lambda _pg_x: pg_op_texts_as(pg_op_tag_if(_pg_x, '^(DOUBLE|FLOAT|INTERVAL|BLOB|DECIMAL[^[]*)\[\]\[\]$'), _pg_x), x);
+
+CREATE MACRO pg_op_padded(x, n) AS rpad(x, n, ' ');
+
+CREATE MACRO pg_op_unpadded(x, n) AS
+  invoke(lambda _pg_x:
+    CASE WHEN length(_pg_x) < n
+      THEN weir_raise('0A000', '"' || _pg_x || '" cannot be padded to char(' || n || ') here: cast it to varchar, or use rpad') ELSE _pg_x END, x);
+
 -- The operand of a cast to an integer type. DuckDB would round '2.5'.
 CREATE MACRO pg_op_integer_as(tag STRUCT(matches BOOL), x) AS
     CASE WHEN NOT regexp_matches(x, '^\s*[+-]?\d+\s*$') THEN weir_raise('22P02', 'invalid input syntax for type integer: "' || x || '"') ELSE x END,
@@ -332,9 +354,10 @@ CREATE MACRO pg_op_concat_as(tag STRUCT(lists BOOL), a, b) AS CASE WHEN a IS NOT
   (tag STRUCT(append BOOL), a, b) AS list_concat(a, [b]),
   (tag STRUCT(prepend BOOL), a, b) AS list_concat([a], b),
   (tag STRUCT(bytes BOOL), a, b) AS pg_op_bytea(a) || pg_op_bytea(b),
-  (tag STRUCT(documents BOOL), a, b) AS
+  (tag STRUCT(documents BOOL), a, b) AS pg_op_json_concat(a, b),
+  (tag STRUCT(mixed BOOL), a, b) AS
     CASE WHEN a IS NOT NULL AND b IS NOT NULL THEN
-      weir_error('0A000', 'the operator || is not supported for JSON: cast the operand to text, or use json_merge_patch') END::VARCHAR,
+      weir_error('0A000', 'the operator || cannot combine JSON with another type: cast both operands to jsonb or to text') END::VARCHAR,
   (tag, a, b) AS pg_op_text(a) || pg_op_text(b);
 
 CREATE MACRO pg_op_dimensions(type_name) AS length(regexp_extract(type_name, '(\[\])*$')) // 2;
@@ -348,7 +371,8 @@ CREATE MACRO pg_op_concat_kind(a_type, b_type) AS
         ELSE 'prepend'
       END
     WHEN 'BLOB' IN (a_type, b_type) THEN 'bytes'
-    WHEN 'JSON' IN (a_type, b_type) THEN 'documents'
+    WHEN a_type = 'JSON' AND b_type = 'JSON' THEN 'documents'
+    WHEN 'JSON' IN (a_type, b_type) THEN 'mixed'
     ELSE 'other' END;
 
 -- Two strings are the usual case, and this test for it binds much faster than pg_op_concat_kind.
@@ -361,7 +385,7 @@ CREATE MACRO pg_op_concat(a, b) AS
 
 -- A literal such as '{a}', which is an array if the other operand is an array, and text otherwise.
 CREATE MACRO pg_op_literal_as(tag STRUCT(matches BOOL), written, elements, other) AS cast_to_type(elements, other),
-  (tag, written, elements, other) AS written;
+  (tag, written, elements, other) AS pg_op_document_or_text_as(pg_op_tag_if(other, '^JSON'), written);
 
 CREATE MACRO pg_op_literal(written, elements, other) AS
   invoke(lambda _pg_other: pg_op_literal_as(pg_op_tag_if(_pg_other, '\]\[\]$'), written, elements, _pg_other), pg_op_null_like(other));
@@ -371,7 +395,20 @@ CREATE MACRO pg_op_number_as(tag STRUCT(matches BOOL), written, number, other) A
   (tag, written, number, other) AS cast_to_type(written, other);
 
 CREATE MACRO pg_op_number(written, number, other) AS
-  invoke(lambda _pg_other: pg_op_number_as(pg_op_tag_if(_pg_other, '^DECIMAL'), written, number, _pg_other), pg_op_null_like(other));
+  invoke(lambda _pg_other: pg_op_number_as(pg_op_tag_if(_pg_other, '^(DECIMAL|INTEGER|\w+INT\b)'), written, number, _pg_other), pg_op_null_like(other));
+
+-- A literal such as '\x00ff', of which DuckDB would read only the first byte as hexadecimal.
+CREATE MACRO pg_op_bytes_literal(written, other) AS
+  pg_op_as_type_of(CASE WHEN pg_op_type(other) = 'BLOB' THEN pg_op_bytea(written)::VARCHAR ELSE written END, other);
+
+-- A literal such as '01/02/03', with its ISO forms for the types without and with a time zone.
+CREATE MACRO pg_op_time_literal(written, plain, zoned, other) AS
+  invoke(lambda _pg_other:
+    CASE
+      WHEN pg_op_type(_pg_other) LIKE 'TIME%ZONE' THEN cast_to_type(zoned, _pg_other)
+      WHEN regexp_matches(pg_op_type(_pg_other), '^(DATE|TIME)') THEN cast_to_type(plain, _pg_other)
+      ELSE cast_to_type(written, _pg_other)
+    END, pg_op_null_like(other));
 
 CREATE MACRO pg_op_as_type_of(written, other) AS cast_to_type(written, pg_op_null_like(other));
 
@@ -389,6 +426,31 @@ CREATE MACRO pg_op_elements(x) AS invoke(lambda _pg_x: pg_op_elements_as(pg_op_t
 CREATE MACRO pg_op_subscript(n) AS
   invoke(lambda _pg_n: CASE WHEN try_cast(_pg_n AS BIGINT) < 0 AND pg_op_type(_pg_n) <> 'VARCHAR' THEN cast_to_type(0, _pg_n) ELSE _pg_n END, n);
 
+CREATE MACRO pg_op_element_as(tag STRUCT(document BOOL), x, n) AS pg_json_path(x, [n::VARCHAR]),
+  (tag STRUCT(list BOOL), x, n) AS x[CASE WHEN n > 0 THEN n END],
+  (tag STRUCT(string BOOL), x, n) AS weir_raise('42804', 'cannot subscript the string "' || x || '": use substr'),
+  (tag, x, n) AS x[n];
+
+CREATE MACRO pg_op_element_kind(type_name) AS
+  CASE WHEN type_name LIKE '%]' THEN 'list' WHEN type_name = 'JSON' THEN 'document' WHEN type_name = 'VARCHAR' THEN 'string' ELSE 'other' END;
+
+CREATE MACRO pg_op_element(x, n) AS
+  invoke(lambda _pg_x, _pg_n: pg_op_element_as(pg_op_tag(pg_op_element_kind(pg_op_type(_pg_x))), _pg_x, _pg_n), x, n);
+
+-- With fewer subscripts than the array has dimensions, the result is NULL.
+CREATE MACRO pg_op_last_element_as(tag STRUCT(matches BOOL), x, n) AS x[0][0], (tag, x, n) AS pg_op_element(x, n);
+
+CREATE MACRO pg_op_last_element(x, n) AS
+  invoke(lambda _pg_array, _pg_index: pg_op_last_element_as(pg_op_tag_if(_pg_array, '\[\]\[\]\[\]$'), _pg_array, _pg_index), x, n);
+
+-- The operator @>. No array contains NULL.
+CREATE MACRO pg_op_contains_as(tag STRUCT(matches BOOL), a, b) AS pg_op_json_contains(a, b),
+  (tag, a, b) AS CASE WHEN a IS NOT NULL THEN list_has_all(a, b) AND list_count(b) = len(b) END;
+
+CREATE MACRO pg_op_contains(a, b) AS
+  invoke(lambda _pg_a, _pg_b: pg_op_contains_as(pg_op_tag_if((_pg_a, _pg_b), '^TUPLE\(JSON,|, JSON\)\[\]$'), _pg_a, _pg_b),
+    pg_op_elements(a), pg_op_elements(b));
+
 -- ANY over the results of a comparison with each element of an array.
 CREATE MACRO pg_op_any(results) AS
   invoke(lambda _pg_results:
@@ -405,6 +467,17 @@ CREATE MACRO pg_op_ilike_each(x, patterns) AS
 CREATE MACRO pg_op_match_each(x, patterns, flags) AS
   invoke(lambda _pg_x, _pg_patterns:
     list_transform(_pg_patterns, lambda _pg_pattern: regexp_matches(_pg_x, pg_regex(_pg_pattern, flags))), x, patterns::VARCHAR[]);
+
+-- Rows
+
+CREATE MACRO pg_op_not_row(x) AS
+  CASE WHEN pg_op_type(x) LIKE 'STRUCT%)'
+    THEN weir_error('0A000', 'a whole row cannot be counted or tested for NULL: write table.column') ELSE x END;
+
+-- A column of USING, whose name the rows of the tables that are joined later must not have.
+CREATE MACRO pg_op_join_column(x, name, later) AS
+  CASE WHEN regexp_matches(typeof(later), '(?i)(STRUCT\(|, )"?' || regexp_escape(name) || '"? ')
+    THEN weir_error('0A000', '* cannot return both the join column "' || name || '" and another of that name: list the columns') ELSE x END;
 
 -- Series
 
@@ -441,10 +514,21 @@ CREATE MACRO pg_op_integer_series(low, high, step) AS TABLE
 -- PostgreSQL resolves a date to timestamptz where a function accepts both kinds of timestamp.
 CREATE MACRO pg_op_moment(x) AS replace_type(x, NULL::DATE, NULL::TIMESTAMPTZ);
 
+-- DuckDB has no cast from timestamptz to time.
+CREATE MACRO pg_op_local(x) AS replace_type(x, NULL::TIMESTAMPTZ, NULL::TIMESTAMP);
+
+-- DuckDB cuts off a fraction of a microsecond. It reads 24:00:00 as the end of the day.
+CREATE MACRO pg_op_rounded_text(x) AS
+  invoke(lambda _pg_time:
+    replace(x, _pg_time, to_microseconds(epoch_us(split_part(_pg_time, '.', 1)::TIME)
+      + round_even(('.' || split_part(_pg_time, '.', 2))::DOUBLE * 1e6, 0)::BIGINT)::VARCHAR),
+    regexp_extract(x, '\d+:\d+:\d+\.\d+'));
+
 -- The operand of a cast to a date or timestamp. DuckDB would misread 01/02/03 and abbreviations of time zones.
 CREATE MACRO pg_op_iso_text_as(tag STRUCT(matches BOOL), x) AS
     CASE WHEN regexp_matches(x, '^\s*\d\d?[-/ ]|\d\s+[A-Za-z]{2,4}([+-][\d:]+)?$') AND NOT regexp_matches(x, '(?i)(UTC|GMT)$')
-      THEN weir_raise('22007', 'the date "' || x || '" is not in the ISO format: use to_date or to_timestamp') ELSE x END,
+      THEN weir_raise('22007', 'the date "' || x || '" is not in the ISO format: use to_date or to_timestamp')
+      WHEN regexp_matches(x, '\d:\d+:\d+\.\d{6}[5-9]') THEN pg_op_rounded_text(x) ELSE x END,
   (tag, x) AS x;
 
 CREATE MACRO pg_op_iso_once(x) AS invoke(lambda _pg_x: pg_op_iso_text_as(pg_op_tag_if(_pg_x, '^VARCHAR\[\]$'), _pg_x), x);
@@ -453,9 +537,17 @@ CREATE MACRO pg_op_iso_as(tag STRUCT(matches BOOL), x) AS pg_op_iso_once(x), (ta
 
 CREATE MACRO pg_op_iso(x) AS pg_op_iso_as(pg_op_tag_if(x, '^VARCHAR'), x);
 
+-- DuckDB returns NULL for a field of infinity. The second operand of coalesce is evaluated only then, or for NULL.
+CREATE MACRO pg_op_finite(part, x) AS
+  coalesce(part, weir_raise('22003', 'extract cannot return ' || x::VARCHAR || ' as a numeric: use date_part')::BIGINT);
+
+CREATE MACRO pg_op_finite_part(field, x) AS invoke(lambda _pg_x: pg_op_finite(date_part(field, _pg_x), _pg_x), x);
+
+CREATE MACRO pg_op_float_part(field, x) AS invoke(lambda _pg_x: coalesce(date_part(field, _pg_x), _pg_x::VARCHAR::DOUBLE), x);
+
 -- epoch_us counts a year of an interval as 360 days, and PostgreSQL as 365.25.
 CREATE MACRO pg_op_epoch_as(tag STRUCT(matches BOOL), x) AS epoch_us(x) + year(x) * 453600000000,
-  (tag, x) AS epoch_us(x);
+  (tag, x) AS pg_op_finite(epoch_us(x), x);
 
 CREATE MACRO pg_op_epoch(x) AS
   invoke(lambda _pg_x: pg_op_epoch_as(pg_op_tag_if(_pg_x, '^INTERVAL'), _pg_x), x)::DECIMAL(19, 0) * .000001;
@@ -466,6 +558,7 @@ CREATE MACRO pg_op_date_part(field, x) AS
     CASE
       WHEN regexp_matches(_pg_field, '^(s|sec|second)s?$') THEN date_part('microseconds', _pg_x) / 1e6
       WHEN regexp_matches(_pg_field, '^(ms|msec|msecond|millisecond)s?$') THEN date_part('microseconds', _pg_x) / 1e3
+      WHEN regexp_matches(_pg_field, '^(epoch|y|isoyear|dec|c|mils?$|millenni)') AND epoch(_pg_x) IS NULL THEN _pg_x::VARCHAR::DOUBLE
       WHEN _pg_field = 'epoch' THEN epoch(_pg_x)
       WHEN _pg_field = 'julian' THEN weir_raise('0A000', 'the field ' || _pg_field || ' must be a literal')::DOUBLE
       ELSE date_part(_pg_field, _pg_x)
@@ -553,3 +646,82 @@ CREATE MACRO pg_op_member_as(tag STRUCT(matches BOOL), x, selector) AS pg_json_p
 
 CREATE MACRO pg_op_member(x, selector) AS
   invoke(lambda _pg_whole: pg_op_member_as(pg_op_tag_if(_pg_whole, '^JSON\[\]$'), _pg_whole, selector), x);
+
+-- A literal operand of ||.
+CREATE MACRO pg_op_document_or_text_as(tag STRUCT(matches BOOL), written) AS pg_jsonb(written), (tag, written) AS written;
+
+CREATE MACRO pg_op_document_or_text(written, other) AS
+  invoke(lambda _pg_tag: pg_op_document_or_text_as(_pg_tag, written), pg_op_tag_if(other, '^JSON\[\]$'));
+
+-- A document that has the same text for equal jsonb values. The number 1.50 becomes "1.5:", and the string "a" becomes ":a".
+CREATE MACRO pg_op_json_identity(document) AS
+  regexp_replace(weir_jsonb(document::VARCHAR), '"((?:[^"\\]|\\.)*)"|(-?\d+)(?:(\.\d*[1-9])0*|\.0+)?', '"\2\3:\1"', 'g');
+
+-- Scalars are ordered by kind, and then by value. The decimal orders numbers that are equal as floats.
+CREATE MACRO pg_op_json_order(document) AS
+  invoke(lambda _pg_text:
+    CASE WHEN _pg_text IS NOT NULL THEN create_sort_key(
+      CASE
+        WHEN _pg_text[1] IN ('[', '{')
+          THEN weir_raise('0A000', 'the jsonb value ' || left(_pg_text, 40) || ' cannot be ordered: order by a member, or cast it to text')::INTEGER
+        ELSE CASE _pg_text[1] WHEN 'n' THEN 0 WHEN '"' THEN 1 WHEN 'f' THEN 3 WHEN 't' THEN 4 ELSE 2 END
+      END, 'ASC NULLS LAST',
+      try_cast(_pg_text AS DOUBLE), 'ASC NULLS LAST',
+      try_cast(_pg_text AS DECIMAL(38, 18)), 'ASC NULLS LAST',
+      CASE WHEN _pg_text[1] = '"' THEN json_extract_string(_pg_text, '$') END, 'ASC NULLS LAST') END,
+    weir_jsonb(document::VARCHAR));
+
+-- json_contains searches at every depth. The key "root", which no identity has, restricts it to the top.
+CREATE MACRO pg_op_json_contains(whole, part) AS
+  invoke(lambda _pg_whole, _pg_part:
+    json_contains('{"root":' || _pg_whole || '}',
+      '{"root":' || CASE WHEN _pg_whole[1] = '[' AND _pg_part[1] NOT IN ('[', '{') THEN '[' || _pg_part || ']' ELSE _pg_part END || '}'),
+    pg_op_json_identity(whole), pg_op_json_identity(part));
+
+-- The text of an array, or of another value as the only element of one.
+CREATE MACRO pg_op_json_as_array(canonical) AS CASE WHEN canonical[1] = '[' THEN canonical ELSE '[' || canonical || ']' END;
+
+-- The strings that the operator ? finds: the keys of an object, or else the elements that are strings.
+CREATE MACRO pg_op_json_names(document) AS
+  invoke(lambda _pg_text:
+    CASE WHEN _pg_text[1] = '{' THEN json_keys(_pg_text)
+      ELSE [_pg_child[3] FOR _pg_child IN weir_children(pg_op_json_as_array(_pg_text), 'array') IF _pg_child[2][1] = '"'] END,
+    weir_jsonb(document::VARCHAR));
+
+CREATE MACRO pg_op_json_has(document, name) AS list_contains(pg_op_json_names(document), name::VARCHAR);
+
+CREATE MACRO pg_op_json_has_any(document, names) AS list_has_any(pg_op_json_names(document), names::VARCHAR[]);
+
+CREATE MACRO pg_op_json_has_all(document, names) AS list_has_all(pg_op_json_names(document), names::VARCHAR[]);
+
+-- Joins the texts of two objects or two arrays.
+CREATE MACRO pg_op_json_splice(a, b) AS a[:-2] || CASE WHEN length(a) > 2 AND length(b) > 2 THEN ',' ELSE '' END || b[2:];
+
+CREATE MACRO pg_op_json_concat(a, b) AS
+  pg_jsonb(invoke(lambda _pg_x, _pg_y:
+    CASE WHEN _pg_x[1] = '{' AND _pg_y[1] = '{' THEN pg_op_json_splice(_pg_x, _pg_y)
+      ELSE pg_op_json_splice(pg_op_json_as_array(_pg_x), pg_op_json_as_array(_pg_y)) END,
+    weir_jsonb(a::VARCHAR), weir_jsonb(b::VARCHAR)));
+
+CREATE MACRO pg_op_json_without_names(canonical, names) AS
+  CASE WHEN canonical[1] = '{'
+    THEN '{' || coalesce(weir_json_list([to_json(_pg_child[1])::VARCHAR || ':' || _pg_child[2]
+      FOR _pg_child IN weir_children(canonical, 'object') IF NOT list_contains(names, _pg_child[1])]), '') || '}'
+    ELSE weir_json_array([_pg_child[2]
+      FOR _pg_child IN weir_children(canonical, 'array') IF _pg_child[2][1] <> '"' OR NOT list_contains(names, _pg_child[3])]) END;
+
+CREATE MACRO pg_op_json_without_as(tag STRUCT(string BOOL), canonical, selector) AS pg_op_json_without_names(canonical, [selector]),
+  (tag STRUCT(list BOOL), canonical, selector) AS pg_op_json_without_names(canonical, selector),
+  (tag, canonical, selector) AS
+    invoke(lambda _pg_children:
+      weir_json_array(list_transform(
+        list_filter(_pg_children, lambda _pg_child, _pg_i: _pg_i - 1 <> selector + CASE WHEN selector < 0 THEN len(_pg_children) ELSE 0 END),
+        lambda _pg_child: _pg_child[2])),
+      weir_children(canonical, 'array'));
+
+-- The operator -, with a key, an array of keys or an index.
+CREATE MACRO pg_op_json_without(document, selector) AS
+  pg_jsonb(invoke(lambda _pg_text, _pg_selector:
+    CASE WHEN _pg_text IS NOT NULL AND _pg_selector IS NOT NULL
+      THEN pg_op_json_without_as(pg_op_tag(pg_op_element_kind(pg_op_type(_pg_selector))), _pg_text, _pg_selector) END,
+    weir_jsonb(document::VARCHAR), selector));

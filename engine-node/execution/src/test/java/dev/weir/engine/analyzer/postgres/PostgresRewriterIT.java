@@ -140,6 +140,11 @@ class PostgresRewriterIT {
 
     assertThat(ParameterTypes.find(engines.duck(), sql, Map.of()))
         .containsExactly("INTEGER", "DECIMAL(38,18)", "INTEGER", "VARCHAR");
+    String documents =
+        engines.prepare(
+            "SELECT 1 FROM items, t WHERE doc @> $1 AND doc ? $2 AND tags @> $3 AND doc -> 'n' = $4");
+    assertThat(ParameterTypes.find(engines.duck(), documents, Map.of()))
+        .containsExactly("JSON", "VARCHAR", "VARCHAR[]", "VARCHAR");
   }
 
   @Test

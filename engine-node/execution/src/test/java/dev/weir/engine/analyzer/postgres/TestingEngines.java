@@ -108,7 +108,7 @@ final class TestingEngines implements AutoCloseable {
     String setup =
         "SET TimeZone = 'America/New_York';" + BundledResources.text(getClass(), "table.sql");
     execute(postgres, setup.replace(" text,", " text COLLATE \"C\","));
-    execute(duck, "SET threads = 1;" + setup);
+    execute(duck, "SET threads = 1;" + setup.replace("jsonb", "json"));
   }
 
   PostgresRewriter rewriter() {

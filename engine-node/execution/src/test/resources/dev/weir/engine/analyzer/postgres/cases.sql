@@ -35,7 +35,7 @@ length(label), strpos(label, 'st'), position('s' IN label), concat(score, tags),
 '\xdead'::bytea, code::bytea || '\x00', '\xdead'::bytea::text
 REFUSED (qty, code)::text
 REFUSED x'1f'
-REFUSED body::jsonb || '{"z": 1}'
+REFUSED body::jsonb || code
 
 -- Patterns
 label LIKE '%west\_end%', label LIKE '%20\%%', label NOT LIKE '%t\_e%', label ILIKE 'TAKE%\%%', 'a%' LIKE code, label LIKE '%!_%' ESCAPE '!', 'a\' LIKE 'a\' ESCAPE ''
@@ -83,7 +83,7 @@ WITH d AS (SELECT gone - seen AS span FROM t) SELECT sum(span), avg(span) FROM d
 SELECT corr(qty, 1), regr_slope(qty, step), regr_count(qty, step), string_agg(code, NULL ORDER BY id) FROM t
 rank() OVER (ORDER BY price / qty), rank() OVER (ORDER BY price / rate DESC, id::text::int, day1::text::date), 2.5 / id, rate / id
 lag(qty, 1, 0.5) OVER (ORDER BY id), lead(price, 1, 0) OVER (ORDER BY id)
-UNTYPED SELECT var_pop(qty), round(stddev(price), 2) FROM t
+SELECT var_pop(qty), round(stddev(price), 2), stddev(qty) / 2, variance(weight) FROM t
 SELECT id, sum(sum(qty)) OVER (ORDER BY id ROWS UNBOUNDED PRECEDING), avg(sum(price)) OVER (), 100.0 * sum(qty) / sum(sum(qty)) OVER () FROM t GROUP BY id ORDER BY id
 SELECT paid, sum(qty), grouping(paid) FROM t GROUP BY ROLLUP (paid) HAVING sum(qty) / 2 <> 3 OR paid IS NULL ORDER BY 3, 1
 SELECT qty / 10 * 10, (qty / 10)::text, count(*) FROM t GROUP BY qty / 10 ORDER BY count DESC, qty / 10
@@ -119,3 +119,67 @@ SELECT * FROM (SELECT id FROM t) a JOIN (SELECT id FROM t) b USING (id) ORDER BY
 VALUES (1, 'a'), (7 / 2, 'b') ORDER BY column1 DESC
 SELECT * FROM (VALUES (1, 2)) v(a)
 REFUSED SELECT * FROM (SELECT 1 AS a, 2 AS "A") q
+SELECT * FROM (SELECT 1 AS a, 2 AS a, 3, 4, 5 AS a) q
+date(seen), date(seen)::text
+
+-- Stars over joins
+SELECT * FROM (SELECT step, id FROM t) a FULL JOIN (SELECT qty, id + 1 AS id FROM t) b USING (id) JOIN (SELECT 7 AS z, 8 AS id) c ON true ORDER BY 1
+SELECT * FROM (SELECT 7 AS z) c, (SELECT step, id FROM t) a JOIN (SELECT id FROM t) b USING (id) ORDER BY 2
+SELECT * FROM (SELECT 7 AS z) c JOIN (SELECT step, id FROM t) a ON true JOIN (SELECT qty, id FROM t) b USING (id) ORDER BY 1
+SELECT * FROM (SELECT 1 AS x, 2 AS y) a JOIN (SELECT 3 AS z, 1 AS x) b USING (x) JOIN (SELECT 3 AS z, 4 AS w) c USING (z)
+REFUSED SELECT * FROM (SELECT 1 AS x, 2 AS y) a JOIN (SELECT 3 AS z, 1 AS x) b USING (x) JOIN (SELECT 3 AS z, 4 AS x) c USING (z)
+SELECT count(qty) FROM (SELECT * FROM t NATURAL JOIN items) q
+REFUSED SELECT * FROM t NATURAL JOIN items
+REFUSED SELECT count(b) FROM t LEFT JOIN t b ON false
+REFUSED SELECT t.id FROM t LEFT JOIN t b ON false WHERE b IS NULL
+SELECT count(g) FROM generate_series(1, 3) g WHERE g IS NOT NULL
+
+-- Common types
+SELECT amount FROM items UNION ALL SELECT share FROM items ORDER BY amount
+SELECT amount FROM items GROUP BY 1 UNION SELECT share FROM items GROUP BY share ORDER BY 1
+SELECT * FROM (SELECT 1.5::numeric(38,2) AS a, 'x' AS b) q UNION ALL SELECT 1 / 3.0, 'y' ORDER BY a
+SELECT qty / 2 AS half, qty / 2 + 1, (SELECT 1), max(code) FROM t GROUP BY 1, 3 HAVING qty / 2 > 0 UNION SELECT 1, 1, 1, NULL ORDER BY 1
+VALUES (1.5::numeric(38,2)), (1 / 3.0)
+SELECT qty, day1, price, code, tags FROM t UNION SELECT '7', '2020-01-01', '1.234', '1', '{z}' ORDER BY 1
+SELECT '7' AS n UNION SELECT count(*) + 9 FROM t GROUP BY paid UNION SELECT '8' ORDER BY n
+SELECT id, (SELECT max(x) FROM (SELECT qty AS x UNION SELECT step UNION SELECT '3') q) FROM t ORDER BY 1
+SELECT paid, qty / 2, sum(qty), rank() OVER (ORDER BY paid) FROM t GROUP BY paid, qty / 2 UNION SELECT NULL, unnest(ARRAY[1]), 1, 1 ORDER BY 1, 2
+SELECT id, size < '2xl', CASE WHEN id = 1 THEN 'l' ELSE size END > 'm', greatest(size, 'm')::text, (size, id) > ('m', 0) FROM items ORDER BY coalesce(size, 'm'), id
+SELECT coalesce(code, 'none'), coalesce(max(label), 'none'), (SELECT coalesce(t.code, 'x')) FROM t GROUP BY code, 1 ORDER BY 1
+SELECT upper(coalesce(code, 'none')), extract(year FROM day1) + 1, tags[1] FROM t GROUP BY coalesce(code, 'none'), extract(year FROM day1), tags[1] ORDER BY 1
+nullif(qty, 6.0) / 2, nullif(price, '19.904'), coalesce(price, '1.234'), greatest(price, '19.904'), coalesce(tags, '{}'), lag(qty, 1, price) OVER (ORDER BY id)
+
+-- Literals without a cast
+day1 > '01/02/03', day1 < 'today', seen < 'now', sent < '2025-11-01 22:30:00 PST', coalesce(day1, seen, '3/1/2025 10:00'), label = 'now', label < '12 Main', code = '1.2.3'
+price = ANY ('{19.904}'), (price, 1) = ('19.904', 1), 'ab'::bytea = '\x6162', code = '\q', E'\u00e9\u0027\u005c\\u0041\U0001F600\uD83D\uDE00'
+TIMESTAMP '2020-01-01 00:00:00.1234567', TIMESTAMPTZ '2020-12-31 23:59:59.9999999+02', TIME '10:00:00.9999999', DATE '2020-12-31 23:59:59.9999999', seen <= '2024-12-28 23:59:59.9999999'
+(day1 || ' 23:59:59.9999999')::timestamp, (day1 || 'T01:02:03.123456789Z')::timestamptz, (day1 || ' 23:59:59.9999999')::date, sent::time
+date_part('epoch', 'infinity'::timestamp), date_part('year', '-infinity'::date), date_part('ye' || 'ar', 'infinity'::date), extract(month FROM 'infinity'::date)
+FAILS 'infinity'::date - day1
+REFUSED extract(year FROM 'infinity'::date)
+REFUSED extract(epoch FROM 'infinity'::timestamptz)
+
+-- Padding
+code::char(3) = 'k  ', code::char(3) IN ('Z '), code::char(3) LIKE 'k', code::char(3) ~ ' $', concat(code::char(3), '|'), octet_length(code::char(3))
+SELECT code::char(3) FROM t GROUP BY 1 ORDER BY 1
+SELECT c FROM (SELECT label::char(2) AS c FROM t) q ORDER BY 1
+REFUSED SELECT c FROM (SELECT code::char(3) AS c FROM t) q
+REFUSED coalesce(code::char(3), 'x')
+
+-- Dimensions and NULL elements
+(ARRAY[[1, 2], [3, 4]])[2], (ARRAY[[1, 2], [3, 4]])[2][1], ARRAY[1, NULL] @> ARRAY[NULL]::int[], tags <@ '{k}', tags @> '{}', ARRAY[score * 2]::float8[]::text[], (qty, step) BETWEEN (1, 1) AND (20, 2)
+SELECT (array_agg(code ORDER BY id))[1], (SELECT tags FROM t WHERE id = 1)[2] FROM t
+(regexp_matches(label, '(e.)', 'g'))[1]
+REFUSED (ARRAY[[1, 2], [3, 4]])[1:2][1:1]
+REFUSED tags[1][1]
+
+-- Operators of jsonb
+SELECT doc -> 'n' = '9', doc -> 'n' > '9', doc -> 'o' = '{"n":9.00}', doc -> 'n' IN ('"9"', '10'), doc[-2], rank() OVER (ORDER BY doc -> 'n') FROM items ORDER BY doc -> 'n' DESC, id
+SELECT doc -> 'n' AS n, count(*) FROM items GROUP BY 1 ORDER BY n
+SELECT DISTINCT doc -> 'n' FROM items ORDER BY 1
+REFUSED SELECT id FROM items ORDER BY doc::jsonb
+SELECT doc @> '{"n": 9}', doc @> '{}', doc @> '9', doc @> '[1]', doc @> '[[1], null, 9, 9]', '{"o": {}}' <@ doc, doc @> doc, doc @> '[]' FROM items ORDER BY id
+SELECT doc ? 'n', doc ? '9', doc -> 'n' ? '9', doc ?| ARRAY['o', 'z'], doc ?& '{n,o}', doc ? (size::text) FROM items ORDER BY id
+SELECT doc || '{"n":1.50,"a":2}', doc || '{}', '[]' || doc, doc || doc, coalesce(doc, '{"b":1,"a":2}'), '[' || id || '[x]' FROM items ORDER BY id
+SELECT doc - 'n', doc - 'n' - 'o', doc::jsonb - ARRAY['o', '9'], '[1, 2, 3]'::jsonb - (id - 3) FROM items ORDER BY id
+FAILS '1'::jsonb - 'a'

@@ -10,3 +10,8 @@ INSERT INTO t VALUES
   (3, 6, 6, -9, -4.45, 0.25, -1234.675, 1e7, 'east', 'a%', true, '2000-01-01', '2027-07-19',
    '2000-06-30 23:59:59.999', '2000-01-01 08:00:00', '2023-12-31 23:45:00+00', '{"r": "y"}', ARRAY[]::text[]);
 INSERT INTO t (id) VALUES (4);
+CREATE TYPE size AS ENUM ('s', 'm', 'l', '2xl');
+CREATE TABLE items (id integer, size size, doc jsonb, amount numeric(38,2), share numeric(38,18));
+INSERT INTO items VALUES
+  (1, 's', '{"n": 10, "o": {"n": 9}}', 1.5, 0.333333), (2, 'l', '{"n": 9.0}', 2, 0.5), (3, NULL, '["n", 9, [1], null]', 3, 0),
+  (4, '2xl', NULL, NULL, NULL), (5, 'm', '{"n": "9"}', 5, 1);

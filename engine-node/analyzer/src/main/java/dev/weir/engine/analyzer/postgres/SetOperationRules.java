@@ -1,0 +1,125 @@
+package dev.weir.engine.analyzer.postgres;
+
+import dev.weir.engine.analyzer.postgres.Operand.Kind;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Fragment;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Query;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Gives the columns of UNION, INTERSECT, EXCEPT and VALUES PostgreSQL's common types. */
+final class SetOperationRules {
+  private final Translation translation;
+  private final ColumnNames names;
+  private final CaseConflicts conflicts;
+
+  /** A converted star prunes no files, so stars are converted only if this shows the need. */
+  private final boolean castsToWideDecimal;
+
+  SetOperationRules(Translation translation, CaseConflicts conflicts, Query root) {
+    this.translation = translation;
+    this.names = new ColumnNames(translation);
+    this.conflicts = conflicts;
+    this.castsToWideDecimal =
+        root.findAll(Expr.TypeName.class).stream().anyMatch(SetOperationRules::isWide);
+  }
+
+  /** Converts the operands, which are already rewritten. */
+  Fragment rewrite(Query.SetOperation operation) {
+    if (operation.parent() instanceof Query.SetOperation || operation.byName()) {
+      return translation.rebuild(operation);
+    }
+    List<Query.Select> selects = SelectRules.operands(operation);
+    Map<Integer, Optional<Operand>> types = new HashMap<>();
+    for (Query.Select select : selects) {
+      if (!isListed(select)) {
+        continue;
+      }
+      for (int i = 0; i < select.items().size(); i++) {
+        Expr item = select.items().get(i);
+        // DuckDB would convert the other operands to strings.
+        if (isString(item)
+            && item instanceof Expr.Literal literal
+            && literal.text().matches("[-+.]?\\d.*|-?infinity|true|false|\\{.*")) {
+          types
+              .computeIfAbsent(i, index -> findType(selects, index))
+              .ifPresent(type -> convert(literal, type, operation.parent() == null));
+        }
+      }
+      translation.set(select, Operand.of(translation.rebuild(select)));
+    }
+    List<Node> nested = new ArrayList<>();
+    operation.walk(node -> node instanceof Query.SetOperation && nested.add(node));
+    nested.reversed().forEach(node -> translation.set(node, Operand.of(translation.rebuild(node))));
+    return translation.get(operation).sql();
+  }
+
+  Fragment rewrite(FromItem.Values values) {
+    if (castsToWideDecimal && values.rows().size() > 1) {
+      values.rows().stream()
+          .flatMap(List::stream)
+          .filter(each -> translation.get(each).kind() == Kind.NUMERIC)
+          .forEach(each -> translation.set(each, translation.get(each).narrowed()));
+    }
+    return translation.rebuild(values);
+  }
+
+  /** Narrows the decimals of a star in an operand, as {@link Operand#narrowed} does. */
+  void narrow(Expr.Star star) {
+    if (castsToWideDecimal && star.isPlain()) {
+      translation.set(
+          star,
+          Operand.of(Fragment.call("pg_op_narrow_once", translation.get(star).sql().asColumns())));
+    }
+  }
+
+  private void convert(Expr.Literal literal, Operand type, boolean result) {
+    Operand written = Operand.string(literal.text());
+    Operand read = UntypedLiterals.read(written, type);
+    Fragment value =
+        read.kind() == Kind.STRING
+            ? Fragment.call("pg_op_as_type_of", written.sql(), type.sql())
+            : read.sql();
+    String name = names.of(literal);
+    translation.set(literal, Operand.of(value.withAlias(result ? name : conflicts.rename(name))));
+  }
+
+  /** Returns an expression of a column's type, which DuckDB binds but does not evaluate. */
+  private Optional<Operand> findType(List<Query.Select> selects, int index) {
+    for (Query.Select select : selects) {
+      Expr item =
+          isListed(select) && index < select.items().size() ? select.items().get(index) : null;
+      if (item != null && (isString(item) || translation.get(item).kind().isUntyped())) {
+        continue;
+      }
+      if (item != null && translation.get(item).kind() == Kind.TEXT) {
+        break;
+      }
+      Fragment sample =
+          item == null || !(select.from() instanceof FromItem.Empty)
+              ? translation.get(select).sql().selectColumn(index)
+              : translation.get(item).sql();
+      return Optional.of(Operand.of(Fragment.call("pg_op_null_like", sample)));
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isListed(Query.Select select) {
+    return select.items().stream().noneMatch(SelectRules::expands);
+  }
+
+  private static boolean isString(Expr item) {
+    return item instanceof Expr.Literal literal && literal.kind() == Expr.LiteralKind.STRING;
+  }
+
+  private static boolean isWide(Expr.TypeName type) {
+    return type.name().equals("DECIMAL")
+        && Types.parameter(type, 0, 0) - Types.parameter(type, 1, 0)
+            > Types.DIGITS_MAX - Types.UNBOUNDED_SCALE;
+  }
+}
