@@ -85,7 +85,9 @@ final class AggregateRules {
       result = Fragment.call("pg_op_total", result, call.withName("list"));
     }
     if (name.equals("avg")) {
-      result = Fragment.call("pg_op_divide_once", result, call.withName("count"));
+      result =
+          Fragment.call(
+              intervals ? "pg_op_divide_once" : "pg_op_average", result, call.withName("count"));
     }
     Kind kind =
         argument.kind() == Kind.NUMERIC || argument.kind() == Kind.INTERVAL

@@ -115,8 +115,13 @@ CREATE MACRO pg_op_product_kind(a_type, b_type) AS
     WHEN (a_type || b_type) LIKE '%DECIMAL%' THEN 'wide'
     ELSE 'other' END;
 
+-- Decimals of a small scale are the usual case, and this test for them binds much faster than pg_op_product_kind.
+CREATE MACRO pg_op_usual_product_as(tag STRUCT(matches BOOL), a, b) AS a * 1::DECIMAL(19, 0) * b,
+  (tag, a, b) AS pg_op_product_as(pg_op_tag(pg_op_product_kind(typeof([a]), typeof([b]))), a, b);
+
 CREATE MACRO pg_op_multiply_once(a, b) AS
-  invoke(lambda _pg_a, _pg_b: pg_op_product_as(pg_op_tag(pg_op_product_kind(pg_op_type(_pg_a), pg_op_type(_pg_b))), _pg_a, _pg_b), a, b);
+  invoke(lambda _pg_a, _pg_b:
+    pg_op_usual_product_as(pg_op_tag_if((_pg_a, _pg_b), '^TUPLE\(DECIMAL\(\d+,\d\), (DECIMAL\(\d+,\d\)|INTEGER|BIGINT)'), _pg_a, _pg_b), a, b);
 
 CREATE MACRO pg_op_multiply_as(tag STRUCT(matches BOOL), a, b) AS pg_op_multiply_once(a, b), (tag, a, b) AS a * b;
 
@@ -206,6 +211,12 @@ CREATE MACRO pg_op_power(a, b) AS
 -- The common type with BIGINT widens an integer, and a decimal to 19 integer digits. The addition gives a decimal one more.
 CREATE MACRO pg_op_sum(total, sample) AS
   cast_to_type(total, coalesce(replace_type(sample, NULL::BIGINT, NULL::HUGEINT), 0::BIGINT) + 0);
+
+-- The divisor is a count, so this needs fewer tests of types than pg_op_divide_once.
+CREATE MACRO pg_op_average_as(tag STRUCT(matches BOOL), total, n) AS total / n, (tag, total, n) AS pg_op_decimal_quotient(total, n);
+
+CREATE MACRO pg_op_average(total, n) AS
+  invoke(lambda _pg_a, _pg_b: pg_op_average_as(pg_op_tag_if(_pg_a, '^DOUBLE'), _pg_a, _pg_b), total, n);
 
 -- DuckDB has no sum of intervals, so their list is added up instead.
 CREATE MACRO pg_op_summand(x) AS replace_type(x, NULL::INTERVAL, NULL::DOUBLE);
