@@ -50,3 +50,9 @@ WITH s AS (SELECT 9, 9::float8 UNION ALL SELECT 10, 10) INSERT INTO printed (id,
 MERGE INTO printed USING (SELECT 11 AS k, 3::float8 AS v) s ON id = k WHEN NOT MATCHED THEN INSERT VALUES (k, v)
 INSERT INTO printed SELECT 12, wrong, 1
 SELECT * FROM printed ORDER BY id
+-- Unicode escapes
+INSERT INTO printed VALUES (20, E'caf\u00e9'); INSERT INTO printed VALUES (21, E'\u0027\\u00e9')
+UPDATE printed SET label = E'\U0001F600' WHERE id = 1
+SELECT label FROM printed WHERE id IN (1, 20, 21) ORDER BY id
+-- The operator ? in a command
+DELETE FROM printed WHERE jsonb_build_object('k' || id, 1) ? 'k20'

@@ -111,7 +111,7 @@ final class Casts {
                   ? Fragment.call("pg_op_integer", value.sql()).cast(target)
                   : plain;
           case "bool" -> mayBeText ? Fragment.call("pg_op_boolean", value.sql()) : plain;
-          case "bytea" -> mayBeText ? Fragment.call("pg_op_bytea", value.sql()) : plain;
+          case "bytea" -> mayBeText ? bytes(value) : plain;
           case "jsonb" -> Fragment.call("pg_jsonb", value.sql());
           case "date", "timestamp", "timestamptz", "time", "timetz" ->
               roundSeconds(
@@ -132,6 +132,14 @@ final class Casts {
     return type.equals("time") && !value.kind().isUntyped()
         ? isoText(value).in("pg_op_local", Kind.UNKNOWN)
         : isoText(value);
+  }
+
+  /** An INSERT can have thousands of literals, and each call of the macro takes a millisecond. */
+  private static Fragment bytes(Operand value) {
+    String text = value.string();
+    return text != null && text.length() % 2 == 0 && text.matches("\\\\x\\p{XDigit}*+")
+        ? Fragment.call("unhex", Fragment.string(text.substring(2)))
+        : Fragment.call("pg_op_bytea", value.sql());
   }
 
   private static Operand isoText(Operand value) {

@@ -90,7 +90,7 @@ final class PostgresSyntax {
   }
 
   /** DuckDB drops the backslash of a Unicode escape. Returns null for a token without escapes. */
-  private static @Nullable String decodeUnicode(Token token) {
+  static @Nullable String decodeUnicode(Token token) {
     if (token.kind() != Token.Kind.STRING || !token.text().regionMatches(true, 0, "e'", 0, 2)) {
       return null;
     }
@@ -184,17 +184,22 @@ final class PostgresSyntax {
   }
 
   /** A question mark is an operator where the next token could not follow a parameter. */
+  static boolean isExistence(TokenSpan tokens, int i) {
+    boolean several = testsSeveral(tokens, i);
+    Token operand = tokens.at(several ? i + 2 : i + 1);
+    return operand.kind() == Token.Kind.STRING
+        || (operand.kind() == Token.Kind.PARAMETER && operand.length() > 1)
+        || (several ? operand.isWord("ARRAY") : operand.isSymbol('('));
+  }
+
+  private static boolean testsSeveral(TokenSpan tokens, int i) {
+    return tokens.at(i + 1).isSymbolIn("|&") && tokens.get(i + 1).start() == tokens.get(i).end();
+  }
+
   private int existence(int i) {
-    boolean several =
-        tokens.at(i + 1).isSymbolIn("|&") && tokens.get(i + 1).start() == tokens.get(i).end();
-    int next = several ? i + 2 : i + 1;
-    Token operand = tokens.at(next);
-    boolean operator =
-        operand.kind() == Token.Kind.STRING
-            || (operand.kind() == Token.Kind.PARAMETER && operand.length() > 1)
-            || (several ? operand.isWord("ARRAY") : operand.isSymbol('('));
+    boolean several = testsSeveral(tokens, i);
     String marker = !several ? JSON_HAS : tokens.is(i + 1, "|") ? JSON_HAS_ANY : JSON_HAS_ALL;
-    return operator ? replace(i, next, " " + marker + " ") : i + 1;
+    return isExistence(tokens, i) ? replace(i, several ? i + 2 : i + 1, " " + marker + " ") : i + 1;
   }
 
   private boolean followsMatch(int i) {

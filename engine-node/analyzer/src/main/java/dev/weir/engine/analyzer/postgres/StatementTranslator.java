@@ -23,6 +23,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -106,7 +107,8 @@ public final class StatementTranslator {
     FragmentRewriter fragments = new FragmentRewriter(rewriter, command);
     Deque<Edit> pending =
         new ArrayDeque<>(
-            Stream.concat(names(folded).stream(), numberParameters(folded).stream())
+            Stream.of(names(folded), numberParameters(folded), decodeUnicode(folded))
+                .flatMap(List::stream)
                 .sorted(Comparator.comparingInt(Edit::start))
                 .toList());
     List<Edit> edits = new ArrayList<>();
@@ -163,9 +165,28 @@ public final class StatementTranslator {
   private static List<Edit> numberParameters(String sql) {
     List<Edit> edits = new ArrayList<>();
     if (sql.indexOf('?') >= 0) {
-      SqlLexer.stream(sql)
+      TokenSpan tokens = TokenSpan.of(sql);
+      IntStream.range(0, tokens.size())
+          .filter(i -> !PostgresSyntax.isExistence(tokens, i))
+          .mapToObj(tokens::get)
           .filter(token -> token.kind() == Token.Kind.PARAMETER && token.length() == 1)
           .forEach(token -> edits.add(new Edit(token, "$" + (edits.size() + 1))));
+    }
+    return edits;
+  }
+
+  /** Plain literals bypass the rewriter, which would decode their escapes. */
+  private static List<Edit> decodeUnicode(String sql) {
+    List<Edit> edits = new ArrayList<>();
+    if (sql.indexOf('\\') >= 0) {
+      SqlLexer.stream(sql)
+          .forEach(
+              token -> {
+                String decoded = PostgresSyntax.decodeUnicode(token);
+                if (decoded != null && !decoded.equals(token.text())) {
+                  edits.add(new Edit(token, decoded));
+                }
+              });
     }
     return edits;
   }
