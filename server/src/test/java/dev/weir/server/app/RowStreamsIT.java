@@ -199,6 +199,18 @@ class RowStreamsIT {
   }
 
   @Test
+  void shouldRefuseASenderWhoseFilterOrdersAnEnumAsAString() throws IOException {
+    local.run("CREATE TABLE graded (id INT PRIMARY KEY, lvl ENUM('low', 'high'))");
+    Caller user = authenticate(createUser("grader"));
+    grantAll("grader", "graded", Grant.newBuilder().setRowFilter("lvl <= 'low'"));
+
+    assertFails(
+        ErrorCode.PERMISSION_DENIED,
+        "string order",
+        () -> send(user, "graded", "", "{\"id\": 1, \"lvl\": \"high\"}"));
+  }
+
+  @Test
   void shouldEnforceARowFilterAndSeparateTheChannelsOfUsers() throws IOException {
     createTable("filtered");
     Caller user = authenticate(createUser("european"));

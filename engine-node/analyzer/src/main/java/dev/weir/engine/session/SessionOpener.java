@@ -5,13 +5,16 @@ import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.types.ColumnTypes;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.Schema;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.expressions.Expression;
 import org.duckdb.DuckDBConnection;
@@ -124,4 +127,18 @@ public interface SessionOpener {
    * @throws dev.weir.contracts.error.WeirException PERMISSION_DENIED if a row filter is invalid
    */
   String rowFilter(TableIdentifier table, Policy policy);
+
+  /**
+   * Returns the SQL expression of each masked column, by its name in any case.
+   *
+   * @throws dev.weir.contracts.error.WeirException PERMISSION_DENIED if a mask is invalid
+   */
+  Map<String, String> masks(TableIdentifier table, Policy policy);
+
+  /**
+   * Makes the checks of a policy that depend on the table's columns, as a query of the table does.
+   *
+   * @throws dev.weir.contracts.error.WeirException PERMISSION_DENIED if the policy closes the table
+   */
+  void requireApplicable(TableIdentifier table, Policy policy, Schema schema, ColumnTypes types);
 }

@@ -185,7 +185,8 @@ public final class TableLoader {
             "Create the table with CREATE TABLE, then load the file.");
       }
       TableDefinition definition = define(input.inferColumns(), options);
-      RowPolicyCheck unrestricted = new RowPolicyCheck(TableAccess.qualified(name, context), "");
+      RowPolicyCheck unrestricted =
+          RowPolicyCheck.unrestricted(TableAccess.qualified(name, context));
       return create(
           replaced ? TableAccess.identifier(found.get()) : unrestricted.table(),
           replaced,

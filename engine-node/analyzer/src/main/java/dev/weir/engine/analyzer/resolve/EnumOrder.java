@@ -3,12 +3,14 @@ package dev.weir.engine.analyzer.resolve;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Operator;
+import dev.weir.types.ColumnTypes;
 import dev.weir.types.LogicalType;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.iceberg.Schema;
 
 /** Finds the comparisons of a policy in which DuckDB would order an enum as a string. Immutable. */
 public final class EnumOrder {
@@ -21,9 +23,17 @@ public final class EnumOrder {
     addColumns(relation, resolution);
   }
 
+  public EnumOrder(Schema schema, ColumnTypes types) {
+    addColumns(schema, types);
+  }
+
+  private void addColumns(Schema schema, ColumnTypes types) {
+    types.byFieldId().forEach((id, type) -> add(schema.findColumnName(id), type));
+  }
+
   private void addColumns(ResolvedRelation relation, Resolution resolution) {
     if (relation instanceof ResolvedRelation.ResolvedTable table) {
-      table.types().byFieldId().forEach((id, type) -> add(table.schema().findColumnName(id), type));
+      addColumns(table.schema(), table.types());
     } else if (relation instanceof ResolvedRelation.ResolvedView view) {
       for (int i = 0; i < view.columns().size(); i++) {
         LogicalType type = view.definition().types().byFieldId().get(i + 1);

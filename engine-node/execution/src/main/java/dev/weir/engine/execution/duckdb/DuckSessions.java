@@ -24,6 +24,7 @@ import dev.weir.engine.planner.ZonedPredicates;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.session.SqlSession;
+import dev.weir.types.ColumnTypes;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -35,6 +36,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.Schema;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.expressions.Expression;
 import org.duckdb.DuckDBConnection;
@@ -174,6 +176,17 @@ public final class DuckSessions implements SessionOpener {
   @Override
   public String rowFilter(TableIdentifier table, Policy policy) {
     return policies.predicate(RelationName.parse(table.toString(), ""), policy);
+  }
+
+  @Override
+  public Map<String, String> masks(TableIdentifier table, Policy policy) {
+    return policies.masks(RelationName.parse(table.toString(), ""), policy);
+  }
+
+  @Override
+  public void requireApplicable(
+      TableIdentifier table, Policy policy, Schema schema, ColumnTypes types) {
+    policies.requireApplicable(RelationName.parse(table.toString(), ""), policy, schema, types);
   }
 
   @Override

@@ -14,11 +14,16 @@ import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import dev.weir.engine.analyzer.resolve.SnapshotPolicy;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Query;
+import dev.weir.types.ColumnTypes;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,23 +72,36 @@ public final class PolicyExpressions {
         .allMatch(expression -> expression != null && expression.repeatable());
   }
 
+  /** Throws PERMISSION_DENIED if a relation's policy cannot be applied to its columns. */
+  void requireApplicable(ResolvedRelation relation, Resolution resolution) {
+    requireNoUser(relation.name(), relation.policy(), relation.columns());
+    requireEnumOrder(relation.name(), relation.policy(), () -> new EnumOrder(relation, resolution));
+  }
+
+  /** Like the other overload, for a table that a statement only writes. */
+  void requireApplicable(RelationName table, Policy policy, Schema schema, ColumnTypes types) {
+    SnapshotPolicy.requireOpen(table, policy);
+    requireNoUser(table, policy, schema.columns().stream().map(NestedField::name).toList());
+    requireEnumOrder(table, policy, () -> new EnumOrder(schema, types));
+  }
+
   /**
    * Checks that a relation's policy does not use the caller's name. Cached results and stored
    * output are shared among the users who have the same policy.
    *
    * @throws WeirException PERMISSION_DENIED
    */
-  void requireNoUser(ResolvedRelation relation) {
+  private void requireNoUser(RelationName relation, Policy policy, List<String> columns) {
     boolean usesUser =
-        expressions(relation.policy())
+        expressions(policy)
             .filter(Objects::nonNull)
             .flatMap(expression -> expression.userNames().stream())
-            .anyMatch(name -> relation.columns().stream().noneMatch(name::equalsIgnoreCase));
+            .anyMatch(name -> columns.stream().noneMatch(name::equalsIgnoreCase));
     if (usesUser) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "access to "
-              + relation.name()
+              + relation
               + " is denied because one of its row filters or column masks uses the current user",
           "Ask an administrator to fix the role: a policy must be the same for all members.");
     }
@@ -94,14 +112,14 @@ public final class PolicyExpressions {
    *
    * @throws WeirException PERMISSION_DENIED
    */
-  void requireEnumOrder(ResolvedRelation relation, Resolution resolution) {
-    if (expressions(relation.policy())
+  private void requireEnumOrder(RelationName relation, Policy policy, Supplier<EnumOrder> order) {
+    if (expressions(policy)
         .filter(Objects::nonNull)
-        .anyMatch(expression -> new EnumOrder(relation, resolution).isLostIn(expression))) {
+        .anyMatch(expression -> order.get().isLostIn(expression))) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "access to "
-              + relation.name()
+              + relation
               + " is denied because one of its row filters or column masks compares an enum in string order",
           "Ask an administrator to fix the role: list the labels with IN, or cast the bound to ENUM(…) with the column's labels.");
     }

@@ -128,8 +128,7 @@ final class ViewSetSql implements FilterEdits.Views {
     if (!written.add(key) || relation instanceof ResolvedSchemaView) {
       return;
     }
-    policies.requireNoUser(relation);
-    policies.requireEnumOrder(relation, resolution);
+    policies.requireApplicable(relation, resolution);
     if (relation instanceof ResolvedView view && view.definition().macro() != null) {
       if (!MacroNames.isType(view.name().name())) {
         writeMacro(key, view);

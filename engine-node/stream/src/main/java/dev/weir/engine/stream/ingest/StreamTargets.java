@@ -22,6 +22,7 @@ import dev.weir.engine.write.table.DynamicTableGuard;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.storage.StorageFailures;
 import dev.weir.storage.iceberg.MetadataFiles;
+import dev.weir.types.ColumnTypes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -62,7 +63,7 @@ final class StreamTargets {
     }
   }
 
-  private record Layout(String location, SegmentSchema schema) {}
+  private record Layout(String location, SegmentSchema schema, ColumnTypes types) {}
 
   private record FilterKey(TableIdentifier table, Policy policy) {}
 
@@ -108,6 +109,10 @@ final class StreamTargets {
             : filters.get(
                 new FilterKey(name, relation.getPolicy()),
                 key -> sessions.rowFilter(key.table(), key.policy()));
+    if (!rowFilter.isEmpty()) {
+      sessions.requireApplicable(
+          name, relation.getPolicy(), layout.schema().schema(), layout.types());
+    }
     return new Target(
         caller,
         relation,
@@ -157,6 +162,6 @@ final class StreamTargets {
           "cannot stream rows into " + name + ": it has no primary key",
           "Send the rows to a table with a PRIMARY KEY, or load them with INSERT or COPY.");
     }
-    return new Layout(table.location(), schema);
+    return new Layout(table.location(), schema, ColumnTypes.of(table.schema(), table.properties()));
   }
 }

@@ -11,6 +11,7 @@ import dev.weir.engine.write.commit.LoadHistory;
 import dev.weir.engine.write.commit.LoadRecord;
 import dev.weir.engine.write.commit.StagedAlterations;
 import dev.weir.engine.write.commit.WriteId;
+import dev.weir.engine.write.file.HiddenValues;
 import dev.weir.engine.write.file.LiveFile;
 import dev.weir.engine.write.file.NullSearch;
 import dev.weir.engine.write.file.PendingRows;
@@ -98,7 +99,10 @@ public final class TransactionRebase {
           "The transaction was rolled back. Run it again from BEGIN.",
           conflict);
     } catch (RuntimeException failure) {
-      throw CommitFailures.of(failure, "commit to " + target.name());
+      // The replayed files can hold masked values, and hidden rows that a backfill has copied.
+      throw CommitFailures.of(
+          HiddenValues.removeFrom(failure, column -> !context.caller().admin()),
+          "commit to " + target.name());
     }
   }
 

@@ -16,6 +16,7 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.session.SqlSession;
 import dev.weir.engine.write.file.CancellableSqlRunner;
+import dev.weir.engine.write.file.HiddenValues;
 import dev.weir.engine.write.file.StoredFiles;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.TableAccess;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The RETURNING clause of a statement, as a query with the caller's privileges. It runs before the
  * commit, so its failure writes nothing. The write itself ensures that its rows pass the caller's
- * row filter. Immutable.
+ * row filter, and the list reads them through the caller's masks. Immutable.
  */
 public final class ReturningQuery {
   private final DataCommand.Returning statement;
@@ -47,6 +49,7 @@ public final class ReturningQuery {
   private final TableIdentifier table;
   private final List<Types.NestedField> columns;
   private final ColumnTypes types;
+  private final Map<String, String> masks;
 
   /**
    * Stands for the rows while the query is validated. It is random, so the user's text cannot
@@ -57,7 +60,7 @@ public final class ReturningQuery {
   /**
    * Resolves the statement's table.
    *
-   * @throws WeirException PERMISSION_DENIED unless the caller may read all of its columns
+   * @throws WeirException PERMISSION_DENIED unless the caller may read it
    */
   public ReturningQuery(
       DataCommand.Returning statement,
@@ -68,18 +71,15 @@ public final class ReturningQuery {
     Relation relation =
         access.require(statement.table(), RelationKind.TABLE, Privilege.SELECT, context);
     this.table = TableAccess.identifier(relation);
-    if (relation.getPolicy().getColumnMasksCount() > 0) {
-      throw new WeirException(
-          ErrorCode.PERMISSION_DENIED,
-          "a column mask hides values of " + table + " from you, so you cannot use RETURNING",
-          "Query the rows with a separate SELECT.");
-    }
+
     this.statement = statement;
     this.sessions = sessions;
     this.context = context;
     Table loaded = catalogs.loadTable(table, context.caller());
     this.columns = loaded.schema().columns();
     this.types = ColumnTypes.of(loaded);
+    sessions.requireApplicable(table, relation.getPolicy(), loaded.schema(), types);
+    this.masks = sessions.masks(table, relation.getPolicy());
     this.placeholder = select(column -> "NULL") + " WHERE '" + UUID.randomUUID() + "' IS NULL";
   }
 
@@ -123,7 +123,9 @@ public final class ReturningQuery {
         }
         progress.returned(run.query(session.connection(), sql, ArrowExecution::buffer));
       } catch (SQLException failure) {
-        throw QuerySource.OpenQuery.failure(session, failure);
+        throw !masks.isEmpty() && HiddenValues.mayBeQuotedBy(failure)
+            ? HiddenValues.translate(failure)
+            : QuerySource.OpenQuery.failure(session, failure);
       }
     }
   }
@@ -161,7 +163,24 @@ public final class ReturningQuery {
       }
     }
     return text.add(list.subSlice(copied, list.text().length()))
-        .add("\nFROM (" + placeholder + ") AS " + SqlText.name(statement.alias()));
+        .add("\nFROM (" + masked(placeholder) + ") AS " + SqlText.name(statement.alias()));
+  }
+
+  /** REPLACE fails if a masked column was renamed after the policy was resolved. */
+  private String masked(String rows) {
+    return masks.isEmpty()
+        ? rows
+        : masks.entrySet().stream()
+            .map(mask -> mask.getValue() + " AS " + SqlText.name(exactName(mask.getKey())))
+            .collect(Collectors.joining(", ", "SELECT * REPLACE (", ") FROM (" + rows + ")"));
+  }
+
+  private String exactName(String column) {
+    return columns.stream()
+        .map(Types.NestedField::name)
+        .filter(column::equalsIgnoreCase)
+        .findFirst()
+        .orElse(column);
   }
 
   private String select(Function<Types.NestedField, String> value) {

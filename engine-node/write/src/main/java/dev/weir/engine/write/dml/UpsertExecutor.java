@@ -108,7 +108,11 @@ public final class UpsertExecutor {
         new UpsertStatement(name, insert, insert.conflict(), columns, values, layout, targets);
     if (!targets.replacesByKey()) {
       return changes.executeOnce(
-          table, new MatchingUpsert(statement), new RowPolicyCheck(name, ""), context, progress);
+          table,
+          new MatchingUpsert(statement),
+          RowPolicyCheck.unrestricted(name),
+          context,
+          progress);
     }
     ComposedSql text = statement.query(batch);
     QueryContext bound = text.bind(context);

@@ -5,7 +5,6 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.execution.duckdb.DuckErrors;
 import dev.weir.engine.execution.duckdb.FileRows;
 import dev.weir.engine.write.table.DefaultExpressions;
-import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.TableConstraint;
 import dev.weir.sql.TranslatedSql;
@@ -106,13 +105,15 @@ public record ConstraintCheck(WriteScope scope, TableConstraint constraint) {
         ? new WeirException(
             ErrorCode.UNIQUE_VIOLATION,
             "two rows with " + row + " violate the unique constraint " + constraint.name(),
-            "Nothing was changed. Remove the duplicate row, or change its values.")
+            "Nothing was changed. Remove the duplicate row, or change its values.",
+            new DuplicateKey.Found(row))
         : new WeirException(
             ErrorCode.CHECK_VIOLATION,
             "a row with " + row + " violates the check constraint " + constraint.name(),
             "Nothing was changed. Every row must satisfy "
                 + TranslatedSql.written(constraint.condition())
-                + ".");
+                + ".",
+            new DuplicateKey.Found(row));
   }
 
   private Optional<DuplicateKey> first(DuckDBConnection connection, String from)
@@ -125,9 +126,13 @@ public record ConstraintCheck(WriteScope scope, TableConstraint constraint) {
               .formatted(VALUE_LENGTH_MAX, names(), from),
           constraint.columns());
     } catch (SQLException failure) {
-      SqlFailures.Kind kind = SqlFailures.kindOf(failure);
-      if (kind == SqlFailures.Kind.CONVERSION || kind == SqlFailures.Kind.INPUT) {
-        throw DuckErrors.plain(failure);
+      if (HiddenValues.mayBeQuotedBy(failure)) {
+        WeirException plain = DuckErrors.plain(failure);
+        throw new WeirException(
+            plain.code(),
+            String.valueOf(plain.getMessage()),
+            plain.hint(),
+            new HiddenValues.ConditionFailure(constraint.columns(), failure));
       }
       throw failure;
     }

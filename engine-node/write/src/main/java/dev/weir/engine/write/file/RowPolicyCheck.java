@@ -2,13 +2,17 @@ package dev.weir.engine.write.file;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableLayout;
+import dev.weir.sql.ColumnReferences;
 import dev.weir.sql.SqlText;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.duckdb.DuckDBConnection;
@@ -19,15 +23,33 @@ import org.duckdb.DuckDBConnection;
  *
  * @param table the target table
  * @param filter a SQL predicate over its columns; empty if the caller can see all rows
+ * @param masked the names of the columns that are masked for the caller
+ * @param validator throws PERMISSION_DENIED if the filter cannot be applied to the table's columns
  */
-public record RowPolicyCheck(TableIdentifier table, String filter) {
+public record RowPolicyCheck(
+    TableIdentifier table, String filter, Set<String> masked, Consumer<TableLayout> validator) {
+  /** Returns the check for a caller without a row filter or mask. */
+  public static RowPolicyCheck unrestricted(TableIdentifier table) {
+    return new RowPolicyCheck(table, "", Set.of(), layout -> {});
+  }
 
   /**
    * @throws WeirException PERMISSION_DENIED if the row filter is invalid
    */
   public static RowPolicyCheck of(Relation relation, SessionOpener sessions) {
     TableIdentifier table = TableAccess.identifier(relation);
-    return new RowPolicyCheck(table, sessions.rowFilter(table, relation.getPolicy()));
+    Policy filters = relation.getPolicy().toBuilder().clearColumnMasks().build();
+    return new RowPolicyCheck(
+        table,
+        sessions.rowFilter(table, filters),
+        relation.getPolicy().getColumnMasksMap().keySet(),
+        layout -> sessions.requireApplicable(table, filters, layout.schema(), layout.types()));
+  }
+
+  boolean isMasked(String column) {
+    return masked.stream()
+        .map(ColumnReferences::fold)
+        .anyMatch(ColumnReferences.fold(column)::equals);
   }
 
   /**
@@ -64,6 +86,7 @@ public record RowPolicyCheck(TableIdentifier table, String filter) {
     if (filter.isEmpty() || files.isEmpty()) {
       return;
     }
+    validator.accept(layout);
     String paths =
         files.stream()
             .map(file -> SqlText.string(file.path().toString()))
@@ -86,7 +109,8 @@ public record RowPolicyCheck(TableIdentifier table, String filter) {
               throw new WeirException(
                   ErrorCode.PERMISSION_DENIED,
                   "the row with " + row + " would be hidden from you by the row filter on " + table,
-                  "Nothing was written. Write only rows that pass your role's row filter.");
+                  "Nothing was written. Write only rows that pass your role's row filter.",
+                  new DuplicateKey.Found(row));
             });
   }
 }

@@ -136,7 +136,8 @@ public final class TableWriter {
           ? WriteResult.of(rowsOf(files), files)
           : WriteResult.EMPTY;
     } catch (RuntimeException failure) {
-      throw CommitFailures.ofWrite(failure, table, source.isolation());
+      throw CommitFailures.ofWrite(
+          HiddenValues.removeFrom(failure, check::isMasked), table, source.isolation());
     }
   }
 
@@ -326,7 +327,9 @@ public final class TableWriter {
           layout,
           named);
     } catch (SQLException failure) {
-      throw SqlFailures.of(failure, config().stagingFolder());
+      throw HiddenValues.mayBeQuotedBy(failure)
+          ? HiddenValues.translate(failure)
+          : SqlFailures.of(failure, config().stagingFolder());
     }
   }
 
