@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests constraints, identity columns and RETURNING together with other features. {@link
@@ -197,13 +199,102 @@ class ConstraintsIT {
         "INSERT INTO notes (id) VALUES (1) RETURNING getenv('HOME')",
         ErrorCode.FUNCTION_NOT_ALLOWED);
     warehouse.putRole("writers", writer, grant.putColumnMasks("secret", "'x'"));
-    session.fails(
-        "INSERT INTO notes (id) VALUES (1) RETURNING secret", ErrorCode.PERMISSION_DENIED);
+    session.fails("DELETE FROM notes RETURNING secret", ErrorCode.PERMISSION_DENIED);
     admin.fails("DELETE FROM notes RETURNING repeat(secret, 9000000)", ErrorCode.RESULT_TOO_LARGE);
     admin.fails(
         "DELETE FROM notes WHERE false RETURNING count(*)", ErrorCode.STATEMENT_NOT_SUPPORTED);
     admin.fails("DELETE FROM notes RETURNING unnest([1, 2])", ErrorCode.STATEMENT_NOT_SUPPORTED);
     assertThat(admin.rows("FROM notes")).isEqualTo("[[2,s]]");
+  }
+
+  @Test
+  void shouldMaskReturnedValues() {
+    admin.run("CREATE TABLE cards (id SERIAL, \"Pin\" VARCHAR DEFAULT 'secret', span INTERVAL)");
+    Caller teller = warehouse.createUser("teller");
+    TestingSqlSession session = warehouse.open(teller);
+    Grant.Builder grant =
+        TestingWarehouse.select("cards")
+            .addPrivileges(Privilege.INSERT)
+            .putColumnMasks("span", "span * len(pin)");
+    String insert = "INSERT INTO cards (span) VALUES ('1 day') RETURNING ";
+    String list = "*, upper(cards.pin), (SELECT pin), cards::VARCHAR, #2";
+    warehouse.putRole("tellers", teller, grant.putColumnMasks("pin", "initcap(left(pin, 1))"));
+
+    assertThat(session.rows(insert + list))
+        .startsWith("[[1,S,P6D,S,S,")
+        .isEqualTo(session.rows("SELECT " + list + " FROM cards"));
+    assertThat(session.rows("INSERT INTO cards (id) SELECT 1 WHERE false RETURNING pin"))
+        .isEqualTo("[]");
+
+    warehouse.putRole("tellers", teller, grant.putColumnMasks("pin", "pin::INT"));
+    assertThat(session.fails(insert + "pin", ErrorCode.VALUE_ERROR)).doesNotContain("secret");
+    warehouse.putRole(
+        "tellers", teller, grant.putColumnMasks("pin", "if(current_user = '', '', pin)"));
+    session.fails(insert + "pin", ErrorCode.PERMISSION_DENIED);
+    assertThat(admin.rows("SELECT count(*) FROM cards")).isEqualTo("[[1]]");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          CHECK (len(pin) < n) | (1)      | true         | CHECK_VIOLATION
+          CHECK (pin::INT < n) | (1)      | true         | VALUE_ERROR
+          UNIQUE (pin, n)      | (1), (1) | true         | UNIQUE_VIOLATION
+          PRIMARY KEY (pin, n) | (1), (1) | true         | PRIMARY_KEY_DUPLICATE
+          PRIMARY KEY (pin, n) | (1)      | n > 1        | PERMISSION_DENIED
+          PRIMARY KEY (n)      | (1)      | pin::INT > 0 | VALUE_ERROR
+          """)
+  void shouldNotQuoteMaskedValuesOfARejectedRow(
+      String constraint, String rows, String filter, ErrorCode code) {
+    TestingSqlSession session = openMaskedWriter(constraint, filter);
+
+    assertThat(session.fails("INSERT INTO vault (n) VALUES " + rows, code))
+        .doesNotContain("secret")
+        .contains(code == ErrorCode.VALUE_ERROR ? "cannot be converted" : "n = 1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UNIQUE (pin), UNIQUE_VIOLATION", "PRIMARY KEY (pin), PRIMARY_KEY_DUPLICATE"})
+  void shouldNotQuoteMaskedValuesOfAStoredRow(String constraint, ErrorCode code) {
+    String insert = "INSERT INTO vault (n) VALUES (1)";
+    TestingSqlSession session = openMaskedWriter(constraint, "true").run("BEGIN", insert);
+    admin.run(insert);
+
+    assertThat(session.fails("COMMIT", code)).doesNotContain("secret");
+    assertThat(session.fails(insert, code)).doesNotContain("secret");
+    assertThat(admin.fails(insert, code)).contains("pin = secret");
+  }
+
+  @Test
+  void shouldNotMissRowsThatCommitBesideANewPrimaryKey() {
+    admin.run("CREATE TABLE seats (id INT NOT NULL)", "INSERT INTO seats VALUES (1)");
+    // The key does not change this sort order, which would be a conflict of its own.
+    warehouse.rest().table("seats").replaceSortOrder().asc("id").commit();
+    String add = "ALTER TABLE seats ADD PRIMARY KEY (id)";
+    TestingSqlSession session = warehouse.admin().run("BEGIN", add);
+    admin.run("INSERT INTO seats VALUES (1)");
+    session.fails("COMMIT", ErrorCode.COMMIT_CONFLICT);
+
+    session.run("TRUNCATE seats", "BEGIN", "INSERT INTO seats VALUES (2), (2)");
+    admin.run(add);
+    session.fails("COMMIT", ErrorCode.COMMIT_CONFLICT);
+  }
+
+  private TestingSqlSession openMaskedWriter(String constraint, String filter) {
+    admin.run(
+        "CREATE OR REPLACE TABLE vault (pin VARCHAR DEFAULT 'secret', n INT, " + constraint + ")",
+        "CREATE USER IF NOT EXISTS guard");
+    Caller guard = warehouse.user("guard");
+    warehouse.putRole(
+        "guards",
+        guard,
+        TestingWarehouse.select("vault")
+            .addPrivileges(Privilege.INSERT)
+            .setRowFilter(filter)
+            .putColumnMasks("pin", "'x'"));
+    return warehouse.open(guard);
   }
 
   private String warnings(String sql) {

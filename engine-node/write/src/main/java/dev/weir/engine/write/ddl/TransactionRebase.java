@@ -29,6 +29,7 @@ import dev.weir.engine.write.table.RowConflictException;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.engine.write.table.WriteStep;
 import dev.weir.storage.iceberg.ThinnedHistory;
+import dev.weir.types.ColumnTypes;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
@@ -127,6 +128,10 @@ public final class TransactionRebase {
     if (own.stream().anyMatch(each -> each.summary().containsKey(ConstraintGuard.CONVERTED))) {
       throw new RowConflictException("changed the table while the transaction converted a column");
     }
+    // A logical type can change without a new schema, which is a conflict before the rebase.
+    if (!ColumnTypes.of(base.schema(), base.properties()).equals(ColumnTypes.of(target))) {
+      throw new RowConflictException("changed the type of a column");
+    }
     List<Snapshot> backfills = own.reversed().stream().filter(ColumnBackfill::created).toList();
     List<Snapshot> writes =
         own.stream().filter(snapshot -> snapshot.summary().containsKey(WriteId.ROWS)).toList();
@@ -140,12 +145,7 @@ public final class TransactionRebase {
     if (!sameRows && (migrates || own.stream().anyMatch(Isolation::isSerializable))) {
       throw new RowConflictException("changed the rows that the transaction read");
     }
-    boolean constrains =
-        StagedAlterations.of(staged.properties())
-            .filter(
-                altered ->
-                    !Collections.disjoint(altered.properties(), StoredConstraints.PROPERTIES))
-            .isPresent();
+    boolean constrains = changesConstraints(base, staged);
     if (constrains && !sameRows) {
       throw new RowConflictException(
           "changed the table while the transaction changed its constraints");
@@ -168,6 +168,15 @@ public final class TransactionRebase {
       // See StoredConstraints.replace for the purpose of the snapshot.
       target.newFastAppend().commit();
     }
+  }
+
+  private static boolean changesConstraints(TableMetadata base, TableMetadata staged) {
+    return !base.schema().identifierFieldIds().equals(staged.schema().identifierFieldIds())
+        || StagedAlterations.of(staged.properties())
+            .filter(
+                altered ->
+                    !Collections.disjoint(altered.properties(), StoredConstraints.PROPERTIES))
+            .isPresent();
   }
 
   private static boolean hasSameColumns(Schema before, Schema after) {
