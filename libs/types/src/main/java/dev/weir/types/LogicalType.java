@@ -143,18 +143,30 @@ public record LogicalType(Kind kind, List<String> labels, @Nullable SizedType si
   }
 
   /**
-   * Returns whether this is an enum or a sized type whose stored values are all valid in another
-   * column type.
+   * Returns whether this is JSON, an enum or a sized type, and its stored values are all valid in
+   * another column type.
    */
   public boolean widensTo(Type stored, @Nullable LogicalType other) {
     if (sized != null) {
-      return stored.equals(storage())
-          && (other == null || (other.sized != null && sized.fitsIn(other.sized)));
+      return stored.equals(storage()) && isExtendedBy(other);
+    }
+    return stored.equals(storage())
+        && (other == null
+            ? kind == Kind.ENUM || kind == Kind.JSON
+            : kind == Kind.ENUM
+                && other.kind == Kind.ENUM
+                && Set.copyOf(other.labels).containsAll(labels));
+  }
+
+  /** Returns whether another type with the same storage has all these values, in the same order. */
+  public boolean isExtendedBy(@Nullable LogicalType other) {
+    if (sized != null) {
+      return other == null || (other.sized != null && sized.fitsIn(other.sized));
     }
     return kind == Kind.ENUM
-        && stored.equals(storage())
-        && (other == null
-            || (other.kind == Kind.ENUM && Set.copyOf(other.labels).containsAll(labels)));
+        && other != null
+        && other.kind == Kind.ENUM
+        && other.labels.stream().filter(Set.copyOf(labels)::contains).toList().equals(labels);
   }
 
   /** Returns SQL that converts a stored value to this type. */

@@ -236,6 +236,72 @@ class EverydayStatementsIT {
   }
 
   @Test
+  void shouldRefuseWritesUnderAFilterThatOrdersAnEnumAsAString() {
+    admin.run("CREATE TABLE alarms (lvl ENUM('low', 'high'))");
+    var sensor = warehouse.createUser("sensor");
+    Grant.Builder grant = TestingWarehouse.select("alarms").addPrivileges(Privilege.INSERT);
+    TestingSqlSession session = warehouse.open(sensor);
+    String insert = "INSERT INTO alarms VALUES ('high')";
+
+    warehouse.putRole("sensors", sensor, grant.setRowFilter("lvl <= 'low'"));
+    assertThat(session.fails(insert, ErrorCode.PERMISSION_DENIED)).contains("string order");
+
+    warehouse.putRole("sensors", sensor, grant.setRowFilter("lvl <= 'low'::ENUM('low', 'high')"));
+    assertThat(session.fails(insert, ErrorCode.PERMISSION_DENIED)).contains("would be hidden");
+    session.run("INSERT INTO alarms VALUES ('low')");
+  }
+
+  @Test
+  void shouldChangeJsonAndEnumsToVarcharWithOnlyTheAlterPrivilege() {
+    admin.run(
+        "CREATE TABLE loose (k JSON PRIMARY KEY, j JSON, e ENUM('s'))",
+        "INSERT INTO loose VALUES ('1', '[1]', 's')");
+    var migrator = warehouse.createUser("migrator");
+    warehouse.putRole(
+        "migrators",
+        migrator,
+        Grant.newBuilder().setObject("default.loose").addPrivileges(Privilege.ALTER));
+    TestingSqlSession session = warehouse.open(migrator);
+
+    List.of("k", "j", "e")
+        .forEach(column -> session.run("ALTER TABLE loose ALTER " + column + " TYPE VARCHAR"));
+
+    session.fails("ALTER TABLE loose ALTER j TYPE JSON", ErrorCode.PERMISSION_DENIED);
+    admin.run("INSERT INTO loose VALUES ('x', 'y', 'z')");
+    assertThat(admin.rows("FROM loose ORDER BY k")).isEqualTo("[[1,[1],s],[x,y,z]]");
+  }
+
+  @Test
+  void shouldRetainPoliciesAndHistoryWhenAnEnumGainsALabel() {
+    admin.run("CREATE TABLE tiers (n INT, e ENUM('s', 'l'))", "INSERT INTO tiers VALUES (1, 's')");
+    long first = warehouse.currentSnapshot("tiers");
+    var reader = warehouse.createUser("tier_reader");
+    warehouse.putRole(
+        "tier_readers", reader, TestingWarehouse.select("tiers").setRowFilter("e <> 'l'"));
+    TestingSqlSession session = warehouse.open(reader);
+
+    admin.run(
+        "ALTER TABLE tiers ALTER e TYPE ENUM('s', 'm', 'l')",
+        "INSERT INTO tiers VALUES (2, 'm'), (3, 'l')");
+
+    assertThat(session.rows("FROM tiers ORDER BY e")).isEqualTo("[[1,s],[2,m]]");
+    assertThat(session.rows("FROM tiers AT (VERSION => " + first + ")")).isEqualTo("[[1,s]]");
+    admin.run("RESTORE TABLE tiers TO VERSION " + first);
+    assertThat(session.rows("FROM tiers")).isEqualTo("[[1,s]]");
+  }
+
+  @Test
+  void shouldNotLoseALabelThatIsAddedDuringATransaction() {
+    admin.run("CREATE TABLE hues (e ENUM('a') PRIMARY KEY)", "INSERT INTO hues VALUES ('a')");
+    TestingSqlSession late =
+        warehouse.admin().run("BEGIN", "ALTER TABLE hues ALTER e TYPE ENUM('a', 'b')");
+    admin.run("ALTER TABLE hues ALTER e TYPE ENUM('a', 'c')", "INSERT INTO hues VALUES ('c')");
+
+    late.fails("COMMIT", ErrorCode.COMMIT_CONFLICT);
+    assertThat(admin.rows("FROM hues ORDER BY e")).isEqualTo("[[a],[c]]");
+  }
+
+  @Test
   void shouldWidenAndFilterAnEnumKey() {
     admin.run(
         "CREATE TABLE fits (e ENUM('s', 'm') PRIMARY KEY, span INTERVAL)",
@@ -293,6 +359,11 @@ class EverydayStatementsIT {
     warehouse.open(tailor).fails("SELECT 's'::fit", ErrorCode.TABLE_NOT_FOUND);
     admin.run("GRANT SELECT ON TYPE fit TO tailors");
     assertThat(warehouse.open(tailor).rows("SELECT enum_last(NULL::fit)")).isEqualTo("[[l]]");
+
+    postgres("CREATE TABLE socks (a fit CHECK (a < 'l'::public.fit))");
+    admin.run("ALTER TABLE socks ADD CHECK (a > 's'::fit)", "INSERT INTO socks VALUES ('m')");
+    admin.fails("INSERT INTO socks VALUES ('s')", ErrorCode.CHECK_VIOLATION);
+    admin.fails("INSERT INTO socks VALUES ('l')", ErrorCode.CHECK_VIOLATION);
 
     admin.fails("DROP TYPE fit", ErrorCode.IN_USE);
     admin.run("DROP TYPE fit CASCADE", "DROP TYPE IF EXISTS fit");

@@ -127,6 +127,34 @@ class TableResourceIT {
     assertThat(weir.api().rows("SELECT * FROM parts ORDER BY id")).hasToString("[[1,10],[2,20]]");
   }
 
+  @Test
+  void shouldLoadAndWidenJsonIntervalAndEnumColumns(RunningWeir weir) throws Exception {
+    // Given
+    Files.writeString(folder.resolve("typed.csv"), "j,b,span,size\n[1],[ 2 ],P10D,s\n");
+    String fields =
+        """
+          columns:
+            - { name: j, type: json }
+            - { name: b, type: jsonb }
+            - { name: span, type: interval, default: "'2 days'" }
+            - { name: size, type: "enum('s','l')" }
+          load:
+            - source: typed.csv
+        """;
+    weir.succeed("apply", "-f", writeTable(fields).toString());
+
+    // When
+    Path file = writeTable(fields.replace("'s',", "'s','m',").replace("json }", "text }"));
+    weir.succeed("apply", "-f", file.toString());
+    weir.api().succeed("INSERT INTO parts (j, size) VALUES ('x', 'm')");
+
+    // Then
+    assertThat(catalog(weir).path("columns").findValuesAsText("type"))
+        .containsExactly("VARCHAR", "JSONB", "INTERVAL", "ENUM('s', 'm', 'l')");
+    assertThat(weir.api().rows("SELECT concat_ws(' ', j, b, span) FROM parts ORDER BY size"))
+        .hasToString("[[\"[1] [2] 10 days\"],[\"x 2 days\"]]");
+  }
+
   private static JsonNode catalog(RunningWeir weir) {
     return TestingApi.json(weir.api().get("/api/v1/catalog/default/parts"));
   }

@@ -10,12 +10,10 @@ import dev.weir.engine.analyzer.command.CommandOutput;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
-import dev.weir.engine.analyzer.resolve.ColumnTypeHistory;
 import dev.weir.engine.analyzer.resolve.StoredConstraints;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.VerifiedCommits;
 import dev.weir.engine.write.ddl.ColumnBackfill;
-import dev.weir.engine.write.ddl.ColumnConversion;
 import dev.weir.engine.write.ddl.NotNullChange;
 import dev.weir.engine.write.file.TableWriter;
 import dev.weir.engine.write.table.CatalogProvider;
@@ -27,26 +25,20 @@ import dev.weir.engine.write.table.MetaCounters;
 import dev.weir.engine.write.table.NearestName;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableDefinition;
-import dev.weir.engine.write.table.TypeWidening;
-import dev.weir.sql.SqlText;
 import dev.weir.sql.TableConstraint;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.StreamOptions;
 import dev.weir.types.ColumnTypes;
 import dev.weir.types.IcebergTypeMapping;
 import dev.weir.types.LogicalType;
-import dev.weir.types.SqlTypeNames;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.Transaction;
 import org.apache.iceberg.UpdateProperties;
-import org.apache.iceberg.UpdateSchema;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
@@ -211,12 +203,9 @@ final class ColumnStatements {
     }
   }
 
-  private static Types.NestedField requireDroppable(Table table, String column, String action) {
+  static Types.NestedField requireDroppable(Table table, String column, String action) {
     Types.NestedField field = requireColumn(table.schema(), column);
-    boolean sorted =
-        table.sortOrder().fields().stream().anyMatch(f -> f.sourceId() == field.fieldId())
-            || table.spec().fields().stream().anyMatch(f -> f.sourceId() == field.fieldId());
-    if (table.schema().identifierFieldIds().contains(field.fieldId()) || sorted) {
+    if (isInLayout(table, field.fieldId())) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "cannot "
@@ -309,48 +298,8 @@ final class ColumnStatements {
     return FieldChange.apply(load(change.table(), context), change);
   }
 
-  private CommandOutput convert(
-      ColumnCommand.SetType set, Table table, QueryContext context, Progress progress)
-      throws InterruptedException {
-    Relation relation = access.require(set.table(), RelationKind.TABLE, Privilege.UPDATE, context);
-    TableAccess.requirePrivilege(relation, Privilege.SELECT, context.caller());
-    requireUnrestricted(relation);
-    Types.NestedField field = requireColumn(table.schema(), set.column());
-
-    Type type = IcebergTypeMapping.declared(field.name(), set.type(), new AtomicInteger());
-    String value = set.using() == null ? SqlText.name(field.name()) : set.using();
-    LogicalType logical = LogicalType.declared(set.type());
-    LogicalType present = ColumnTypes.of(table).find(field);
-    if (set.using() == null
-        && present != null
-        && present.widensTo(type, logical)
-        && isInLayout(table, field.fieldId())) {
-      ConstraintDefinitions.requireUnconstrained(table, field.name());
-      IcebergCatalogCalls.run(
-          "change the type of the column " + field.name(),
-          () -> {
-            Transaction change = table.newTransaction();
-            ColumnTypeHistory.change(change, field, logical);
-            change.commitTransaction();
-          });
-    } else {
-      ColumnConversion.of(
-              table,
-              requireDroppable(table, set.column(), "convert"),
-              type,
-              logical,
-              value,
-              context)
-          .run(writer, table, context, progress);
-    }
-    return CommandOutput.status(
-        "column "
-            + field.name()
-            + " is "
-            + (logical == null ? SqlTypeNames.of(type) : logical.name()));
-  }
-
-  private static boolean isInLayout(Table table, int fieldId) {
+  /** Returns whether the primary key, the sort order or the partitioning has a field. */
+  static boolean isInLayout(Table table, int fieldId) {
     return table.schema().identifierFieldIds().contains(fieldId)
         || table.spec().fields().stream().anyMatch(field -> field.sourceId() == fieldId)
         || table.sortOrder().fields().stream().anyMatch(field -> field.sourceId() == fieldId);
@@ -358,34 +307,9 @@ final class ColumnStatements {
 
   private CommandOutput setType(ColumnCommand.SetType set, QueryContext context, Progress progress)
       throws InterruptedException {
-    Table table = load(set.table(), context);
-    Types.NestedField field = requireColumn(table.schema(), set.column());
-    LogicalType logical = LogicalType.declared(set.type());
-    boolean sameLogical = Objects.equals(logical, ColumnTypes.of(table).find(field));
-    if (set.using() == null && sameLogical && logical != null) {
-      return CommandOutput.status("column " + field.name() + " is " + logical.name());
-    }
-    if (set.using() != null || !sameLogical || TypeWidening.needsCast(field, set.type())) {
-      return convert(set, table, context, progress);
-    }
-    Map<Integer, Type.PrimitiveType> widened = TypeWidening.plan(field, set.type());
-    if (widened.containsValue(Types.DoubleType.get())) {
-      // A FLOAT such as 0.1 does not equal the DOUBLE of that name.
-      ConstraintDefinitions.requireUnconstrained(table, field.name());
-    }
-    Schema schema = table.schema();
-    IcebergCatalogCalls.run(
-        "change the type of the column " + field.name(),
-        () -> {
-          UpdateSchema update = table.updateSchema();
-          widened.forEach((id, type) -> update.updateColumn(schema.findColumnName(id), type));
-          update.commit();
-        });
-    return CommandOutput.status(
-        "column "
-            + field.name()
-            + " is "
-            + SqlTypeNames.of(table.schema().findType(field.fieldId())));
+    Relation relation = access.require(set.table(), RelationKind.TABLE, Privilege.ALTER, context);
+    Table table = VerifiedCommits.load(catalogs, TableAccess.identifier(relation), context);
+    return new TypeChange(relation, table, set).run(writer, context, progress);
   }
 
   private CommandOutput setRequired(ColumnCommand.SetRequired set, QueryContext context)

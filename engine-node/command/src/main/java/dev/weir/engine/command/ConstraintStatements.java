@@ -50,8 +50,10 @@ record ConstraintStatements(CatalogProvider catalogs, TableAccess access, WriteS
       TableDefinition definition,
       List<TableConstraint> declared,
       QueryContext context) {
+    List<TableConstraint> typed =
+        declared.stream().map(new NamedTypes(catalogs, access, context)::resolveCondition).toList();
     // The first call rejects too many constraints before their tables are loaded.
-    List<TableConstraint> named = definition.withConstraints(name.name(), declared).constraints();
+    List<TableConstraint> named = definition.withConstraints(name.name(), typed).constraints();
     return definition.withConstraints(
         name.name(),
         named.stream()
@@ -78,7 +80,8 @@ record ConstraintStatements(CatalogProvider catalogs, TableAccess access, WriteS
   private CommandOutput add(
       ConstraintCommand.AddConstraint add, QueryContext context, Progress progress)
       throws InterruptedException {
-    TableConstraint constraint = add.constraint();
+    TableConstraint constraint =
+        new NamedTypes(catalogs, access, context).resolveCondition(add.constraint());
     TableIdentifier name = require(add.table(), constraint.kind().isEnforced(), context);
     ConstraintChange change = change(name, context);
     Table table = change.table();

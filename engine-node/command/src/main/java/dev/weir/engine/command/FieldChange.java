@@ -85,9 +85,7 @@ record FieldChange(Table table, NestedField parent) {
     NestedField field = ColumnStatements.requireColumn(fieldsOf(parent), name);
     var ids = TypeUtil.indexById(StructType.of(field)).keySet();
     if (parent.type().asStructType().fields().size() == 1
-        || table.schema().identifierFieldIds().stream().anyMatch(ids::contains)
-        || table.sortOrder().fields().stream().anyMatch(each -> ids.contains(each.sourceId()))
-        || table.spec().fields().stream().anyMatch(each -> ids.contains(each.sourceId()))) {
+        || ids.stream().anyMatch(id -> ColumnStatements.isInLayout(table, id))) {
       throw unsupported(
           "cannot drop "
               + pathOf(field)

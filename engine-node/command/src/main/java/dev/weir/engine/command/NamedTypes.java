@@ -10,6 +10,7 @@ import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.IcebergCatalogCalls;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.sql.EditedText;
+import dev.weir.sql.TableConstraint;
 import dev.weir.sql.TokenSpan;
 import dev.weir.sql.TypeName;
 import dev.weir.types.LogicalType;
@@ -59,7 +60,11 @@ record NamedTypes(CatalogProvider catalogs, TableAccess access, QueryContext con
     return find(type.kind()).map(found -> TypeName.parse(found.name())).orElse(type);
   }
 
-  /** Defaults and conversions run without the catalog. */
+  TableConstraint resolveCondition(TableConstraint constraint) {
+    return constraint.withCondition(resolveCasts(constraint.condition()));
+  }
+
+  /** Defaults, conditions and conversions run without the catalog. */
   private @Nullable String resolveCasts(@Nullable String expression) {
     if (expression == null) {
       return null;

@@ -84,8 +84,30 @@ public final class TypeNames {
 
   /** Returns whether a column satisfies a declaration. A VARCHAR satisfies JSON and every enum. */
   static boolean satisfies(String existing, String declared) {
-    boolean validated = existing.equals("JSON") || existing.startsWith("ENUM(");
-    return validated ? tokens(existing).equals(tokens(declared)) : isSameType(existing, declared);
+    return isValidated(existing)
+        ? tokens(existing).equals(tokens(declared))
+        : isSameType(existing, declared);
+  }
+
+  private static boolean isValidated(String existing) {
+    return existing.equals("JSON") || existing.startsWith("ENUM(");
+  }
+
+  /** Returns whether JSON or an enum becomes VARCHAR, or an enum retains all of its labels. */
+  private static boolean relaxes(String from, String to) {
+    return switch (TypeName.parse(to).kind()) {
+      case "JSON" -> false;
+      case "ENUM" ->
+          !from.equals("JSON") && !satisfies(from, to) && labels(to).containsAll(labels(from));
+      default -> isSameType(from, to);
+    };
+  }
+
+  private static List<String> labels(String type) {
+    return TokenSpan.of(type).stream()
+        .filter(token -> token.kind() == Token.Kind.STRING)
+        .map(Token::value)
+        .toList();
   }
 
   private static List<String> tokens(String type) {
@@ -94,9 +116,15 @@ public final class TypeNames {
         .toList();
   }
 
-  /** Returns whether {@code to} differs from {@code from} only by Iceberg's type promotions. */
+  /**
+   * Returns whether {@code to} differs from {@code from} only by Iceberg's type promotions, or by
+   * accepting more strings.
+   */
   static boolean isWidening(String from, String to) {
     try {
+      if (isValidated(from)) {
+        return relaxes(from, to);
+      }
       return !isSameType(from, to)
           && holds(TypeName.parse(normalize(to)), TypeName.parse(normalize(from)));
     } catch (SqlSyntaxException e) {

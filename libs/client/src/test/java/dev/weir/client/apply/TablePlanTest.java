@@ -293,6 +293,12 @@ class TablePlanTest {
         .isTrue();
     assertThat(TypeNames.isWidening("DECIMAL(12,2)", "DECIMAL(14,3)")).isFalse();
     assertThat(TypeNames.isWidening("BIGINT", "INTEGER")).isFalse();
+    assertThat(List.of("text", "enum('s','m','l')", "enum('s','l')", "ENUM('s')", "JSON", "INT"))
+        .filteredOn(to -> TypeNames.isWidening("ENUM('s', 'l')", to))
+        .containsExactly("text", "enum('s','m','l')");
+    assertThat(List.of("text", "json", "ENUM('s')", "JSONB"))
+        .filteredOn(to -> TypeNames.isWidening("JSON", to))
+        .containsExactly("text");
   }
 
   @Test

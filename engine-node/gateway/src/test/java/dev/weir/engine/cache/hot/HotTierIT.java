@@ -12,6 +12,7 @@ import dev.weir.engine.testing.TestingDeletes;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
+import dev.weir.types.ColumnTypes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -249,6 +250,37 @@ class HotTierIT {
     assertThat(isHot("SELECT sum(id) FROM t")).isTrue();
     assertThat(result("SELECT sum(id) FROM t")).isEqualTo("[[12497500]]");
     assertThat(result("SELECT max(label) FROM t")).isEqualTo("[[\"n999\"]]");
+  }
+
+  @Test
+  void shouldReadJsonIntervalsAndEnumsWithTheirTypes() throws Exception {
+    Table table =
+        node.warehouse()
+            .table(
+                "typed",
+                optional(1, "body", Types.StringType.get()),
+                optional(2, "span", Types.StringType.get()),
+                optional(3, "size", Types.StringType.get()));
+    table
+        .updateProperties()
+        .set(ColumnTypes.PREFIX + 1, "JSON")
+        .set(ColumnTypes.PREFIX + 2, "INTERVAL")
+        .set(ColumnTypes.PREFIX + 3, "ENUM('s', 'l')")
+        .commit();
+    node.warehouse()
+        .insert(
+            "typed",
+            "SELECT json_object('n', range)::VARCHAR, range || ' days', ['s', 'l'][range % 2 + 1] FROM range(5000)");
+    String size = "SELECT max(size) FROM typed";
+
+    assertThat(heat(size)).isEqualTo("[[\"l\"]]");
+    assertThat(
+            heat(
+                "SELECT max(body.n::INT), min(span) FROM typed WHERE span > '9 days' AND size = 's'"))
+        .isEqualTo("[[4998,\"P10D\"]]");
+
+    table.updateProperties().remove(ColumnTypes.PREFIX + 3).commit();
+    assertThat(heat(size)).isEqualTo("[[\"s\"]]");
   }
 
   @Test

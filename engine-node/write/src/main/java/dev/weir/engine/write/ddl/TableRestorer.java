@@ -24,9 +24,11 @@ import dev.weir.storage.iceberg.CommitBase;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.StreamOptions;
 import dev.weir.types.ColumnTypes;
+import dev.weir.types.LogicalType;
 import dev.weir.types.SqlTypeNames;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.PartitionSpec;
@@ -158,8 +160,10 @@ public final class TableRestorer {
         && !now.identifierFieldIds().equals(then.identifierFieldIds())) {
       throw incompatible("the table had another primary key", target);
     }
-    if (!ColumnTypeHistory.at(target, then, table.properties())
-        .equals(ColumnTypes.of(then, table.properties()))) {
+    ColumnTypes former = ColumnTypeHistory.at(target, then, table.properties());
+    ColumnTypes present = ColumnTypes.of(then, table.properties());
+    if (!then.columns().stream()
+        .allMatch(column -> fits(former.find(column), present.find(column)))) {
       throw incompatible("a column had another type", target);
     }
     for (Types.NestedField field : TypeUtil.indexById(now.asStruct()).values()) {
@@ -181,6 +185,10 @@ public final class TableRestorer {
         throw incompatible("the table was partitioned by a column that it no longer has", target);
       }
     }
+  }
+
+  private static boolean fits(@Nullable LogicalType former, @Nullable LogicalType present) {
+    return Objects.equals(former, present) || (former != null && former.isExtendedBy(present));
   }
 
   private static WeirException incompatible(String difference, Snapshot target) {

@@ -56,7 +56,7 @@ final class RefreshedColumns {
     Schema query = definition.schema();
     Table table = transaction.table();
     Schema present = table.schema();
-    present.columns().forEach(column -> widenEnum(transaction, column, definition));
+    present.columns().forEach(column -> widenLogicalType(transaction, column, definition));
     if (match(table, definition)) {
       return;
     }
@@ -89,7 +89,7 @@ final class RefreshedColumns {
                 ColumnTypes.record(transaction, column.name(), definition.types().find(column)));
   }
 
-  private static void widenEnum(
+  private static void widenLogicalType(
       Transaction transaction, Types.NestedField column, TableDefinition query) {
     Types.NestedField field = query.schema().asStruct().field(column.name());
     LogicalType present = ColumnTypes.find(column, transaction.table().properties());
