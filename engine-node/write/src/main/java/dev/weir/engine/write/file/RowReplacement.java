@@ -82,7 +82,7 @@ public final class RowReplacement {
     TableLayout layout = TableLayout.of(table);
     requireKey(layout);
     try (StagedWork work = writer.begin(context)) {
-      List<WrittenFile> files = writer.write(source, layout, work, context, progress);
+      List<WrittenFile> files = writer.stager().write(source, layout, work, context, progress);
       String keys = TableWriter.retainKeys(files, layout, work);
       if (keys == null) {
         record.commitWithoutRows(table, context.queryId());

@@ -73,8 +73,9 @@ final class GroupMerge {
                   false,
                   failure -> SqlFailures.of(failure, writer.config().stagingFolder()),
                   () -> {});
-          return writer.write(
-              source, TableLayout.of(table), scope.work(), scope.context(), progress);
+          return writer
+              .stager()
+              .write(source, TableLayout.of(table), scope.work(), scope.context(), progress);
         });
   }
 }

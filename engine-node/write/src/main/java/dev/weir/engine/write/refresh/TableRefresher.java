@@ -241,7 +241,7 @@ public final class TableRefresher {
     }
 
     private List<WrittenFile> write(MappedSource source, Table table) throws InterruptedException {
-      return writer.write(source, TableLayout.of(table), work, context, progress);
+      return writer.stager().write(source, TableLayout.of(table), work, context, progress);
     }
 
     private WriteResult commit(
