@@ -83,8 +83,9 @@ spec:
                     type:
                       description: 'SQL type: `BOOLEAN`, `INTEGER`, `BIGINT`, `FLOAT`,
                         `DOUBLE`, `DECIMAL(p,s)`, `VARCHAR`, `DATE`, `TIME`, `TIMESTAMP`,
-                        `TIMESTAMPTZ`, `UUID`, `BLOB`, a list `T[]`, `STRUCT(name
-                        T, …)` or `MAP(K, V)`.'
+                        `TIMESTAMPTZ`, `UUID`, `BLOB`, `JSON`, `JSONB`, `INTERVAL`,
+                        `HUGEINT`, `ENUM(…)`, a list `T[]`, `STRUCT(name T, …)` or
+                        `MAP(K, V)`.'
                       maxLength: 1000
                       minLength: 1
                       type: string

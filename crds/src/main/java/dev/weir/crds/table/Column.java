@@ -21,7 +21,8 @@ public record Column(
         @Size(min = 1, max = 1000)
         @JsonPropertyDescription(
             "SQL type: `BOOLEAN`, `INTEGER`, `BIGINT`, `FLOAT`, `DOUBLE`, `DECIMAL(p,s)`,"
-                + " `VARCHAR`, `DATE`, `TIME`, `TIMESTAMP`, `TIMESTAMPTZ`, `UUID`, `BLOB`, a list"
+                + " `VARCHAR`, `DATE`, `TIME`, `TIMESTAMP`, `TIMESTAMPTZ`, `UUID`, `BLOB`,"
+                + " `JSON`, `JSONB`, `INTERVAL`, `HUGEINT`, `ENUM(…)`, a list"
                 + " `T[]`, `STRUCT(name T, …)` or `MAP(K, V)`.")
         String type,
     @Default("true")
