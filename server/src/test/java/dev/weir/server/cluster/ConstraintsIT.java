@@ -10,6 +10,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.engine.write.segment.SegmentSchema;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -142,6 +143,22 @@ class ConstraintsIT {
     admin.fails("INSERT INTO probes (seen) VALUES ('1999-01-01')", ErrorCode.CHECK_VIOLATION);
     admin.fails("ALTER TABLE probes RENAME most TO x", ErrorCode.IN_USE);
     admin.fails("ALTER TABLE probes ALTER most TYPE DOUBLE", ErrorCode.IN_USE);
+  }
+
+  @Test
+  void shouldTellColumnsFromOtherNamesInACondition() {
+    admin.run(
+        "CREATE TABLE homonyms (day INT, x INT, a INT, n INT, t TEXT, l INT[], s STRUCT(a INT),"
+            + " CHECK (INTERVAL (n) DAY > '0 days'), CHECK (list_filter(l, lambda x: x < 0) = []),"
+            + " CHECK (s <> {a: 1}), CHECK (t.len() > n))",
+        "ALTER TABLE homonyms RENAME a TO b",
+        "ALTER TABLE homonyms DROP day, DROP x, DROP b");
+
+    for (String row : List.of("0 AS n", "[-1] AS l", "{a: 1} AS s", "'' AS t, 1 AS n")) {
+      admin.fails("INSERT INTO homonyms BY NAME SELECT " + row, ErrorCode.CHECK_VIOLATION);
+    }
+    admin.run("ALTER TABLE homonyms ADD a INT", "ALTER TABLE homonyms ADD CHECK (s <> {a: a})");
+    admin.fails("ALTER TABLE homonyms RENAME a TO b", ErrorCode.IN_USE);
   }
 
   @Test

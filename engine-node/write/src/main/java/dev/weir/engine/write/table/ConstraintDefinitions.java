@@ -3,16 +3,23 @@ package dev.weir.engine.write.table;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.StoredConstraints;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.execution.duckdb.DuckErrors;
 import dev.weir.sql.ColumnReferences;
 import dev.weir.sql.TableConstraint;
 import dev.weir.sql.TableConstraint.Kind;
+import dev.weir.sql.TokenSpan;
 import dev.weir.sql.TranslatedSql;
 import dev.weir.types.ColumnTypes;
 import dev.weir.types.LogicalType;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.types.Types.NestedField;
@@ -99,6 +106,16 @@ public final class ConstraintDefinitions {
    */
   public static void requireRenamable(Table table, Table renamed, String column, String newName) {
     for (TableConstraint each : StoredConstraints.list(table)) {
+      if (each.columns().contains(column) && isLabel(column, each.condition())) {
+        throw new WeirException(
+            ErrorCode.IN_USE,
+            "the constraint "
+                + each.name()
+                + " also uses "
+                + column
+                + " as the name of a field or parameter",
+            "Drop the constraint, rename the column, and add the constraint again.");
+      }
       if (each.columns().contains(column)
           && !column.equalsIgnoreCase(newName)
           && ColumnReferences.unqualified(each.condition())
@@ -137,7 +154,48 @@ public final class ConstraintDefinitions {
           "Quote names with double quotes.");
     }
     var unused = DefaultExpressions.condition(columns, types, condition);
-    return columns.stream().map(NestedField::name).toList();
+    List<String> names = columns.stream().map(NestedField::name).toList();
+    if (names.size() == 1) {
+      return names;
+    }
+    // A unit or a struct's key can have the name of a column, whose drop must not end the
+    // constraint.
+    try (SandboxedDuckDb duck = SandboxedDuckDb.start()) {
+      Set<String> read = listFreeNames(duck.parse("SELECT (" + condition + "\n)").root());
+      List<String> used =
+          names.stream().filter(name -> read.contains(ColumnReferences.fold(name))).toList();
+      return used.isEmpty() ? names : used;
+    } catch (SQLException failure) {
+      throw DuckErrors.plain(failure);
+    }
+  }
+
+  /**
+   * Returns the column references below a node, in lowercase and without the parameters of lambdas.
+   */
+  private static Set<String> listFreeNames(Node node) {
+    Set<String> names = new HashSet<>();
+    node.children().forEach(child -> names.addAll(listFreeNames(child)));
+    switch (node) {
+      case Expr.Column column -> names.add(ColumnReferences.fold(column.path().getFirst()));
+      // In name.lower(), the qualifier is the first argument.
+      case Expr.Call call when call.path().size() > 1 ->
+          names.add(ColumnReferences.fold(call.path().getFirst()));
+      case Expr.Lambda lambda when !lambda.arrow() ->
+          names.removeAll(listFreeNames(lambda.parameters()));
+      default -> {}
+    }
+    return names;
+  }
+
+  /**
+   * Returns whether a name may label a struct field or an argument, which a rename must not change.
+   */
+  private static boolean isLabel(String name, String condition) {
+    TokenSpan tokens = TokenSpan.of(condition);
+    return IntStream.range(0, tokens.size())
+        .filter(i -> tokens.get(i).isNamed(name) && !tokens.is(i + 1, ":", ":"))
+        .anyMatch(i -> tokens.is(i + 1, ":") || tokens.is(i + 1, "=", ">"));
   }
 
   private static void requireStoredEquality(String column, @Nullable LogicalType type) {
