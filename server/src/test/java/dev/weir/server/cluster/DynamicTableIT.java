@@ -152,6 +152,18 @@ class DynamicTableIT {
   }
 
   @Test
+  void shouldRecomputeWhenOnlyALogicalTypeChanges() {
+    gateway.run(
+        "CREATE TABLE sizes (e ENUM('s', 'l') PRIMARY KEY)",
+        "INSERT INTO sizes VALUES ('s'), ('l')");
+    create("largest", "SELECT max(e)::VARCHAR AS e FROM sizes");
+    gateway.run("ALTER TABLE sizes ALTER e TYPE ENUM('l', 's')");
+
+    assertThat(gateway.refresh("largest")).contains("FULL");
+    assertThat(gateway.rows("FROM largest")).isEqualTo("[[s]]");
+  }
+
+  @Test
   void shouldMergeASumOfPostgresDialect() {
     gateway.run("CREATE TABLE pg (g INT, n DECIMAL(9, 2))", "INSERT INTO pg VALUES (2, 1.25)");
     create(

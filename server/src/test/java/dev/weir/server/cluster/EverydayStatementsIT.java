@@ -498,6 +498,8 @@ class EverydayStatementsIT {
 
     assertThat(admin.rows("SELECT id FROM events ORDER BY id")).isEqualTo("[[2],[3]]");
     assertThat(admin.rows("DESCRIBE events")).contains("VARIANT");
+    admin.run("CREATE DYNAMIC TABLE event_ids TARGET_LAG = '1 day' AS SELECT id FROM events");
+    assertThat(admin.rows("FROM event_ids ORDER BY id")).isEqualTo("[[2],[3]]");
     assertThat(admin.fails("FROM events", ErrorCode.STATEMENT_NOT_SUPPORTED)).contains("body");
     for (String outside : new String[] {"file://a/t/f", "file:/a/t/../f", "file:/a/t2/f"}) {
       assertThat(TableFolder.contains("file:///a/t", outside)).as(outside).isFalse();

@@ -11,6 +11,7 @@ import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
+import dev.weir.types.ColumnTypes;
 import dev.weir.types.SqlTypeNames;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -129,7 +130,7 @@ public record RefreshQuery(
       case ResolvedTable table ->
           List.of(
               table.metadata().uuid(),
-              columns(table.schema()),
+              columns(table.schema(), table.types()),
               table.pin().equals(Pin.NOW) ? "" : RowHistory.idOf(table.snapshot()));
       case ResolvedView view ->
           List.of(
@@ -145,11 +146,14 @@ public record RefreshQuery(
   }
 
   /** Describes the fields in order, without their comments. */
-  private static List<Object> columns(Schema schema) {
+  private static List<Object> columns(Schema schema, ColumnTypes types) {
     List<Object> parts = new ArrayList<>();
     schema.columns().forEach(column -> parts.add(column.fieldId()));
     parts.add(new TreeMap<>(TypeUtil.indexByName(schema.asStruct())));
-    parts.add(schema.columns().stream().map(column -> SqlTypeNames.of(column.type())).toList());
+    parts.add(
+        schema.columns().stream().map(column -> SqlTypeNames.forDisplay(column.type())).toList());
+    // Without logical types, the fingerprint must equal that of earlier releases.
+    parts.addAll(types.properties().entrySet().stream().map(String::valueOf).toList());
     return parts;
   }
 
