@@ -209,6 +209,19 @@ class PostgresDialectIT {
   }
 
   @Test
+  void shouldRestoreATableAfterItsUniqueColumnWasWidened() throws SQLException {
+    run(postgres, "CREATE TABLE widened (code varchar(2) UNIQUE)");
+    run(postgres, "INSERT INTO widened VALUES ('ab')");
+    long snapshot = cluster.table("widened").currentSnapshot().snapshotId();
+    run(postgres, "ALTER TABLE widened ALTER code TYPE varchar(3)");
+    run(postgres, "UPDATE widened SET code = 'abc'");
+
+    run(weir, "RESTORE TABLE widened TO VERSION " + snapshot);
+
+    assertThat(run(postgres, "SELECT code FROM widened")).isEqualTo("code: ab");
+  }
+
+  @Test
   void shouldReportTheDifferencesThatRemainInCommands() throws SQLException {
     try (Statement statement = postgres.createStatement()) {
       statement.execute("CREATE TABLE padded (a char(3), b varchar(3)[])");

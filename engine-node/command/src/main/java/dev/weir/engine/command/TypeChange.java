@@ -100,7 +100,9 @@ final class TypeChange {
   }
 
   private void changeLogicalType() {
-    ConstraintDefinitions.requireUnconstrained(table, field.name());
+    if (Objects.requireNonNull(before).sized() == null) {
+      ConstraintDefinitions.requireUnconstrained(table, field.name());
+    }
     commit(
         () -> {
           Transaction change = table.newTransaction();

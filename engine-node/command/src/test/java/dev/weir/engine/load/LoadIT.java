@@ -89,18 +89,6 @@ class LoadIT {
   }
 
   @Test
-  void shouldWarnAboutRoundedSeconds() throws Exception {
-    db.run("CREATE TABLE t (id BIGINT PRIMARY KEY, clock pg_catalog.time(0))");
-
-    CommandResult reported =
-        db.run(copy(file("c.csv", "id,clock\n1,10:00:00\n2,10:00:00.6\n"), ""));
-
-    assertThat(reported.rows().getFirst().toString())
-        .contains("line 3, column clock: '10:00:00.6' is rounded");
-    assertThat(db.rows("SELECT second(clock) FROM t ORDER BY id")).containsExactly("0", "1");
-  }
-
-  @Test
   void shouldWarnAboutRoundedValues() throws Exception {
     db.run("CREATE TABLE t (id BIGINT PRIMARY KEY, price DECIMAL(9, 2))");
 

@@ -47,6 +47,9 @@ record LossCheck(
       throws SQLException, InterruptedException {
     CancellableSqlRunner run = new CancellableSqlRunner(context, (rows, bytes, percent) -> {});
     List<Probe> probes = probes(run, layout);
+    layout.schema().columns().stream()
+        .filter(column -> values.containsKey(column.name()))
+        .forEach(column -> findSecondsProbe(column, layout).ifPresent(probes::add));
     if (probes.isEmpty()) {
       return;
     }
@@ -102,7 +105,7 @@ record LossCheck(
         }
       }
     }
-    columns.forEach(column -> findSecondsProbe(column, layout).ifPresent(probes::add));
+
     return probes;
   }
 

@@ -39,12 +39,18 @@ public class MappedSource implements WriteSource {
    *
    * @param expression a SQL expression over the relation
    * @param engineType the type as reported by DuckDB's DESCRIBE
-   * @param rawValue an expression for the value before any conversion; null to skip the loss check,
-   *     as for values from SQL statements
+   * @param rawValue an expression for the value before any conversion; null if the reader has
+   *     checked the conversion
+   * @param loaded whether a {@link LossCheck} applies; false for values from SQL statements
    */
-  public record Column(String expression, String engineType, @Nullable String rawValue) {
+  public record Column(
+      String expression, String engineType, @Nullable String rawValue, boolean loaded) {
     public Column(String expression, String engineType) {
-      this(expression, engineType, null);
+      this(expression, engineType, null, false);
+    }
+
+    public Column(String expression, String engineType, @Nullable String rawValue) {
+      this(expression, engineType, rawValue, true);
     }
   }
 
@@ -108,6 +114,8 @@ public class MappedSource implements WriteSource {
         (name, column) -> {
           if (column.rawValue() != null) {
             sent.put(name, column.rawValue());
+          }
+          if (column.loaded()) {
             converted.put(name, column.expression());
           }
         });
