@@ -51,7 +51,8 @@ public final class FunctionLibrary {
           """
           array_position/3 array_to_string/3 date_trunc/3 encode/2 json_build_array json_build_object
           jsonb_build_array jsonb_build_object jsonb_extract_path jsonb_extract_path_text lpad/2
-          num_nonnulls num_nulls rpad/2 string_to_array/3 to_timestamp/2""");
+          num_nonnulls num_nulls regexp_replace/5 regexp_replace/6
+          rpad/2 string_to_array/3 to_timestamp/2""");
 
   /** Signatures to which DuckDB gives another meaning than PostgreSQL. */
   private static final Set<String> REDEFINED =

@@ -38,10 +38,14 @@ CREATE MACRO pg_substr(string, first) AS substring(string, weir_start(first)),
   (string, first, length) AS substring(string, weir_start(first),
     CASE WHEN length::BIGINT < 0 THEN weir_error('22011', 'negative substring length not allowed')
       WHEN first::BIGINT < 1 AND length IS NOT NULL THEN greatest(first::BIGINT + length::BIGINT - 1, 0) ELSE length::BIGINT END);
+-- DuckDB casts a bare literal even in a branch that no row reaches.
 CREATE MACRO pg_substring(string, selector) AS
   CASE WHEN typeof(selector) = 'VARCHAR' THEN weir_first_capture(string, selector::VARCHAR)
     ELSE pg_substr(string, try_cast(selector AS BIGINT)) END,
-  (string, first, length) AS pg_substr(string, first, length);
+  (string, first, length) AS
+  CASE WHEN typeof(first) = 'VARCHAR' AND typeof(length) = 'VARCHAR'
+    THEN weir_regex_substring(string, weir_similar(first::VARCHAR, length::VARCHAR), '', 1, 1, 1)
+    ELSE pg_substr(string, CASE WHEN true THEN first END, CASE WHEN true THEN length END) END;
 
 CREATE MACRO pg_split_part(string, delimiter, field) AS
   CASE WHEN field = 0 THEN weir_error('22023', 'field position must not be zero')

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The table of {@link JavaFunction}s. */
@@ -120,10 +121,33 @@ public final class JavaFunctions {
     add(
         "regex",
         VARCHAR,
-        a -> Regex.of(a.text(0), a.text(1)).forUsage(Regex.Usage.valueOf(a.text(2))),
+        a -> Regex.of(a.text(0), a.text(1)).findRe2(Regex.Usage.valueOf(a.text(2))),
         VARCHAR,
         VARCHAR,
         VARCHAR);
+    addSearch("regex_count", BIGINT, a -> RegexFunctions.count(search(a)));
+    addSearch("regex_match", VARCHAR, a -> RegexFunctions.matches(search(a)));
+    addSearch("regex_matches", VARCHAR, a -> RegexFunctions.matches(searchAll(a)));
+    addSearch("regex_split", VARCHAR, a -> RegexFunctions.split(search(a)));
+    addSearch(
+        "regex_replace",
+        VARCHAR,
+        a -> RegexFunctions.replace(searchAll(a), a.text(4), a.integer(5)),
+        VARCHAR,
+        BIGINT);
+    addSearch(
+        "regex_substring",
+        VARCHAR,
+        a -> RegexFunctions.substring(search(a), a.integer(4), a.integer(5)),
+        BIGINT,
+        BIGINT);
+    addSearch(
+        "regex_position",
+        BIGINT,
+        a -> RegexFunctions.position(search(a), a.integer(4), a.integer(5), a.integer(6)),
+        BIGINT,
+        BIGINT,
+        BIGINT);
     add("regex_groups", BIGINT, a -> Regex.of(a.text(0), a.text(1)).groups(), VARCHAR, VARCHAR);
     add(
         "regex_replacement",
@@ -132,12 +156,7 @@ public final class JavaFunctions {
         VARCHAR,
         VARCHAR,
         VARCHAR);
-    add(
-        "similar",
-        VARCHAR,
-        a -> Regex.similar(a.text(0), a.text(1)).forUsage(Regex.Usage.TEST),
-        VARCHAR,
-        VARCHAR);
+    add("similar", VARCHAR, a -> Regex.similar(a.text(0), a.text(1)), VARCHAR, VARCHAR);
 
     add(
         "convert_json",
@@ -187,6 +206,28 @@ public final class JavaFunctions {
   /** Returns the function whose name, with the prefix {@code weir_}, is given; null if none. */
   public static @Nullable JavaFunction find(String name) {
     return FUNCTIONS.get(name);
+  }
+
+  /** Adds a function whose first parameters are a string, a pattern, flags and a start position. */
+  private static void addSearch(
+      String name,
+      JavaFunction.Type result,
+      Function<JavaFunction.Arguments, @Nullable Object> body,
+      JavaFunction.Type... further) {
+    add(
+        name,
+        result,
+        body,
+        Stream.concat(Stream.of(VARCHAR, VARCHAR, VARCHAR, BIGINT), Stream.of(further))
+            .toArray(JavaFunction.Type[]::new));
+  }
+
+  private static RegexMatcher search(JavaFunction.Arguments a) {
+    return RegexFunctions.search(a.text(0), a.text(1), a.text(2), a.integer(3));
+  }
+
+  private static RegexMatcher searchAll(JavaFunction.Arguments a) {
+    return RegexFunctions.searchAll(a.text(0), a.text(1), a.text(2), a.integer(3));
   }
 
   private static void add(

@@ -6,6 +6,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.weir.engine.analyzer.function.FunctionException;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /** Caches parsed patterns, because every row passes its pattern again. Thread-safe. */
 final class PatternCache<V> {
@@ -18,11 +19,17 @@ final class PatternCache<V> {
   private final LoadingCache<String, V> cache;
 
   PatternCache(Function<String, V> parser) {
+    this(parser, _ -> 0);
+  }
+
+  /** Creates a cache of values whose size, in characters, can far exceed that of their pattern. */
+  PatternCache(Function<String, V> parser, ToIntFunction<V> size) {
     cache =
         Caffeine.newBuilder()
             .executor(Runnable::run)
             .maximumWeight(CHARACTERS_MAX)
-            .<String, V>weigher((pattern, _) -> ENTRY_CHARACTERS + pattern.length())
+            .<String, V>weigher(
+                (pattern, value) -> ENTRY_CHARACTERS + pattern.length() + size.applyAsInt(value))
             .build(parser::apply);
   }
 

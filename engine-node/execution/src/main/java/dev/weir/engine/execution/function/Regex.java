@@ -2,45 +2,39 @@ package dev.weir.engine.execution.function;
 
 import static dev.weir.engine.analyzer.function.FunctionException.INVALID_ESCAPE;
 import static dev.weir.engine.analyzer.function.FunctionException.INVALID_PARAMETER;
-import static dev.weir.engine.analyzer.function.FunctionException.NOT_SUPPORTED;
 
 import dev.weir.engine.analyzer.function.FunctionException;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A regular expression of PostgreSQL, translated for RE2. Immutable.
+ * A parsed regular expression of PostgreSQL. Immutable.
  *
  * @param groups the number of capturing groups
  * @param global whether it has the flag {@code g}
- * @param matchesEmpty whether a match can be empty
- * @param repeats whether it has a quantifier or an alternation, so that matches differ in length
- * @param looksBack whether a match depends on the preceding text, as with {@code ^}
- * @param mixesGreed whether it has both greedy and non-greedy quantifiers
  */
-record Regex(
-    String re2,
-    int groups,
-    boolean global,
-    boolean matchesEmpty,
-    boolean repeats,
-    boolean looksBack,
-    boolean mixesGreed) {
+record Regex(RegexNode root, int groups, boolean global, @Nullable Re2Pattern re2) {
+  /** The highest group to which a replacement string can refer. */
+  private static final int REFERENCE_MAX = 9;
+
   /** The key is the flags, a NUL character and the pattern. */
   private static final PatternCache<Regex> CACHE =
       new PatternCache<>(
           key ->
-              RegexTranslator.translate(
+              RegexParser.parse(
                   key.substring(key.indexOf(0) + 1), key.substring(0, key.indexOf(0))));
+
+  private static final PatternCache<RegexAutomaton> AUTOMATA =
+      new PatternCache<>(key -> new RegexAutomaton(CACHE.get(key)), RegexAutomaton::size);
 
   /** The property of the matches that a function uses. */
   enum Usage {
     /** Whether a match exists. */
     TEST,
-    /** Their text; the function does not take the flag {@code g}. */
+    /** The text of the first. */
     FIRST,
-    /** Their text. */
-    ALL,
-    /** Their text, within a suffix of the string. */
-    SUFFIX,
+    /** Their text, for a global replacement. */
+    REPLACE,
     /** The text between them. DuckDB matches each remaining suffix on its own. */
     SPLIT
   }
@@ -49,20 +43,31 @@ record Regex(
     return CACHE.get(flags + '\0' + pattern);
   }
 
-  /** Converts a pattern of SIMILAR TO, which must match the whole string. */
-  static Regex similar(String pattern, String escape) {
+  static RegexAutomaton automaton(String pattern, String flags) {
+    return AUTOMATA.get(flags + '\0' + pattern);
+  }
+
+  /**
+   * Converts a pattern of SIMILAR TO, which must match the whole string. The part between escaped
+   * double quotes becomes a group.
+   */
+  static String similar(String pattern, String escape) {
     if (escape.length() > 1) {
       throw new FunctionException(
           INVALID_ESCAPE, "invalid escape string", "Use one character, or an empty string.");
     }
     StringBuilder regex = new StringBuilder("^(?:");
+    int quotes = 0;
     int index = 0;
     while (index < pattern.length()) {
       char c = pattern.charAt(index++);
       if (escape.indexOf(c) == 0) {
-        if (index < pattern.length() && pattern.charAt(index++) != '"') {
-          regex.append('\\').append(pattern.charAt(index - 1));
+        if (pattern.startsWith("\"", index)) {
+          regex.append(separator(quotes++));
+        } else if (index < pattern.length()) {
+          regex.append('\\').append(pattern.charAt(index));
         }
+        index++;
       } else if (c == '[') {
         int end = bracketEnd(pattern, index, escape);
         String content = pattern.substring(index - 1, end);
@@ -84,7 +89,15 @@ record Regex(
             });
       }
     }
-    return of(regex.append(")$").toString(), "");
+    return regex.append(")$").toString();
+  }
+
+  private static String separator(int earlier) {
+    if (earlier > 1) {
+      throw new FunctionException(
+          INVALID_ESCAPE, "a pattern of SIMILAR may have at most two escaped double quotes");
+    }
+    return earlier == 0 ? "){1,1}?(" : "){1,1}(?:";
   }
 
   private static int bracketEnd(String pattern, int start, String escape) {
@@ -100,63 +113,54 @@ record Regex(
     return Math.min(index, pattern.length());
   }
 
-  /** Returns the pattern for RE2, unless the result would differ from PostgreSQL's. */
-  String forUsage(Usage usage) {
-    if (global && usage != Usage.ALL) {
-      throw new FunctionException(
-          INVALID_PARAMETER,
-          "this function does not support the \"global\" option",
-          "Use regexp_matches.");
+  /** Returns the pattern for RE2; null if the result could differ from PostgreSQL's. */
+  @Nullable String findRe2(Usage usage) {
+    if (usage != Usage.REPLACE) {
+      requireNotGlobal();
     }
-    if (mixesGreed && usage != Usage.TEST) {
-      throw new FunctionException(
-          NOT_SUPPORTED,
-          "a regular expression with both greedy and non-greedy quantifiers is not supported",
-          "Replace .*? with a negated class, such as [^,]*.");
+    if (re2 == null || (usage != Usage.TEST && !re2.sameMatches())) {
+      return null;
     }
-    if (looksBack && (usage == Usage.SUFFIX || usage == Usage.SPLIT)) {
-      throw new FunctionException(
-          NOT_SUPPORTED,
-          "^ and word boundaries are not supported in this function",
-          "Use regexp_matches or regexp_replace.");
-    }
-    // The empty pattern, which has only its modes, splits a string into characters.
-    if (usage == Usage.SPLIT && re2.indexOf(')') < re2.length() - 1) {
-      requireNonEmptyMatches();
-    }
-    return re2;
+    return switch (usage) {
+      case TEST, FIRST -> re2.text();
+      case SPLIT -> re2.anchored() ? null : re2.text();
+      // DuckDB's flags must be constant, so a single replacement consumes and restores the rest.
+      case REPLACE -> global ? re2.text() : groups < REFERENCE_MAX ? re2.text() + "(.*)" : null;
+    };
   }
 
-  /** Converts the replacement string of {@code regexp_replace}. */
+  /** Converts the replacement string of {@code regexp_replace} for RE2. */
   String replacement(String text) {
-    // RE2 skips an empty match that directly follows another match, and PostgreSQL does not.
-    if (global && repeats && !text.isEmpty()) {
-      requireNonEmptyMatches();
-    }
-    StringBuilder converted = new StringBuilder();
+    StringBuilder out = new StringBuilder();
+    expand(text, "\\\\", group -> group <= groups ? "\\" + group : "", out);
+    return out + (global ? "" : "\\" + (groups + 1));
+  }
+
+  /** Appends a replacement string, with the given text for its backslashes and references. */
+  static void expand(String text, String backslash, IntFunction<String> group, StringBuilder out) {
     int index = 0;
     while (index < text.length()) {
       char c = text.charAt(index++);
       char next = index < text.length() ? text.charAt(index) : 0;
       if (c != '\\') {
-        converted.append(c);
+        out.append(c);
       } else if (next == '&' || (next >= '1' && next <= '9')) {
-        converted.append(next == '&' ? "\\0" : next - '0' <= groups ? "\\" + next : "");
+        out.append(group.apply(next == '&' ? 0 : next - '0'));
         index++;
       } else {
-        converted.append("\\\\");
+        out.append(backslash);
         index += next == '\\' ? 1 : 0;
       }
+      JavaFunction.requireResultLength(out.length());
     }
-    return converted.toString();
   }
 
-  private void requireNonEmptyMatches() {
-    if (matchesEmpty) {
+  void requireNotGlobal() {
+    if (global) {
       throw new FunctionException(
-          NOT_SUPPORTED,
-          "a regular expression that can match an empty string is not supported here",
-          "Use + instead of *.");
+          INVALID_PARAMETER,
+          "this function does not support the \"global\" option",
+          "Use regexp_matches.");
     }
   }
 }

@@ -24,8 +24,10 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.StringJoiner;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -171,6 +173,39 @@ class PostgresFunctionsIT {
   }
 
   @Test
+  void shouldMatchRandomRegularExpressionsLikePostgres() {
+    for (int i = 0; i < SAMPLES / 100; i++) {
+      StringJoiner rows = new StringJoiner(", ");
+      for (int row = 0; row < 100; row++) {
+        String text =
+            Stream.generate(() -> pick("a a a b b A é 1 ~ \n 😀"))
+                .limit(random.nextInt(9))
+                .collect(Collectors.joining());
+        rows.add("(%d, '%s', '%s', '%s')".formatted(row, text, regex(row % 3), pick("_ _ i n")));
+      }
+      String sql =
+          """
+    SELECT json_build_array(s, p, f, regexp_like(s, p, f), regexp_match(s, p, f), substring(s, p),
+      regexp_replace(s, p, '<\\1,\\2>', f || 'g'), regexp_replace(s, p, '<\\1>', f),
+      regexp_split_to_array(s, p, f), regexp_count(s, p, 2, f), regexp_instr(s, p, 1, 2, 1, f, 1))::text
+    FROM (VALUES %s) t(i, s, p, f) ORDER BY i"""
+              .formatted(rows);
+      List<String> expected = List.of(reference(sql).split(" \\| "));
+      List<String> actual = List.of(weir(sql).split(" \\| "));
+      assertThat(actual).hasSize(100).hasSameSizeAs(expected);
+      for (int row = 0; row < actual.size(); row++) {
+        compare("", expected.get(row), actual.get(row));
+      }
+    }
+  }
+
+  @Test
+  void shouldLeaveUnambiguousPatternsToDuckDb() {
+    assertThat(List.of("[^0-9]", "\\s+", "^https?://([^/]+)/.*$", "(\\d{4})-(\\d+)", "cat|dog"))
+        .allMatch(pattern -> Regex.of(pattern, "").findRe2(Regex.Usage.REPLACE) != null);
+  }
+
+  @Test
   void shouldMarkOnlyClocksAsNotRepeatable() {
     assertThat(FunctionLibrary.names())
         .filteredOn(
@@ -187,6 +222,23 @@ class PostgresFunctionsIT {
 
     assertThat(FunctionLibrary.names()).doesNotContain(rows(duck, system).split(" \\| "));
     assertThat(FunctionPolicy.standard().allowsExpression("weir_error")).isFalse();
+  }
+
+  private String regex(int depth) {
+    StringBuilder regex = new StringBuilder();
+    for (int i = random.nextInt(1, 4); i > 0; i--) {
+      if (random.nextInt(10) == 0) {
+        regex.append(pick("^ $ \\y \\m \\M \\Y (?=a) (?!b+) (?<=a|é) (?<!b)"));
+      } else {
+        regex.append(
+            depth > 0 && random.nextBoolean()
+                ? pick("( ( (?:") + regex(depth - 1) + ")"
+                : pick("a a b b É . \\w \\d \\s \\W [ab] [^a] [\\S]"));
+        regex.append(pick("_ _ _ _ _ _ * * + + ? ? *? +? ?? {2} {0,2} {1,2}"));
+      }
+      regex.append(i > 1 ? pick("_ _ _ |") : "");
+    }
+    return regex.toString();
   }
 
   private String dateTemplate() {
