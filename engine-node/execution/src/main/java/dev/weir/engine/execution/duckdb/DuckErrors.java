@@ -74,8 +74,7 @@ public final class DuckErrors {
     if (DepthErrors.matches(raw)) {
       return DepthErrors.tooDeep();
     }
-    FunctionException raised =
-        type.equals("invalid input") ? FunctionException.parse(raw).orElse(null) : null;
+    FunctionException raised = error.findRaised().orElse(null);
     if (raised != null) {
       String message = hideValues ? HIDDEN_VALUE : String.valueOf(raised.getMessage());
       return new WeirException(

@@ -7,8 +7,11 @@ import dev.weir.engine.analyzer.function.FunctionException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,39 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EngineError {
   private static final JsonFactory JSON = new JsonFactory();
+  private static final String STRING_CAST = "conversion: Could not convert string ['\"]";
+
+  /**
+   * The first rule that matches applies. DuckDB has no error codes, so PostgresFunctionsIT pins
+   * each of these texts.
+   */
+  private static final List<StateRule> STATES =
+      List.of(
+          new StateRule(FunctionException.DIVISION_BY_ZERO, "invalid input: Division by zero"),
+          new StateRule(FunctionException.OUT_OF_RANGE, "out of range: Overflow "),
+          new StateRule(
+              FunctionException.OUT_OF_RANGE,
+              "conversion: (Type|Casting value) .* value is out of range"),
+          new StateRule(FunctionException.INVALID_TEXT, "conversion: Malformed JSON"),
+          new StateRule(
+              FunctionException.DATETIME_OVERFLOW,
+              "conversion: (\\w+ field value|Date|Time) out of range"),
+          new StateRule(
+              FunctionException.INVALID_DATETIME_FORMAT, "conversion: invalid \\w+ field format"),
+          new StateRule(
+              FunctionException.INVALID_DATETIME_FORMAT,
+              STRING_CAST + ".*' to INTERVAL( when casting [^']*+)?$"),
+          new StateRule(
+              FunctionException.OUT_OF_RANGE,
+              STRING_CAST + "[+-]?\\d++(\\.\\d*+)?['\"] to (U?INT\\d|DECIMAL)"),
+          new StateRule(FunctionException.INVALID_TEXT, STRING_CAST));
+
+  /** The SQLSTATE of errors whose type and message start with a pattern. */
+  private record StateRule(String sqlState, Pattern start) {
+    StateRule(String sqlState, String start) {
+      this(sqlState, Pattern.compile(start, Pattern.DOTALL));
+    }
+  }
 
   private final Map<String, String> fields;
 
@@ -75,17 +111,18 @@ public final class EngineError {
     return fields.get(field);
   }
 
-  /** Adds the SQLSTATE to the message of a failed cast to JSON, an enum or an interval. */
+  /** Returns the failure that a function of Weir's library raised, if this is one. */
+  public Optional<FunctionException> findRaised() {
+    return type().equals("invalid input") ? FunctionException.parse(message()) : Optional.empty();
+  }
+
+  /** Adds the SQLSTATE to the message for an error of DuckDB's own casts and arithmetic. */
   public String withSqlState(String shown) {
-    if (!type().equals("conversion")) {
-      return shown;
-    }
-    String message = message();
-    if (message.startsWith("Malformed JSON") || message.contains("' to ENUM(")) {
-      return new FunctionException(FunctionException.INVALID_TEXT, shown).toString();
-    }
-    return message.contains("' to INTERVAL")
-        ? new FunctionException(FunctionException.INVALID_DATETIME_FORMAT, shown).toString()
-        : shown;
+    String text = type() + ": " + message();
+    return STATES.stream()
+        .filter(rule -> rule.start().matcher(text).lookingAt())
+        .findFirst()
+        .map(rule -> new FunctionException(rule.sqlState(), shown).toString())
+        .orElse(shown);
   }
 }

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.Excerpts;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.function.FunctionException;
+import dev.weir.engine.execution.duckdb.EngineError;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.types.LogicalType;
 import dev.weir.types.SizedType;
@@ -64,7 +65,9 @@ public final class CastFailures {
             .formatted(place, field.name(), shortened(value), typeName(field, logical));
     return new WeirException(
         ErrorCode.VALUE_ERROR,
-        logical == null ? message : new FunctionException(sqlState(logical), message).toString(),
+        logical == null
+            ? EngineError.of(failure).withSqlState(message)
+            : new FunctionException(sqlState(logical), message).toString(),
         "Nothing was written. Fix the value, or use TRY_CAST to make it NULL.",
         failure);
   }

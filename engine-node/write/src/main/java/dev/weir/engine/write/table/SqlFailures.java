@@ -53,6 +53,9 @@ public final class SqlFailures {
     if (DuckErrors.exceedsSpillLimit(EngineError.of(failure))) {
       return DuckErrors.spillLimitExceeded(failure);
     }
+    if (EngineError.of(failure).findRaised().isPresent()) {
+      return DuckErrors.plain(failure);
+    }
     String message = messageOf(failure);
     return switch (kindOf(failure)) {
       case CONVERSION, INPUT ->
