@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A failure of a function of the {@link FunctionLibrary}. Only text passes through DuckDB, so the
- * SQLSTATE is the end of the message, and the hint is a second line. The macro {@code weir_error}
- * raises the same text.
+ * SQLSTATE is the end of the message, and the hint is a second line. Macros raise it with {@code
+ * weir_error}.
  */
 public final class FunctionException extends RuntimeException {
   public static final String NOT_SUPPORTED = "0A000";

@@ -16,13 +16,23 @@ CREATE MACRO pg_cardinality(items) AS
     ELSE len(items) END)::INTEGER;
 
 CREATE MACRO pg_array_cat(a, b) AS CASE WHEN a IS NOT NULL OR b IS NOT NULL THEN list_concat(a, b) END;
-CREATE MACRO array_remove(items, removed) AS list_filter(items, lambda item: item IS DISTINCT FROM removed);
+-- Within a lambda function, an argument could not be a subquery, and would be evaluated for each element.
+CREATE MACRO array_remove(items, removed) AS
+  invoke(lambda _pg_items, _pg_removed: list_filter(_pg_items, lambda item: item IS DISTINCT FROM _pg_removed),
+    items, weir_as_element(removed, items));
 CREATE MACRO array_replace(items, replaced, replacement) AS
-  list_transform(items, lambda item: CASE WHEN item IS NOT DISTINCT FROM replaced THEN replacement ELSE item END);
+  invoke(lambda _pg_items, _pg_old, _pg_new:
+    list_transform(_pg_items, lambda item: CASE WHEN item IS NOT DISTINCT FROM _pg_old THEN _pg_new ELSE item END),
+    items, weir_as_element(replaced, items), weir_as_element(replacement, items));
 CREATE MACRO array_positions(items, wanted) AS
-  list_filter(list_transform(items, lambda item, i: CASE WHEN item IS NOT DISTINCT FROM wanted THEN i::INTEGER END),
-    lambda found: found IS NOT NULL);
-CREATE MACRO pg_array_position(items, wanted, start) AS list_filter(array_positions(items, wanted), lambda i: i >= start)[1];
+  list_filter(invoke(lambda _pg_items, _pg_wanted:
+    list_transform(_pg_items, lambda item, i: CASE WHEN item IS NOT DISTINCT FROM _pg_wanted THEN i::INTEGER END),
+    items, weir_as_element(wanted, items)), lambda found: found IS NOT NULL);
+CREATE MACRO weir_as_element(x, items) AS CASE WHEN false THEN items[1] ELSE x END;
+CREATE MACRO pg_array_position(items, wanted, start) AS
+  invoke(lambda _pg_found, _pg_start: list_filter(_pg_found, lambda i: i >= _pg_start)[1], array_positions(items, wanted), start::INTEGER);
+CREATE MACRO pg_generate_subscripts(items, dimension) AS unnest(generate_series(1, pg_array_length(items, dimension))::INTEGER[]);
+CREATE MACRO pg_generate_subscripts(items, dimension) AS TABLE SELECT pg_generate_subscripts(items, dimension) AS generate_subscripts;
 CREATE MACRO array_fill(item, lengths) AS
   CASE WHEN len(lengths) <> 1 THEN weir_error('0A000', 'array_fill supports only one dimension')
     WHEN lengths[1] IS NULL THEN weir_error('22004', 'dimension values cannot be null')
@@ -32,14 +42,18 @@ CREATE MACRO trim_array(items, n) AS
   CASE WHEN n < 0 OR n > len(items) THEN weir_error('2202E', 'number of elements to trim must be between 0 and the length of the array')
     ELSE items[1:len(items) - n] END;
 
-CREATE MACRO weir_join(texts, delimiter) AS array_to_string(list_filter(texts, lambda item: item IS NOT NULL), delimiter);
+-- DuckDB's array_to_string needs a constant delimiter.
+CREATE MACRO weir_join(texts, delimiter) AS
+  invoke(lambda _pg_texts, _pg_delimiter: array_to_string(
+    list_transform(_pg_texts, lambda item, i: CASE WHEN i = 1 THEN item ELSE _pg_delimiter || item END), ''),
+    list_filter(texts, lambda item: item IS NOT NULL), delimiter::VARCHAR);
 CREATE MACRO pg_array_to_string(items, delimiter, null_string := NULL) AS
   CASE WHEN weir_depth(items) > 1 THEN weir_error('0A000', 'array_to_string supports only one dimension')
     WHEN delimiter IS NOT NULL
       THEN weir_join(list_transform(items, lambda item: coalesce(weir_output(item), null_string)), delimiter) END;
 CREATE MACRO pg_string_to_array(string, delimiter, null_string := NULL) AS
-  array_replace(CASE WHEN string = '' THEN [] WHEN delimiter = '' AND string IS NOT NULL THEN [string]
-    ELSE string_split(string, coalesce(delimiter, '')) END, null_string, NULL);
+  list_transform(CASE WHEN string = '' THEN [] WHEN delimiter = '' AND string IS NOT NULL THEN [string]
+    ELSE string_split(string, coalesce(delimiter, '')) END, lambda item: nullif(item, null_string));
 CREATE MACRO string_to_table(string, delimiter, null_string := NULL) AS unnest(pg_string_to_array(string, delimiter, null_string));
 CREATE MACRO string_to_table(string, delimiter, null_string := NULL) AS TABLE
   SELECT unnest(pg_string_to_array(string, delimiter, null_string)) AS string_to_table;

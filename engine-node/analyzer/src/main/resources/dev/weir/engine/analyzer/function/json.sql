@@ -5,8 +5,8 @@
 CREATE MACRO weir_json_text(x) AS
   list_transform([x], lambda content:
     CASE WHEN typeof(content) IN ('JSON', 'BOOLEAN') OR weir_is_integer(content) THEN content::VARCHAR
-      WHEN typeof(content) = 'VARCHAR' THEN to_json(content)::VARCHAR
-      ELSE weir_convert_json(to_json(content), typeof(content)) END)[1];
+      WHEN typeof(content) = 'VARCHAR' AND NOT regexp_matches(content::VARCHAR, '[\x0b\x0e-\x1f]') THEN to_json(content)::VARCHAR
+      ELSE weir_convert_json(to_json(replace_type(content, NULL::JSON, NULL::VARCHAR)), typeof(content)) END)[1];
 CREATE MACRO weir_json_element(x) AS coalesce(weir_json_text(x), 'null');
 CREATE MACRO weir_json_key(element) AS
   CASE WHEN starts_with(element, '"') THEN element
@@ -32,8 +32,8 @@ CREATE MACRO pg_jsonb_build_array(...) AS pg_jsonb(weir_json_array([weir_json_el
 CREATE MACRO pg_json_build_object(...) AS weir_json_object([weir_json_element(...)]::VARCHAR[], #count)::JSON;
 CREATE MACRO pg_jsonb_build_object(...) AS pg_jsonb(weir_json_object([weir_json_element(...)]::VARCHAR[], #count));
 CREATE MACRO pg_json_object(texts) AS
-  CASE WHEN texts IS NOT NULL
-    THEN weir_json_object(list_transform(texts::VARCHAR[], lambda item: weir_json_element(item)), len(texts::VARCHAR[]))::JSON END,
+  CASE WHEN weir_depth(texts) > 1 THEN weir_error('0A000', 'json_object supports only one dimension: pass the keys and the values as two arrays')
+    WHEN texts IS NOT NULL THEN weir_json_object(list_transform(texts::VARCHAR[], lambda item: weir_json_element(item)), len(texts::VARCHAR[]))::JSON END,
   (names, texts) AS
   CASE WHEN len(names::VARCHAR[]) <> len(texts::VARCHAR[]) THEN weir_error('2202E', 'mismatched array dimensions')
     WHEN names IS NOT NULL AND texts IS NOT NULL THEN weir_json_object(flatten(list_transform(list_zip(names::VARCHAR[], texts::VARCHAR[]),
@@ -71,6 +71,7 @@ CREATE MACRO pg_jsonb_extract_path(document, ...) AS pg_json_path(pg_jsonb(docum
 CREATE MACRO pg_jsonb_extract_path_text(document, ...) AS pg_json_path_text(pg_jsonb(document), [weir_text(...)]);
 
 CREATE MACRO jsonb_pretty(document) AS weir_jsonb_pretty(document::VARCHAR);
+CREATE MACRO pg_json_strip_nulls(document) AS weir_json_strip_nulls(document::VARCHAR)::JSON;
 CREATE MACRO jsonb_strip_nulls(document) AS weir_jsonb_strip_nulls(document::VARCHAR)::JSON;
 CREATE MACRO jsonb_set(target, path, new_value, create_if_missing := true) AS
   weir_jsonb_change(target::VARCHAR, weir_json_steps(path), new_value::VARCHAR,
@@ -100,7 +101,7 @@ CREATE MACRO json_each_text(document) AS TABLE
 CREATE MACRO jsonb_each(document) AS TABLE FROM pg_json_each(pg_jsonb(document));
 CREATE MACRO jsonb_each_text(document) AS TABLE FROM json_each_text(pg_jsonb(document));
 
--- DuckDB accepts a comma before a closing bracket, which other readers of a table do not. The suffix makes the cast fail.
+-- DuckDB accepts NaN, Infinity and a comma before a closing bracket, which other readers of a table do not.
 CREATE MACRO weir_strict_json(document) AS
-  CASE WHEN regexp_matches(document::VARCHAR, '^(?:[^"]|"(?:[^"\\]|\\.)*")*,\s*[\]}]')
-    THEN (document::VARCHAR || ' has a trailing comma')::JSON ELSE document END;
+  CASE WHEN regexp_matches(document::VARCHAR, '(?i)^(?:[^"]|"(?:[^"\\]|\\.)*")*(?:,\s*[\]}]|nan|inf)')
+    THEN weir_error('22P02', 'invalid input syntax for type json: NaN, Infinity and trailing commas are not allowed') ELSE document END;

@@ -2,7 +2,8 @@
 -- Macros branch on typeof, which DuckDB folds, because typed overloads reject string literals, NULL and parameters. DuckDB binds
 -- every branch, and reports an impossible cast only if a row reaches it.
 
-CREATE MACRO weir_error(state, message) AS error(message || ' (SQLSTATE ' || state || ')');
+-- Fits a branch of any type. DuckDB's error function is volatile, which neither a window's keys nor TRY accept.
+CREATE MACRO weir_error(state, message) AS [NULL][len(weir_raise(state, message))];
 CREATE MACRO weir_is_integer(x) AS typeof(x) LIKE '%INT' OR typeof(x) LIKE '%INTEGER';
 CREATE MACRO weir_is_float(x) AS typeof(x) IN ('DOUBLE', 'FLOAT');
 CREATE MACRO weir_is_null(x) AS (x IS NULL)::INTEGER;
@@ -16,7 +17,9 @@ CREATE MACRO div(y, x) AS
     ELSE (y::HUGEINT // x::HUGEINT)::DECIMAL(38, 0) END;
 CREATE MACRO pg_mod(y, x) AS CASE WHEN x = 0 AND y IS NOT NULL THEN weir_error('22012', 'division by zero') ELSE y % x END;
 
-CREATE MACRO scale(x) AS len(split_part(x::VARCHAR, '.', 2))::INTEGER;
+CREATE MACRO scale(x) AS len(split_part(weir_text(x), '.', 2))::INTEGER;
+CREATE MACRO trim_scale(x) AS
+  (CASE WHEN min_scale(x) > 18 THEN weir_error('22003', 'trim_scale supports at most 18 decimal places') ELSE x END)::DECIMAL(38, 18);
 CREATE MACRO min_scale(x) AS len(rtrim(split_part(x::VARCHAR, '.', 2), '0'))::INTEGER;
 
 CREATE MACRO width_bucket(operand, low, high, buckets) AS
@@ -53,9 +56,15 @@ CREATE MACRO pg_sqrt(x) AS
   sqrt(CASE WHEN x::DOUBLE < 0 THEN weir_error('2201F', 'cannot take square root of a negative number') ELSE x::DOUBLE END);
 CREATE MACRO pg_exp(x) AS
   exp(CASE WHEN x::DOUBLE BETWEEN 709.782712893385 AND 1.7976931348623157e308
-    THEN weir_error('22003', 'value out of range: overflow') ELSE x::DOUBLE END);
+    THEN weir_error('22003', 'value out of range: overflow')
+    WHEN x::DOUBLE BETWEEN -1.7976931348623157e308 AND -745.1332191019412 THEN weir_error('22003', 'value out of range: underflow')
+    ELSE x::DOUBLE END);
 CREATE MACRO pg_power(a, b) AS weir_power(a, b);
 CREATE MACRO pg_pow(a, b) AS weir_power(a, b);
+CREATE MACRO weir_angle(x) AS CASE WHEN isinf(x::DOUBLE) THEN weir_error('22003', 'input is out of range') ELSE x::DOUBLE END;
+CREATE MACRO pg_sin(x) AS sin(weir_angle(x));
+CREATE MACRO pg_cos(x) AS cos(weir_angle(x));
+CREATE MACRO pg_tan(x) AS tan(weir_angle(x));
 CREATE MACRO pg_asin(x) AS asin(weir_unit_operand(x));
 CREATE MACRO pg_acos(x) AS acos(weir_unit_operand(x));
 CREATE MACRO pg_atanh(x) AS atanh(weir_unit_operand(x));

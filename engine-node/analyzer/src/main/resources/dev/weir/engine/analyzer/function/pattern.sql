@@ -15,7 +15,12 @@ CREATE MACRO weir_first_capture(string, pattern) AS
   CASE WHEN weir_regex(pattern, '', 'FIRST') IS NULL THEN weir_regex_substring(string, pattern, '', 1, 1, 1)
     ELSE regexp_extract_all(string, weir_regex(pattern, '', 'FIRST'), least(weir_regex_groups(pattern, ''), 1)::INTEGER)[1] END;
 
-CREATE MACRO regexp_match(string, pattern, flags := '') AS (weir_regex_match(string, pattern, flags, 1)::JSON::VARCHAR[][])[1];
+CREATE MACRO regexp_match(string, pattern, flags := '') AS
+  invoke(lambda _pg_subject: CASE WHEN weir_regex(pattern, flags, 'FIRST') IS NULL
+      THEN (weir_regex_match(_pg_subject, pattern, flags, 1)::JSON::VARCHAR[][])[1]
+    WHEN regexp_matches(_pg_subject, weir_regex(pattern, flags, 'FIRST'))
+      THEN list_transform(generate_series(least(weir_regex_groups(pattern, flags), 1), weir_regex_groups(pattern, flags)),
+        lambda _pg_group: regexp_extract_all(_pg_subject, weir_regex(pattern, flags, 'FIRST'), _pg_group::INTEGER)[1]) END, string::VARCHAR);
 CREATE MACRO pg_regexp_matches(string, pattern, flags := '') AS unnest(weir_regex_matches(string, pattern, flags, 1)::JSON::VARCHAR[][]);
 CREATE MACRO pg_regexp_matches(string, pattern, flags := '') AS TABLE SELECT pg_regexp_matches(string, pattern, flags) AS regexp_matches;
 
@@ -27,7 +32,7 @@ CREATE MACRO weir_replace(string, pattern, replacement, flags, start) AS
 CREATE MACRO pg_regexp_replace(string, pattern, replacement) AS weir_replace(string, pattern, replacement, '', 1),
   (string, pattern, replacement, flags_or_start) AS weir_replace(string, pattern, replacement,
     CASE WHEN weir_is_integer(flags_or_start) THEN '' ELSE flags_or_start::VARCHAR END,
-    CASE WHEN weir_is_integer(flags_or_start) THEN try_cast(flags_or_start AS BIGINT) ELSE 1 END),
+    CASE WHEN weir_is_integer(flags_or_start) THEN try_cast(flags_or_start::VARCHAR AS BIGINT) ELSE 1 END),
   (string, pattern, replacement, start, n) AS weir_regex_replace(string, pattern, '', start, replacement, n),
   (string, pattern, replacement, start, n, flags) AS weir_regex_replace(string, pattern, flags, start, replacement, n);
 

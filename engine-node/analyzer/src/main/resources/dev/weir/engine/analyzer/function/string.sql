@@ -18,10 +18,19 @@ CREATE MACRO btrim(string) AS trim(string, ' '), (string, characters) AS trim(st
 CREATE MACRO pg_trim(string) AS trim(string, ' ');
 CREATE MACRO pg_ltrim(string) AS ltrim(string, ' ');
 CREATE MACRO pg_rtrim(string) AS rtrim(string, ' ');
-CREATE MACRO pg_lpad(string, length) AS lpad(string, length, ' ');
-CREATE MACRO pg_rpad(string, length) AS rpad(string, length, ' ');
+CREATE MACRO pg_lpad(string, length) AS lpad(string, length, ' '),
+  (string, length, fill) AS lpad(string, weir_padded_length(string, length, fill), fill);
+CREATE MACRO pg_rpad(string, length) AS rpad(string, length, ' '),
+  (string, length, fill) AS rpad(string, weir_padded_length(string, length, fill), fill);
+CREATE MACRO weir_padded_length(string, length, fill) AS
+  (CASE WHEN fill = '' AND length::INTEGER > len(string) THEN len(string) ELSE length::INTEGER END)::INTEGER;
+-- DuckDB reverses grapheme clusters instead of characters.
+CREATE MACRO pg_reverse(string) AS
+  invoke(lambda _pg_text: CASE WHEN strlen(_pg_text) = len(_pg_text) THEN reverse(_pg_text) ELSE weir_reverse(_pg_text) END, string::VARCHAR);
 CREATE MACRO initcap(string) AS weir_initcap(string);
-CREATE MACRO pg_upper(string) AS replace(upper(string), 'ẞ', 'ß');
+CREATE MACRO pg_upper(string) AS
+  invoke(lambda _pg_text: CASE WHEN contains(_pg_text, 'ß')
+    THEN array_to_string(list_transform(string_split(_pg_text, 'ß'), lambda piece: upper(piece)), 'ß') ELSE upper(_pg_text) END, string::VARCHAR);
 CREATE MACRO normalize(string) AS nfc_normalize(string);
 
 CREATE MACRO pg_concat(...) AS concat(weir_output(...));
@@ -36,19 +45,20 @@ CREATE MACRO quote_nullable(content) AS coalesce(quote_literal(content), 'NULL')
 CREATE MACRO weir_start(first) AS CASE WHEN first::BIGINT < 1 THEN 1 ELSE first::BIGINT END;
 CREATE MACRO pg_substr(string, first) AS substring(string, weir_start(first)),
   (string, first, length) AS substring(string, weir_start(first),
-    CASE WHEN length::BIGINT < 0 THEN weir_error('22011', 'negative substring length not allowed')
+    CASE WHEN length::BIGINT < 0 AND first IS NOT NULL THEN weir_error('22011', 'negative substring length not allowed')
       WHEN first::BIGINT < 1 AND length IS NOT NULL THEN greatest(first::BIGINT + length::BIGINT - 1, 0) ELSE length::BIGINT END);
--- DuckDB casts a bare literal even in a branch that no row reaches.
+-- DuckDB evaluates a constant condition even in a branch that no row reaches, so a pattern must not arrive as a position.
+CREATE MACRO weir_unless_strings(x, other) AS CASE WHEN typeof(x) <> 'VARCHAR' OR typeof(other) <> 'VARCHAR' THEN x END;
 CREATE MACRO pg_substring(string, selector) AS
   CASE WHEN typeof(selector) = 'VARCHAR' THEN weir_first_capture(string, selector::VARCHAR)
     ELSE pg_substr(string, try_cast(selector AS BIGINT)) END,
   (string, first, length) AS
   CASE WHEN typeof(first) = 'VARCHAR' AND typeof(length) = 'VARCHAR'
     THEN weir_regex_substring(string, weir_similar(first::VARCHAR, length::VARCHAR), '', 1, 1, 1)
-    ELSE pg_substr(string, CASE WHEN true THEN first END, CASE WHEN true THEN length END) END;
+    ELSE pg_substr(string, weir_unless_strings(first, length), weir_unless_strings(length, first)) END;
 
 CREATE MACRO pg_split_part(string, delimiter, field) AS
-  CASE WHEN field = 0 THEN weir_error('22023', 'field position must not be zero')
+  CASE WHEN field = 0 AND string || delimiter IS NOT NULL THEN weir_error('22023', 'field position must not be zero')
     WHEN delimiter = '' THEN CASE WHEN field IN (1, -1) THEN string ELSE left(string, 0 * field::BIGINT) END
     ELSE split_part(string, delimiter, field) END;
 
@@ -57,13 +67,16 @@ CREATE MACRO pg_to_hex(number) AS
     ELSE to_hex(number::BIGINT) END);
 
 CREATE MACRO weir_bytes(x) AS
-  CASE WHEN typeof(x) = 'BLOB' THEN x::BLOB
-    WHEN contains(x::VARCHAR, '\') THEN weir_error('0A000', 'a binary string with escapes needs a cast to bytea')
+  CASE WHEN typeof(x) = 'BLOB' THEN try_cast(x AS BLOB)
+    WHEN contains(x::VARCHAR, '\') THEN unhex(weir_parse_bytes(x::VARCHAR))
     ELSE encode(x::VARCHAR) END;
-CREATE MACRO pg_octet_length(x) AS (CASE WHEN typeof(x) = 'BLOB' THEN octet_length(x::BLOB) ELSE strlen(x::VARCHAR) END)::INTEGER;
+CREATE MACRO pg_octet_length(x) AS (CASE WHEN typeof(x) = 'BLOB' THEN octet_length(try_cast(x AS BLOB)) ELSE strlen(x::VARCHAR) END)::INTEGER;
 CREATE MACRO get_byte(bytes, n) AS
   CASE WHEN n < 0 OR n >= octet_length(weir_bytes(bytes)) THEN weir_error('2202E', 'the index of the byte is out of range')
     ELSE ('0x' || substring(hex(weir_bytes(bytes)), 2 * n + 1, 2))::INTEGER END;
+CREATE MACRO set_byte(bytes, n, new_value) AS
+  CASE WHEN get_byte(bytes, n) IS NOT NULL
+    THEN weir_bytes(bytes)[:n] || unhex(to_hex(new_value::INTEGER & 255)) || weir_bytes(bytes)[n + 2:] END;
 CREATE MACRO sha224(bytes) AS unhex(weir_digest('SHA-224', hex(weir_bytes(bytes))));
 CREATE MACRO pg_sha256(bytes) AS unhex(sha256(weir_bytes(bytes)));
 CREATE MACRO sha384(bytes) AS unhex(weir_digest('SHA-384', hex(weir_bytes(bytes))));

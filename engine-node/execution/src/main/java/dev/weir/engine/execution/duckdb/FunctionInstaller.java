@@ -7,6 +7,7 @@ import dev.weir.engine.execution.function.JavaFunctions;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -30,15 +31,26 @@ import org.duckdb.DuckDBWritableVector;
  */
 public final class FunctionInstaller {
   private static final Object LOCK = new Object();
+  private static final Duration VECTOR_TIME_MAX = Duration.ofSeconds(30);
 
   private final DuckDBConnection database;
+  private final Duration vectorTimeMax;
   private final Set<String> installed = ConcurrentHashMap.newKeySet();
 
   /**
    * @param database any open connection to the instance; no statement runs on it
    */
   public FunctionInstaller(DuckDBConnection database) {
+    this(database, VECTOR_TIME_MAX);
+  }
+
+  /**
+   * Creates an installer with another time limit for one vector of rows. DuckDB notices a
+   * cancellation only between vectors.
+   */
+  public FunctionInstaller(DuckDBConnection database, Duration vectorTimeMax) {
     this.database = database;
+    this.vectorTimeMax = vectorTimeMax;
   }
 
   /** Defines functions, and those that they call. */
@@ -72,7 +84,7 @@ public final class FunctionInstaller {
     }
     JavaFunction function = name.startsWith("weir_") ? JavaFunctions.find(name) : null;
     if (function != null) {
-      register(connection, function);
+      register(connection, function, vectorTimeMax);
     }
     for (String definition : FunctionLibrary.definitions(name)) {
       for (String called : calledIn(definition)) {
@@ -103,7 +115,7 @@ public final class FunctionInstaller {
   }
 
   /** Registers a function behind a macro that keeps long strings out of the Java heap. */
-  private static void register(DuckDBConnection connection, JavaFunction function)
+  private static void register(DuckDBConnection connection, JavaFunction function, Duration timeMax)
       throws SQLException {
     String name = function.name() + "_java";
     if (!isRegistered(connection, name, function.parameters().size())) {
@@ -114,7 +126,7 @@ public final class FunctionInstaller {
         builder
             .withName(name)
             .withReturnType(DuckDBColumnType.valueOf(function.result().name()))
-            .withVectorizedFunction((input, output) -> evaluate(function, input, output))
+            .withVectorizedFunction((input, output) -> evaluate(function, input, output, timeMax))
             .register(connection);
       }
       // The driver retains every function ever registered, even for closed databases.
@@ -152,7 +164,11 @@ public final class FunctionInstaller {
   }
 
   private static void evaluate(
-      JavaFunction function, DuckDBDataChunkReader input, DuckDBWritableVector output) {
+      JavaFunction function,
+      DuckDBDataChunkReader input,
+      DuckDBWritableVector output,
+      Duration timeMax) {
+    long deadline = System.nanoTime() + timeMax.toNanos();
     DuckDBReadableVector[] vectors = new DuckDBReadableVector[function.parameters().size()];
     for (int i = 0; i < vectors.length; i++) {
       vectors[i] = input.vector(i);
@@ -160,6 +176,13 @@ public final class FunctionInstaller {
     Object[] values = new Object[vectors.length];
     JavaFunction.Arguments arguments = index -> values[index];
     for (long row = 0; row < input.rowCount(); row++) {
+      if (row % 8 == 7 && System.nanoTime() - deadline > 0) {
+        throw new FunctionException(
+            FunctionException.LIMIT_EXCEEDED,
+            "a function needs more than %d s for %d rows"
+                .formatted(timeMax.toSeconds(), input.rowCount()),
+            "Use one of DuckDB's own functions for long values.");
+      }
       Object result =
           read(function, vectors, row, values) ? function.body().apply(arguments) : null;
       switch (result) {

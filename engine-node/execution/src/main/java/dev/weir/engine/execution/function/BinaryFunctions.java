@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 final class BinaryFunctions {
   private static final HexFormat HEX = HexFormat.of();
   private static final int BASE64_LINE_BYTES = 57;
+  private static final Pattern SPACE = Pattern.compile("\\s+");
   private static final Pattern OCTAL = Pattern.compile("\\\\([0-3][0-7][0-7])");
 
   private BinaryFunctions() {}
@@ -47,14 +48,32 @@ final class BinaryFunctions {
     try {
       return HEX.formatHex(
           switch (encoding.toLowerCase(Locale.ROOT)) {
-            case "hex" -> HEX.parseHex(text.replaceAll("\\s", ""));
-            case "base64" -> Base64.getDecoder().decode(text.replaceAll("\\s", ""));
+            case "hex" -> parseHex(text);
+            case "base64" -> parseBase64(text.replaceAll("\\s", ""));
             case "escape" -> unescape(text);
             default -> throw unknown(encoding);
           });
     } catch (IllegalArgumentException malformed) {
       throw new FunctionException(INVALID_PARAMETER, quote(text) + " is not valid " + encoding);
     }
+  }
+
+  /** Reads the text of a bytea, in the hex or the escape format. */
+  static String parse(String text) {
+    return text.startsWith("\\x") ? decode(text.substring(2), "hex") : decode(text, "escape");
+  }
+
+  private static byte[] parseHex(String text) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    SPACE.splitAsStream(text).forEach(pairs -> bytes.writeBytes(HEX.parseHex(pairs)));
+    return bytes.toByteArray();
+  }
+
+  private static byte[] parseBase64(String text) {
+    if (text.length() % 4 != 0) {
+      throw new IllegalArgumentException("missing padding");
+    }
+    return Base64.getDecoder().decode(text);
   }
 
   private static String escape(byte[] bytes) {

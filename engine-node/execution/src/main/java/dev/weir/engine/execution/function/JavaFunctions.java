@@ -55,6 +55,7 @@ public final class JavaFunctions {
     add("asind", DOUBLE, a -> Degrees.asin(a.real(0)), DOUBLE);
     add("acosd", DOUBLE, a -> Degrees.acos(a.real(0)), DOUBLE);
 
+    add("reverse", VARCHAR, a -> new StringBuilder(a.text(0)).reverse().toString(), VARCHAR);
     add("initcap", VARCHAR, a -> TextFunctions.initcap(a.text(0)), VARCHAR);
     add("quote_ident", VARCHAR, a -> TextFunctions.quoteIdentifier(a.text(0)), VARCHAR);
     add("quote_literal", VARCHAR, a -> TextFunctions.quoteLiteral(a.text(0)), VARCHAR);
@@ -66,6 +67,7 @@ public final class JavaFunctions {
         a -> FormatString.format(a.text(0), JsonText.strings(a.text(1))),
         VARCHAR,
         VARCHAR);
+    add("parse_bytes", VARCHAR, a -> BinaryFunctions.parse(a.text(0)), VARCHAR);
     add("digest", VARCHAR, a -> BinaryFunctions.digest(a.text(0), a.text(1)), VARCHAR, VARCHAR);
     add("encode", VARCHAR, a -> BinaryFunctions.encode(a.text(0), a.text(1)), VARCHAR, VARCHAR);
     add("decode", VARCHAR, a -> BinaryFunctions.decode(a.text(0), a.text(1)), VARCHAR, VARCHAR);
@@ -164,6 +166,7 @@ public final class JavaFunctions {
         a -> JsonConversion.convert(a.text(0), a.text(1)),
         VARCHAR,
         VARCHAR);
+    add("json_strip_nulls", VARCHAR, a -> JsonText.stripNulls(a.text(0)), VARCHAR);
     add("json_children", VARCHAR, a -> JsonText.children(a.text(0), a.text(1)), VARCHAR, VARCHAR);
     add(
         "json_path",

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,16 +23,21 @@ import java.util.regex.Pattern;
  */
 final class JsonConversion {
   private static final JsonFactory JSON =
-      JsonFactory.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
+      JsonFactory.builder()
+          .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+          .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+          .build();
   private static final PatternCache<TypeName> TYPES = new PatternCache<>(TypeName::parseLenient);
-  private static final TypeName ANY = TypeName.parseLenient("JSON");
+  private static final TypeName ANY = TypeName.parseLenient("VARCHAR");
   private static final Pattern INTERVAL_PART =
       Pattern.compile("(-?\\d+) (year|mon|day)\\w*|-?\\d+:[\\d:.]+");
+  private static final List<Integer> UNCONSTRAINED = List.of(38, 18);
   private static final Pattern WHOLE_HOURS = Pattern.compile("[+-]\\d\\d$");
 
   private JsonConversion() {}
 
   /**
+   * @param json has nested JSON values as strings, because DuckDB would round their numbers
    * @param type DuckDB's name of the type of the value
    */
   static String convert(String json, String type) {
@@ -49,7 +55,13 @@ final class JsonConversion {
       throws IOException {
     switch (parser.currentToken()) {
       case START_ARRAY, START_OBJECT -> container(parser, type, out);
-      case VALUE_STRING -> JsonText.appendString(out, string(parser.getText(), type.kind()));
+      case VALUE_STRING -> {
+        if (type.kind().equals("JSON")) {
+          out.append(parser.getText());
+        } else {
+          JsonText.appendString(out, string(parser.getText(), type.kind()));
+        }
+      }
       case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> out.append(number(parser.getText(), type));
       default -> out.append(parser.getText());
     }
@@ -85,19 +97,26 @@ final class JsonConversion {
       return '"' + text + '"';
     }
     return switch (type.kind()) {
-      case "DECIMAL" ->
-          new BigDecimal(text)
-              .setScale(type.numbers().get(1), RoundingMode.HALF_UP)
-              .toPlainString();
+      case "DECIMAL" -> decimal(new BigDecimal(text), type.numbers()).toPlainString();
       case "DOUBLE" -> floatingPoint(text, 15);
       case "FLOAT" -> floatingPoint(Float.toString((float) Double.parseDouble(text)), 6);
       default -> text;
     };
   }
 
+  /** A numeric without a precision drops its trailing zeros, as in a cast to text. */
+  private static BigDecimal decimal(BigDecimal number, List<Integer> size) {
+    return size.equals(UNCONSTRAINED)
+        ? number.stripTrailingZeros()
+        : number.setScale(size.get(1), RoundingMode.HALF_UP);
+  }
+
   /** PostgreSQL uses an exponent below 0.0001, and above the digits that the type guarantees. */
   private static String floatingPoint(String shortest, int digits) {
     BigDecimal number = new BigDecimal(shortest).stripTrailingZeros();
+    if (number.signum() == 0) {
+      return shortest.startsWith("-") ? "-0" : "0";
+    }
     int exponent = number.precision() - number.scale() - 1;
     return exponent >= -4 && exponent < digits
         ? number.toPlainString()

@@ -93,21 +93,70 @@ final class JsonText {
   }
 
   private static @Nullable Child follow(String document, List<@Nullable String> path) {
-    Child current = read(document, parser -> child(parser, document, null));
-    for (String step : path) {
-      List<Child> children = childrenOf(current.json());
-      int index =
-          step == null
-              ? -1
-              : current.json().startsWith("[")
-                  ? index(step, children.size())
-                  : children.stream().map(Child::key).toList().lastIndexOf(step);
-      if (index < 0 || index >= children.size()) {
-        return null;
-      }
-      current = children.get(index);
+    return read(document, parser -> follow(parser, document, path, 0));
+  }
+
+  /** Reads the current value once, whatever the length of the path. */
+  private static @Nullable Child follow(
+      JsonParser parser, String document, List<@Nullable String> path, int depth)
+      throws IOException {
+    if (depth == path.size()) {
+      return child(parser, document, null);
     }
-    return current;
+    String step = path.get(depth);
+    boolean array = parser.currentToken() == JsonToken.START_ARRAY;
+    if (step == null || parser.currentToken().isScalarValue() || (array && !isIndex(step))) {
+      parser.skipChildren();
+      return null;
+    }
+    // The last match among equal keys counts, and a negative index is known only at the end.
+    List<@Nullable Child> candidates = new ArrayList<>();
+    while (!parser.nextToken().isStructEnd()) {
+      boolean wanted = array || step.equals(parser.currentName());
+      if (!array) {
+        parser.nextToken();
+      }
+      if (wanted) {
+        candidates.add(follow(parser, document, path, depth + 1));
+      } else {
+        parser.skipChildren();
+      }
+    }
+    candidates.removeIf(candidate -> !array && candidate == null);
+    int index = array ? index(step, candidates.size()) : candidates.size() - 1;
+    return index >= 0 && index < candidates.size() ? candidates.get(index) : null;
+  }
+
+  /** Removes white space, and the members of objects that are null. */
+  static String stripNulls(String document) {
+    StringBuilder out = new StringBuilder();
+    return read(
+        document,
+        parser -> {
+          stripNulls(parser, out);
+          return out.toString();
+        });
+  }
+
+  private static void stripNulls(JsonParser parser, StringBuilder out) throws IOException {
+    JsonToken token = parser.currentToken();
+    if (token == JsonToken.VALUE_STRING) {
+      appendString(out, parser.getText());
+      return;
+    }
+    int start = out.append(parser.getText()).length();
+    while (token.isStructStart() && !parser.nextToken().isStructEnd()) {
+      String key = token == JsonToken.START_OBJECT ? parser.currentName() : null;
+      if (key == null || parser.nextToken() != JsonToken.VALUE_NULL) {
+        out.append(out.length() > start ? "," : "");
+        if (key != null) {
+          appendString(out, key);
+          out.append(':');
+        }
+        stripNulls(parser, out);
+      }
+    }
+    out.append(token.isStructStart() ? parser.getText() : "");
   }
 
   static boolean isIndex(String step) {
@@ -167,6 +216,11 @@ final class JsonText {
       int escape = "\"\\\b\f\n\r\t".indexOf(c);
       if (escape >= 0) {
         out.append('\\').append("\"\\bfnrt".charAt(escape));
+      } else if (Character.isSurrogate(c)
+          && !Character.isSupplementaryCodePoint(
+              Character.isHighSurrogate(c) ? text.codePointAt(i) : text.codePointBefore(i + 1))) {
+        throw new FunctionException(
+            INVALID_TEXT, "invalid input syntax for type json: a Unicode surrogate has no pair");
       } else if (c < ' ') {
         out.append("\\u").append(HexFormat.of().toHexDigits(c));
       } else {

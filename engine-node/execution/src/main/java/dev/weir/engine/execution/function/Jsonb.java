@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,11 +29,8 @@ sealed interface Jsonb {
   /** The maximum size of a number's exponent, because the number is printed without one. */
   int EXPONENT_MAX = 1_000;
 
-  Comparator<String> KEY_ORDER =
-      Comparator.comparing(
-          key -> key.getBytes(StandardCharsets.UTF_8),
-          Comparator.<byte[]>comparingInt(bytes -> bytes.length)
-              .thenComparing(Arrays::compareUnsigned));
+  Comparator<byte[]> KEY_ORDER =
+      Comparator.<byte[]>comparingInt(bytes -> bytes.length).thenComparing(Arrays::compareUnsigned);
 
   /** A string, number, boolean or null, as JSON text. */
   record Scalar(String json) implements Jsonb {}
@@ -61,7 +59,7 @@ sealed interface Jsonb {
   private static Jsonb read(JsonParser parser, long[] digits) throws IOException {
     switch (parser.currentToken()) {
       case START_OBJECT -> {
-        Map<String, Jsonb> members = new TreeMap<>(KEY_ORDER);
+        Map<String, Jsonb> members = new HashMap<>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
           String key = parser.currentName();
           parser.nextToken();
@@ -128,7 +126,13 @@ sealed interface Jsonb {
       }
       case Members object -> {
         int start = out.append('{').length();
-        for (Map.Entry<String, Jsonb> member : object.values().entrySet()) {
+        Map<byte[], Map.Entry<String, Jsonb>> sorted = new TreeMap<>(KEY_ORDER);
+        object
+            .values()
+            .entrySet()
+            .forEach(
+                member -> sorted.put(member.getKey().getBytes(StandardCharsets.UTF_8), member));
+        for (Map.Entry<String, Jsonb> member : sorted.values()) {
           separate(out, out.length() > start, inner);
           JsonText.appendString(out, member.getKey());
           member.getValue().print(out.append(": "), inner);

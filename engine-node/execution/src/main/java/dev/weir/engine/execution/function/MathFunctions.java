@@ -56,9 +56,13 @@ final class MathFunctions {
           INVALID_POWER_ARGUMENT,
           "a negative number raised to a non-integer power yields a complex result");
     }
-    double result = base == 1 ? 1 : Math.pow(base, exponent);
+    double result =
+        base == 1 || (base == -1 && Double.isInfinite(exponent)) ? 1 : Math.pow(base, exponent);
     if (Double.isInfinite(result) && Double.isFinite(base) && Double.isFinite(exponent)) {
       throw new FunctionException(OUT_OF_RANGE, "value out of range: overflow");
+    }
+    if (result == 0 && base != 0 && Double.isFinite(base) && Double.isFinite(exponent)) {
+      throw new FunctionException(OUT_OF_RANGE, "value out of range: underflow");
     }
     return result;
   }
@@ -81,7 +85,11 @@ final class MathFunctions {
     if (low < high ? operand >= high : operand <= high) {
       return count + 1;
     }
-    return (long) (count * (operand - low) / (high - low) + 1);
+    double scaled = count * (operand - low);
+    if (Double.isInfinite(scaled) || Double.isInfinite(high - low)) {
+      throw new FunctionException(OUT_OF_RANGE, "value out of range: overflow");
+    }
+    return (long) (scaled / (high - low) + 1);
   }
 
   static long bucket(String operand, String low, String high, long count) {

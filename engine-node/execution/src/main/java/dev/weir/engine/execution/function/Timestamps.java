@@ -39,6 +39,9 @@ final class Timestamps {
           EST-300 EDT-240 CST-360 CDT-300 MST-420 MDT-360 PST-480 PDT-420 AKST-540 AKDT-480 HST-600"""
               .split("\\s"));
 
+  /** The abbreviations that PostgreSQL reads as another offset. */
+  private static final Set<String> OTHER_MEANINGS = Set.of("IST60", "IST330", "CST480");
+
   private Timestamps() {}
 
   /** Returns the zone for DuckDB's TimeZone setting. */
@@ -134,8 +137,15 @@ final class Timestamps {
       return ZoneOffset.ofTotalSeconds(minutes * (posix.group(1).equals("+") ? -60 : 60));
     }
     // PostgreSQL reads a name such as CET as a fixed offset, and Java as a zone with summer time.
+    for (String known : ABBREVIATIONS) {
+      String letters = known.replaceFirst("-?\\d+", "");
+      if (letters.equalsIgnoreCase(name) && !OTHER_MEANINGS.contains(known)) {
+        return ZoneOffset.ofTotalSeconds(60 * Integer.parseInt(known.substring(letters.length())));
+      }
+    }
     return ZoneId.getAvailableZoneIds().stream()
-        .filter(id -> id.equalsIgnoreCase(name) && (id.contains("/") || id.matches("UTC|GMT")))
+        .filter(
+            id -> id.equalsIgnoreCase(name) && (id.contains("/") || id.matches("\\wST\\d\\wDT")))
         .map(ZoneId::of)
         .findFirst()
         .orElseThrow(

@@ -12,6 +12,7 @@ import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.syntax.SyntaxConverter;
 import dev.weir.engine.execution.duckdb.DuckErrors;
 import dev.weir.engine.execution.duckdb.FunctionInstaller;
+import dev.weir.engine.execution.duckdb.ParameterTypes;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.TokenSpan;
 import java.math.BigDecimal;
@@ -21,8 +22,10 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
@@ -200,9 +203,35 @@ class PostgresFunctionsIT {
   }
 
   @Test
+  void shouldReadFlagsFromAParameterAsText() throws SQLException {
+    String sql = "SELECT pg_regexp_replace($1, $2, $3, $4)";
+    installer.installFor(sql);
+
+    assertThat(ParameterTypes.find(duck, sql, Map.of())).containsOnly("VARCHAR");
+  }
+
+  @Test
   void shouldLeaveUnambiguousPatternsToDuckDb() {
     assertThat(List.of("[^0-9]", "\\s+", "^https?://([^/]+)/.*$", "(\\d{4})-(\\d+)", "cat|dog"))
         .allMatch(pattern -> Regex.of(pattern, "").findRe2(Regex.Usage.REPLACE) != null);
+  }
+
+  @Test
+  void shouldStopAFunctionThatIsTooSlowForOneVector() throws SQLException {
+    try (Connection other = DriverManager.getConnection("jdbc:duckdb:")) {
+      String sql = "SELECT initcap(range::VARCHAR) FROM range(100)";
+      new FunctionInstaller(other.unwrap(DuckDBConnection.class), Duration.ZERO).installFor(sql);
+
+      assertThat(rows(other, sql)).contains("54000");
+    }
+  }
+
+  @Test
+  void shouldRefuseValuesThatAColumnCannotStore() throws SQLException {
+    for (String value : List.of("'[1,]'", "'[NaN]'", "'-inf'", "'{'", "'x'::ENUM('a')")) {
+      assertThat(storeJson(value)).as(value).isEqualTo("error 22P02");
+    }
+    assertThat(storeJson("'[\"NaN,]\", null]'")).isEqualTo("[\"NaN,]\", null]");
   }
 
   @Test
@@ -222,6 +251,12 @@ class PostgresFunctionsIT {
 
     assertThat(FunctionLibrary.names()).doesNotContain(rows(duck, system).split(" \\| "));
     assertThat(FunctionPolicy.standard().allowsExpression("weir_error")).isFalse();
+  }
+
+  private static String storeJson(String value) throws SQLException {
+    String sql = "SELECT weir_strict_json(x::JSON) FROM (VALUES (" + value + ")) t(x)";
+    installer.installFor(sql);
+    return rows(duck, sql);
   }
 
   private String regex(int depth) {
