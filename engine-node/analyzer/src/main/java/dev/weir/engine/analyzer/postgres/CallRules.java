@@ -104,6 +104,9 @@ final class CallRules {
       case "ceil", "ceiling", "floor", "round", "trunc" -> Arithmetic.toWhole(call.name(), value);
       case "|/" ->
           value.in(FunctionLibrary.findPostgresVariant("sqrt", 1).orElse("sqrt"), Kind.DOUBLE);
+      // DuckDB subtracts from the current date in UTC, not in the session's time zone.
+      case "age" ->
+          Operand.of(Fragment.call("age", Fragment.call("today"), DateTimeRules.asInstant(value)));
       case "||/" -> value.in("cbrt", Kind.DOUBLE);
       case "sign" ->
           value.kind().isUntyped() ? null : value.in("pg_op_sign", Kind.UNKNOWN).narrowed();

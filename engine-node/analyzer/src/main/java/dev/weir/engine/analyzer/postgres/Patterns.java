@@ -80,7 +80,7 @@ final class Patterns {
           negated);
     }
     Fragment pattern = translation.get(call.arguments().get(1)).sql();
-    return Fragment.call("regexp_matches", value, Fragment.call("pg_regex", pattern, flags));
+    return Fragment.call("regexp_like", value, pattern, flags);
   }
 
   private static boolean isQuantifier(Expr.Call call) {

@@ -5,7 +5,6 @@
 -- aggregates or windows. A macro therefore passes its arguments through invoke, which binds and evaluates them once, to
 -- overloads (named …_as) that are selected by a tag.
 --
--- weir_error makes an expression volatile, which a window cannot be ordered by. A check of valid input uses weir_raise.
 --
 -- "Unbounded" is DECIMAL(38, 18), which stands for PostgreSQL's numeric without a precision.
 
@@ -477,7 +476,7 @@ CREATE MACRO pg_op_ilike_each(x, patterns) AS
 
 CREATE MACRO pg_op_match_each(x, patterns, flags) AS
   invoke(lambda _pg_x, _pg_patterns:
-    list_transform(_pg_patterns, lambda _pg_pattern: regexp_matches(_pg_x, pg_regex(_pg_pattern, flags))), x, patterns::VARCHAR[]);
+    list_transform(_pg_patterns, lambda _pg_pattern: regexp_like(_pg_x, _pg_pattern, flags)), x, patterns::VARCHAR[]);
 
 -- Rows
 

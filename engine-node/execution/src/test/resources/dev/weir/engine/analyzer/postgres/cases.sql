@@ -183,3 +183,4 @@ SELECT doc ? 'n', doc ? '9', doc -> 'n' ? '9', doc ?| ARRAY['o', 'z'], doc ?& '{
 SELECT doc || '{"n":1.50,"a":2}', doc || '{}', '[]' || doc, doc || doc, coalesce(doc, '{"b":1,"a":2}'), '[' || id || '[x]' FROM items ORDER BY id
 SELECT doc - 'n', doc - 'n' - 'o', doc::jsonb - ARRAY['o', '9'], '[1, 2, 3]'::jsonb - (id - 3) FROM items ORDER BY id
 FAILS '1'::jsonb - 'a'
+SELECT age(timestamp '2020-01-01') = age(current_date, timestamp '2020-01-01') AS same
