@@ -157,11 +157,23 @@ final class TransactionCommit {
 
   private Pointer publishable(PreparedTransaction.Change change) {
     Pointer staged = change.getStaged();
-    if (!change.getAltered() || !change.hasStaged() || staged.getView()) {
+    if (!change.hasStaged()
+        || staged.getView()
+        || (!change.getAltered() && staged.equals(change.getBase()))) {
       return staged;
     }
     String location = staged.getMetadataLocation();
-    return files.write(StagedAlterations.remove(files.read(location)), location, context.caller());
+    TableMetadata written = files.read(location);
+    TableMetadata base =
+        change.hasBase() ? files.read(change.getBase().getMetadataLocation()) : null;
+    TableMetadata combined =
+        IcebergCatalogCalls.call(
+            "combine the inserts into " + RelationName.of(change.getName()),
+            () -> ConsecutiveAppends.combine(base, written, files.io()));
+    if (change.getAltered()) {
+      return files.write(StagedAlterations.remove(combined), location, context.caller());
+    }
+    return combined == written ? staged : files.write(combined, location, context.caller());
   }
 
   private List<String> findLostVersionColumns(List<PreparedTransaction.Change> changes) {
