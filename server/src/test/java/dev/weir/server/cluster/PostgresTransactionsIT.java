@@ -2,6 +2,7 @@ package dev.weir.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.weir.contracts.config.PostgresConfig;
 import dev.weir.contracts.query.QueryStatus;
@@ -328,9 +329,107 @@ class PostgresTransactionsIT {
 
       run(
           connection,
-          "PREPARE echo (int) AS SELECT $1; CREATE MACRO top() AS (FROM b SELECT max(n))");
+          "PREPARE echo (int, text) AS SELECT $1; CREATE MACRO top() AS (FROM b SELECT max(n))");
       run(connection, "BEGIN; INSERT INTO b (n) VALUES (99)");
-      assertThat(rows(connection, "EXECUTE echo (top())")).containsExactly("99");
+      assertThat(rows(connection, "EXECUTE echo (top(), 'unused')")).containsExactly("99");
+    }
+  }
+
+  @Test
+  void shouldMergeTheInsertsIntoATableWithConstraintsAndGeneratedKeys() throws Exception {
+    try (Connection connection = connect("&preferQueryMode=simple")) {
+      run(connection, "SET dialect = 'postgresql'");
+      run(
+          connection,
+          "CREATE TABLE users (id serial PRIMARY KEY, name text UNIQUE, age int CHECK (100 / age > 0), role text DEFAULT 'user' CHECK (length(role) <= 5))");
+      String insert = "INSERT INTO users (name, age) VALUES ";
+      run(connection, "BEGIN");
+      for (int i = 1; i <= 20; i++) {
+        run(connection, insert + "(%s, %d)".formatted(i < 3 ? "NULL" : "'u" + i + "'", i));
+      }
+      for (int i = 21; i <= 22; i++) {
+        assertThat(rows(connection, insert + "(NULL, " + i + ") RETURNING id"))
+            .containsExactly("" + i);
+      }
+      run(connection, "COMMIT");
+      assertThat(rows(connection, "SELECT count(*) FROM users WHERE id = age"))
+          .containsExactly("22");
+      assertThat(snapshots("users")).isOne();
+      assertThat(history()).filteredOn(sql -> sql.startsWith(insert)).hasSize(3);
+
+      for (var bad :
+          Map.of("('u7', 1)", "23505", "('new', 1)", "23505", "('x', -1)", "23514").entrySet()) {
+        run(connection, "BEGIN; " + insert + "('new', 1)");
+        assertFails(connection, insert + bad.getKey(), bad.getValue());
+        run(connection, "ROLLBACK");
+      }
+      assertThatThrownBy(() -> run(connection, "BEGIN; " + insert + "('x', 0)"))
+          .hasMessageContaining("zero");
+    }
+  }
+
+  @Test
+  void shouldReportTheErrorOfAnIdentityColumnAtItsStatement() throws Exception {
+    try (Connection connection = connect()) {
+      run(connection, "CREATE TABLE fixed (id INT GENERATED ALWAYS AS IDENTITY)");
+      run(connection, "CREATE TABLE counted (id SERIAL PRIMARY KEY, n INT)");
+      run(connection, "BEGIN");
+      assertThatThrownBy(() -> run(connection, "INSERT INTO fixed VALUES (1)"))
+          .hasMessageContaining("ALWAYS");
+      run(connection, "ROLLBACK; BEGIN; INSERT INTO counted VALUES (1, 0)");
+      assertFails(connection, "INSERT INTO counted (n) VALUES (0)", "23505");
+      run(connection, "ROLLBACK; INSERT INTO counted FROM range(9) a, range(1) b");
+      run(connection, "BEGIN");
+      assertFails(connection, "INSERT INTO counted (n) VALUES (0)", "23505");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          n int UNIQUE | (1, 5) ^; (1, 6) ^; (2, 5) ^
+          n int CHECK (n > 0) | (1, 5) ^; (1, -1) ^; (1, 6) ^
+          n int CHECK (n > 0) | (1, 5) ^; (1, 7) ^; (1, 6) ^
+          n int CHECK (n > 0) | (1, 5); (1, 5) ON CONFLICT (k) DO UPDATE SET n = -1
+          n int NOT NULL CHECK (n > 0) | (1, 5) ^; (1, -1) ^; (2, NULL) ^
+          n int | (1, 5) ^; (1, 6) ^; (0 + 1, 7) ^; (1, 8) ^
+          """)
+  void shouldApplyUpsertsInTheOrderOfPostgres(String column, String values) throws Exception {
+    String script =
+        ("BEGIN; " + values)
+            .replace("; ", "; INSERT INTO o VALUES ")
+            .replace("^", "ON CONFLICT (k) DO UPDATE SET n = excluded.n");
+    List<Object> results = new ArrayList<>();
+    for (Connection connection : List.of(reference(), connect())) {
+      try (connection) {
+        run(connection, "CREATE TABLE o (k int PRIMARY KEY, " + column + ")");
+        SQLException failure =
+            catchThrowableOfType(SQLException.class, () -> run(connection, script));
+        results.add(
+            failure == null
+                ? rows(connection, "SELECT * FROM o ORDER BY k")
+                : failure.getSQLState());
+        run(connection, "ROLLBACK; DROP TABLE o");
+      }
+    }
+
+    assertThat(results.get(1)).isEqualTo(results.get(0));
+  }
+
+  @Test
+  void shouldCountAWriteWhoseReturnedRowsAreNotFetched() throws Exception {
+    try (Connection connection = connect();
+        Statement insert = connection.createStatement()) {
+      run(connection, "CREATE TABLE unread (n BIGINT)");
+      connection.setAutoCommit(false);
+      run(connection, "SAVEPOINT s");
+      insert.setFetchSize(1);
+      insert.executeQuery("INSERT INTO unread FROM range(200000) RETURNING n").close();
+      run(connection, "ROLLBACK TO s; COMMIT");
+
+      assertThat(rows(connection, "SELECT count(*) FROM unread")).containsExactly("0");
     }
   }
 

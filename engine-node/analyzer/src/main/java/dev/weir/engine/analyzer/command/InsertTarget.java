@@ -3,6 +3,7 @@ package dev.weir.engine.analyzer.command;
 import dev.weir.types.SizedType;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param assigned the column of each assignment of ON CONFLICT DO UPDATE
  * @param key the columns on which rows can collide; empty if the table has no primary key, or if a
  *     counter or a random default makes each key unique
- * @param predictable whether a row with valid values and a new key is certain to be accepted. It is
- *     not under a policy or a constraint, or if an omitted column requires a value
+ * @param predictable whether a row with valid values and a new key is certain to be accepted if it
+ *     satisfies {@code constraints}. It is not under a policy, if an omitted column requires a
+ *     value, or if a constraint depends on a value that the statement does not give
+ * @param ordered whether the order of upserts with different keys matters, as under UNIQUE
+ * @param numbered the omitted identity columns
  */
 public record InsertTarget(
     String table,
@@ -23,6 +27,9 @@ public record InsertTarget(
     List<Column> assigned,
     List<Column> key,
     boolean predictable,
+    List<Constraint> constraints,
+    boolean ordered,
+    List<String> numbered,
     StoredKeys storedKeys) {
 
   /**
@@ -34,6 +41,17 @@ public record InsertTarget(
    */
   public record Column(
       String name, String type, boolean required, boolean hasDefault, @Nullable SizedType sized) {}
+
+  /**
+   * A condition on new rows, besides the primary key.
+   *
+   * @param columns some of the statement's columns
+   * @param unique whether new rows must also differ from each other; rows with NULL are then exempt
+   * @param admits tests at least one row, which has a string as in {@link StoredKeys} or null for
+   *     each column. False if in doubt
+   */
+  public record Constraint(
+      List<String> columns, boolean unique, Predicate<List<List<@Nullable String>>> admits) {}
 
   /** Searches the table for primary keys. */
   @FunctionalInterface

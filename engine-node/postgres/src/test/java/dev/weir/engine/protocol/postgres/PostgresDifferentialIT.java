@@ -439,6 +439,23 @@ class PostgresDifferentialIT {
   }
 
   @Test
+  void shouldStopWithholdingOutputWhenTheNamesOfStatementsFillTheLimit() throws IOException {
+    same("CREATE TABLE withheld (id BIGINT)");
+    try (TestingPgClient client =
+        TestingPgClient.signIn(server.port(), TestingPostgresServer.ADA)) {
+      client.bind("", "INSERT INTO withheld VALUES (1)", false).send('E', "", 0);
+      String name = "n".repeat(1 << 20);
+      for (int i = 0; i < 3; i++) {
+        client.send('P', name, "", (short) 0).send('C', 'S', name);
+      }
+      client.flush();
+
+      // Neither Sync nor Flush has requested the response to the INSERT.
+      assertThat(List.of(client.next(), client.next(), client.next())).startsWith("1", "2");
+    }
+  }
+
+  @Test
   void shouldWriteThroughExecuteAndNotShowItToAnOpenCursor() throws IOException {
     same("CREATE TABLE planned (id BIGINT PRIMARY KEY, s TEXT)");
     same("PREPARE put AS INSERT INTO planned VALUES ($1, $2)");

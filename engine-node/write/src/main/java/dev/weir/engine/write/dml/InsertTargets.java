@@ -9,35 +9,23 @@ import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.InsertTarget;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.VerifiedCommits;
-import dev.weir.engine.write.file.KeyRange;
-import dev.weir.engine.write.file.LiveFile;
-import dev.weir.engine.write.file.RowLocator;
 import dev.weir.engine.write.file.RowPolicyCheck;
 import dev.weir.engine.write.file.RowReplacement;
-import dev.weir.engine.write.file.StagedWork;
 import dev.weir.engine.write.file.TableWriter;
-import dev.weir.engine.write.file.WriteScope;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.DynamicTableGuard;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableLayout;
-import dev.weir.storage.iceberg.ConstraintRule;
 import dev.weir.types.ColumnTypes;
 import dev.weir.types.LogicalType;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
 
 /** Resolves the {@link InsertTarget} of a statement. Thread-safe. */
 public record InsertTargets(TableWriter writer, CatalogProvider catalogs, TableAccess access) {
-  private static final Pattern RANDOM_DEFAULT =
-      Pattern.compile("(?i)\\(*(uuid|uuidv4|uuidv7|gen_random_uuid)\\(\\)\\)*");
 
   /**
    * Makes the checks of an execution that do not depend on its values.
@@ -69,29 +57,28 @@ public record InsertTargets(TableWriter writer, CatalogProvider catalogs, TableA
       UpsertStatement.requireValid(insert, conflict, layout);
       var unused = ChangeStatement.values(assignments, layout);
     }
-    List<InsertTarget.Column> omitted =
-        layout.schema().columns().stream()
-            .filter(field -> !given.contains(field.name()))
-            .map(field -> column(field.name(), layout))
-            .toList();
-    boolean generatedKey =
-        layout.keyColumns().stream()
-            .filter(column -> !given.contains(column))
-            .map(layout::column)
-            .anyMatch(
-                field ->
-                    layout.defaults().findIdentity(field).isPresent()
-                        || RANDOM_DEFAULT.matcher(layout.defaultSql(field)).matches());
+    InsertProbes probes = new InsertProbes(writer, access, table, layout, context);
+    InsertConstraints constraints = new InsertConstraints(table, layout, given, probes);
+    List<String> assigned =
+        assignments.stream().map(each -> layout.column(each.column()).name()).toList();
+    boolean updates = insert.orReplace() || !assigned.isEmpty();
+    boolean predictable =
+        relation.getPolicy().getRowFiltersCount() == 0
+            && relation.getPolicy().getColumnMasksCount() == 0
+            && constraints.decideInserts()
+            && (!updates || constraints.decideUpdates(assigned));
     return new InsertTarget(
         table.uuid().toString(),
         columns(given, layout),
-        columns(assignments.stream().map(DataCommand.Assignment::column).toList(), layout),
-        generatedKey ? List.of() : columns(layout.keyColumns(), layout),
-        relation.getPolicy().getRowFiltersCount() == 0
-            && relation.getPolicy().getColumnMasksCount() == 0
-            && !table.properties().containsKey(ConstraintRule.PROPERTY)
-            && omitted.stream().allMatch(column -> column.hasDefault() || !column.required()),
-        keys -> findStored(table, layout, keys, restarted(context)));
+        columns(assigned, layout),
+        layout.keyColumns().stream().anyMatch(constraints::isGenerated)
+            ? List.of()
+            : columns(layout.keyColumns(), layout),
+        predictable,
+        predictable ? constraints.list() : List.of(),
+        constraints.hasUnique(),
+        constraints.numbered(),
+        keys -> probes.findStored(layout.keyColumns(), keys));
   }
 
   /** Lists a table's columns; none if it is missing, which the statement itself then reports. */
@@ -121,31 +108,7 @@ public record InsertTargets(TableWriter writer, CatalogProvider catalogs, TableA
         field.name(),
         layout.types().engineName(field),
         field.isRequired(),
-        !layout.defaultSql(field).matches("(?i)\\(*NULL\\)*"),
+        InsertConstraints.hasDefault(field, layout),
         logical == null ? null : logical.sized());
-  }
-
-  /** Gives a later search the whole timeout of the statement. */
-  private static QueryContext restarted(QueryContext context) {
-    Instant now = Instant.now();
-    Duration timeout = Duration.between(context.submitted(), context.deadline());
-    return new QueryContext(context.queryId(), context.request(), now, now.plus(timeout));
-  }
-
-  private BitSet findStored(
-      Table table, TableLayout layout, List<List<String>> keys, QueryContext context) {
-    if (keys.isEmpty() || table.currentSnapshot() == null) {
-      return new BitSet();
-    }
-    List<LiveFile> files = writer.listFiles(table, KeyRange.ofValues(keys, layout));
-    if (files.isEmpty()) {
-      return new BitSet();
-    }
-    try (StagedWork work = writer.begin(context)) {
-      return new RowLocator(new WriteScope(writer, table, context, work), layout)
-          .findStored(files, keys);
-    } catch (InterruptedException interrupted) {
-      throw WeirException.interrupted("the statement was interrupted", interrupted);
-    }
   }
 }

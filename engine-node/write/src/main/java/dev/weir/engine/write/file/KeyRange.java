@@ -68,14 +68,14 @@ public final class KeyRange {
   }
 
   /**
-   * Returns a predicate that matches every row with one of the primary keys.
+   * Returns a predicate that matches every row with one of the keys.
    *
    * @param keys at least one key, with integers in decimal and dates in ISO notation
    */
-  public static Expression ofValues(List<List<String>> keys, TableLayout layout) {
+  public static Expression ofValues(List<List<String>> keys, List<Types.NestedField> columns) {
     Expression range = Expressions.alwaysTrue();
-    for (int i = 0; i < layout.keyColumns().size(); i++) {
-      Types.NestedField field = layout.column(layout.keyColumns().get(i));
+    for (int i = 0; i < columns.size(); i++) {
+      Types.NestedField field = columns.get(i);
       Function<String, Object> parser =
           switch (field.type().typeId()) {
             case INTEGER -> Integer::valueOf;

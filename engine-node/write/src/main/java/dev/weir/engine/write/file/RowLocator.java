@@ -62,14 +62,13 @@ public final class RowLocator {
   }
 
   /**
-   * Returns the indexes of the primary keys that a row in the files has.
+   * Returns the indexes of the keys that a row in the files has.
    *
    * @param files at least one file
    * @param keys for each column of the key, a string that DuckDB casts to its type
    */
-  public BitSet findStored(List<LiveFile> files, List<List<String>> keys)
+  public BitSet findStored(List<LiveFile> files, List<String> key, List<List<String>> keys)
       throws InterruptedException {
-    List<String> key = layout.keyColumns();
     String names = keyNames(key.size());
     String values =
         IntStream.range(0, key.size())

@@ -83,7 +83,8 @@ public record RowMatch(WriteScope scope, TableLayout layout, List<String> column
    * Returns conditions, each followed by AND, with which DuckDB skips row groups by primary key.
    */
   private String keyBounds(DuckDBConnection connection) throws SQLException, InterruptedException {
-    List<Integer> key = layout.keyColumns().stream().map(columns::indexOf).toList();
+    List<Integer> key =
+        layout.keyColumns().stream().filter(columns::contains).map(columns::indexOf).toList();
     if (key.isEmpty()) {
       return "";
     }

@@ -24,7 +24,10 @@ public final class BoundRows {
     return keys;
   }
 
-  /** Returns whether only a collision with the key of another execution can reject the rows. */
+  /**
+   * Returns whether only a constraint or a collision with the key of another execution can reject
+   * the rows.
+   */
   public boolean isCertain() {
     return certain;
   }

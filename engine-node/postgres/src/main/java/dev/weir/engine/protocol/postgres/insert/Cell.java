@@ -20,6 +20,11 @@ record Cell(String expression, List<@Nullable String> slots, boolean certain) {
 
   /** Returns the string of an exact value that is certain; null for NULL and any other cell. */
   @Nullable String canonical() {
-    return certain && expression.equals(EXACT) ? slots.getFirst() : null;
+    return isKnown() ? slots.getFirst() : null;
+  }
+
+  /** Returns whether the cell is an exact value, or NULL, that is certain. */
+  boolean isKnown() {
+    return certain && expression.equals(EXACT);
   }
 }

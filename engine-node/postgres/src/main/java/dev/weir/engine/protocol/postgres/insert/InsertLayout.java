@@ -55,8 +55,12 @@ public final class InsertLayout {
 
   private @Nullable ExactType typeOf(Column column) {
     SizedType sized = column.sized();
-    if (sized != null && sized.type() != PgType.VARCHAR && target.key().contains(column)) {
-      // Different values can be trimmed or rounded to the same key.
+    if (sized != null
+        && sized.type() != PgType.VARCHAR
+        && (target.key().contains(column)
+            || target.constraints().stream()
+                .anyMatch(each -> each.columns().contains(column.name())))) {
+      // A key or constraint applies to the trimmed or rounded value.
       return null;
     }
     return sized != null && sized.type().isString()
@@ -116,6 +120,32 @@ public final class InsertLayout {
         rows,
         keys,
         certain && keys != null && (keys.size() < 2 || Set.copyOf(keys).size() == keys.size()));
+  }
+
+  /** Returns whether a row can replace or change a stored row. */
+  public boolean updates() {
+    return onConflict == OnConflict.UPDATE || onConflict == OnConflict.REPLACE;
+  }
+
+  /**
+   * Returns the values that an execution can store in some of its columns: those of each row, and
+   * then those after its assignments. Null if a value is unknown.
+   */
+  public @Nullable List<List<@Nullable String>> valuesOf(BoundRows rows, List<String> names) {
+    List<String> all = columns.stream().map(Column::name).toList();
+    List<List<@Nullable String>> values = new ArrayList<>();
+    for (List<Cell> row : rows.cells()) {
+      List<Cell> inserted = names.stream().map(all::indexOf).map(row::get).toList();
+      List<Cell> updated = names.stream().map(all::lastIndexOf).map(row::get).toList();
+      for (List<Cell> cells :
+          inserted.equals(updated) ? List.of(inserted) : List.of(inserted, updated)) {
+        if (!cells.stream().allMatch(Cell::isKnown)) {
+          return null;
+        }
+        values.add(cells.stream().<@Nullable String>map(Cell::canonical).toList());
+      }
+    }
+    return values;
   }
 
   private @Nullable List<List<String>> keysOf(List<List<Cell>> rows) {

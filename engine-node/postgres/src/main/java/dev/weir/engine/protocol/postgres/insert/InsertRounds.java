@@ -1,6 +1,5 @@
 package dev.weir.engine.protocol.postgres.insert;
 
-import dev.weir.engine.protocol.postgres.insert.InsertShape.OnConflict;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,22 +38,24 @@ public final class InsertRounds<T> {
     int unused = append(floor, execution);
   }
 
-  /** Adds an execution that can be merged. */
-  public void add(T execution, InsertLayout layout, BoundRows rows) {
+  /**
+   * Adds an execution that can be merged.
+   *
+   * @param verified whether it satisfies the constraints, so that omitting it hides no error
+   */
+  public void add(T execution, InsertLayout layout, BoundRows rows, boolean verified) {
     if (!layout.template().equals(template)) {
       startTemplate(layout.template());
     }
-    boolean updates =
-        layout.onConflict() == OnConflict.UPDATE || layout.onConflict() == OnConflict.REPLACE;
-    List<List<String>> keys = updates ? rows.keys() : List.of();
+    List<List<String>> keys = layout.updates() ? rows.keys() : List.of();
     if (keys == null) {
       // It may have any key. A collision fails the round, which is then split.
       floor = Math.max(floor, rounds.size() - 1);
       int unused = append(floor, execution);
       return;
     }
-    boolean single = keys.size() == 1 && rows.isCertain();
-    int round = floor;
+    boolean single = keys.size() == 1 && rows.isCertain() && verified;
+    int round = layout.target().ordered() ? Math.max(floor, rounds.size() - 1) : floor;
     boolean exists = false;
     for (List<String> key : keys) {
       Last last = upserts.get(key);

@@ -33,6 +33,10 @@ public final class InsertShape {
    */
   public record Template(String head, List<String> tail) {}
 
+  /** The functions whose values depend on the order and the number of their calls. */
+  private static final List<String> SEQUENCE_FUNCTIONS =
+      List.of("nextval", "currval", "lastval", "setval");
+
   private final Template template;
   private final OnConflict onConflict;
   private final List<List<InsertValue>> rows;
@@ -103,6 +107,9 @@ public final class InsertShape {
         && insert.mapping() == DataCommand.Mapping.BY_POSITION
         && (conflict == null || conflict.where() == null)
         && slices.stream().noneMatch(SqlSlice::mayReadTables)
+        && slices.stream()
+            .flatMap(slice -> slice.tokens().stream())
+            .noneMatch(token -> SEQUENCE_FUNCTIONS.stream().anyMatch(token::isNamed))
         && slices.stream()
             .flatMap(slice -> slice.tokens().stream())
             .allMatch(token -> token.kind() != Token.Kind.PARAMETER || isNumbered(token));

@@ -65,7 +65,7 @@ record Arguments(SessionState session, ClientChannel client) {
     for (int i = 0; i < texts.size(); i++) {
       values.add(decoder.decode(texts.get(i), typeOf(statement, i), false));
     }
-    return values;
+    return values.subList(0, statement.usedCount());
   }
 
   private static PgType typeOf(Prepared statement, int index) {

@@ -16,7 +16,10 @@ import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.sql.SqlText;
 import dev.weir.types.PgType;
+import java.io.IOException;
 import java.util.Set;
+import org.apache.arrow.vector.VectorSchemaRoot;
+import org.apache.arrow.vector.types.pojo.Schema;
 
 /** Runs statements on the gateway, in the transaction of their session. */
 public final class GatewayExecutor implements StatementExecutor {
@@ -70,11 +73,11 @@ public final class GatewayExecutor implements StatementExecutor {
     } else {
       session.transaction().beforeRead(session.caller());
     }
-    stream(toGateway(request, translation.sql()), request, sink);
+    stream(
+        toGateway(request, translation.sql()),
+        request,
+        writes ? new WriteResultSink(session.transaction(), sink) : sink);
     translation.warnings().forEach(session::warn);
-    if (writes) {
-      session.transaction().afterWrite();
-    }
   }
 
   /** Validates the cluster outside the transaction, because no transaction can contain that. */
@@ -111,5 +114,32 @@ public final class GatewayExecutor implements StatementExecutor {
     return request.parameterRows() == null
         ? query
         : query.withParameterRows(request.parameterRows());
+  }
+
+  /**
+   * Records a write as soon as its result begins. The transaction has its changes even if the rows
+   * of RETURNING cannot be sent or are never fetched.
+   */
+  private record WriteResultSink(Transaction transaction, BatchSink next) implements BatchSink {
+    @Override
+    public void start(Schema schema) throws IOException {
+      transaction.afterWrite();
+      next.start(schema);
+    }
+
+    @Override
+    public void batch(VectorSchemaRoot batch) throws IOException {
+      next.batch(batch);
+    }
+
+    @Override
+    public int offer(VectorSchemaRoot batch, int from, long waitNanos) throws IOException {
+      return next.offer(batch, from, waitNanos);
+    }
+
+    @Override
+    public void end() throws IOException {
+      next.end();
+    }
   }
 }

@@ -2,7 +2,6 @@ package dev.weir.engine.protocol.postgres.session;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.command.InsertTarget;
 import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.protocol.driver.UpdateCount;
 import dev.weir.engine.protocol.postgres.copy.CopyStager;
@@ -18,17 +17,16 @@ import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,8 +55,8 @@ final class InsertWriter {
   private final ClientChannel client;
   private final Map<InsertShape.Template, Optional<InsertLayout>> layouts = new HashMap<>();
 
-  /** The keys of the predicted executions, by table. */
-  private final Map<String, Set<List<String>>> predictedKeys = new HashMap<>();
+  /** The predicted executions, by table. */
+  private final Map<String, PredictedRows> predicted = new HashMap<>();
 
   private long resolvedNanos;
   private @Nullable PendingInsert running;
@@ -89,7 +87,10 @@ final class InsertWriter {
         to++;
       }
       InsertLayout layout = findLayout(executions.get(from));
-      if (layout == null || !predict(executions.subList(from, to), layout)) {
+      if (layout == null
+          || !predicted
+              .computeIfAbsent(layout.target().table(), _ -> new PredictedRows())
+              .add(executions.subList(from, to), layout)) {
         return false;
       }
       from = to;
@@ -97,55 +98,33 @@ final class InsertWriter {
     return true;
   }
 
-  private boolean predict(List<PendingInsert> executions, InsertLayout layout) {
-    List<List<String>> keys = new ArrayList<>();
-    for (PendingInsert execution : executions) {
-      BoundRows rows = bind(execution, layout);
-      if (rows == null || !rows.isCertain()) {
-        return false;
-      }
-      keys.addAll(Objects.requireNonNull(rows.keys()));
-    }
-    Set<List<String>> seen =
-        predictedKeys.computeIfAbsent(layout.target().table(), _ -> new HashSet<>());
-    switch (layout.onConflict()) {
-      case FAIL -> {
-        return findTaken(keys, layout.target(), seen).isEmpty();
-      }
-      case SKIP -> countNew(executions, findTaken(keys, layout.target(), seen));
-      case UPDATE, REPLACE -> seen.addAll(keys);
-    }
-    return true;
-  }
-
-  /** Returns the indexes of the keys that are stored or seen, and adds all keys to the latter. */
-  private static BitSet findTaken(
-      List<List<String>> keys, InsertTarget target, Set<List<String>> seen) {
-    BitSet taken = target.storedKeys().find(keys);
-    for (int i = 0; i < keys.size(); i++) {
-      if (!seen.add(keys.get(i))) {
-        taken.set(i);
-      }
-    }
-    return taken;
-  }
-
-  private static void countNew(List<PendingInsert> executions, BitSet takenRows) {
-    int first = 0;
-    for (PendingInsert execution : executions) {
-      int rows = execution.shape().rowCount();
-      execution.count(rows - takenRows.get(first, first + rows).cardinality());
-      first += rows;
-    }
-  }
-
   /** Writes the executions and sets their counts. After a failure, see {@link #running}. */
   void write(List<PendingInsert> executions) throws IOException {
+    try {
+      writeByTable(executions);
+    } catch (WeirException failure) {
+      PendingInsert culprit = running;
+      if (culprit != null && !FINAL.contains(failure.code())) {
+        // An execution that the culprit has overtaken may fail too, and its error comes first.
+        write(
+            executions.subList(0, Math.max(0, executions.indexOf(culprit))).stream()
+                .filter(each -> !each.isWritten())
+                .toList());
+        running = culprit;
+      }
+      throw failure;
+    }
+  }
+
+  private void writeByTable(List<PendingInsert> executions) throws IOException {
     if (executions.size() == 1) {
       writeAlone(executions.getFirst());
       return;
     }
-    Map<String, InsertRounds<PendingInsert>> tables = new LinkedHashMap<>();
+    SequencedMap<String, InsertRounds<PendingInsert>> tables = new LinkedHashMap<>();
+    Map<InsertShape.Template, List<PendingInsert>> templates =
+        executions.stream().collect(Collectors.groupingBy(each -> each.shape().template()));
+    Map<InsertShape.Template, Boolean> verified = new HashMap<>();
     for (PendingInsert execution : executions) {
       InsertLayout layout = findLayout(execution);
       if (layout == null) {
@@ -156,11 +135,21 @@ final class InsertWriter {
       }
       InsertRounds<PendingInsert> rounds =
           tables.computeIfAbsent(layout.target().table(), _ -> new InsertRounds<>());
-      BoundRows rows = bind(execution, layout);
+      // The last execution must generate the session's last identity value.
+      tables.putLast(layout.target().table(), rounds);
+      BoundRows rows = execution.bind(layout);
       if (rows == null) {
         rounds.addAlone(execution);
       } else {
-        rounds.add(execution, layout, rows);
+        rounds.add(
+            execution,
+            layout,
+            rows,
+            layout.updates()
+                && verified.computeIfAbsent(
+                    execution.shape().template(),
+                    template ->
+                        new PredictedRows().satisfyConstraints(templates.get(template), layout)));
       }
     }
     writeAll(tables);
@@ -195,7 +184,7 @@ final class InsertWriter {
   }
 
   private static boolean add(PendingInsert execution, InsertLayout layout, MergedInsert merged) {
-    BoundRows rows = bind(execution, layout);
+    BoundRows rows = execution.bind(layout);
     return rows != null && merged.add(rows);
   }
 
@@ -207,6 +196,7 @@ final class InsertWriter {
       List<PendingInsert> executions, InsertLayout layout, MergedInsert merged) throws IOException {
     try {
       writeMerged(executions, layout, merged);
+      executions.forEach(PendingInsert::markWritten);
     } catch (WeirException failure) {
       if (FINAL.contains(failure.code())) {
         throw failure;
@@ -220,7 +210,7 @@ final class InsertWriter {
   private void writeMerged(List<PendingInsert> executions, InsertLayout layout, MergedInsert merged)
       throws IOException {
     if (layout.onConflict() == OnConflict.SKIP) {
-      countSkipping(executions, layout);
+      new PredictedRows().countSkipping(executions, layout);
     }
     CopyStager stager = session.services().stager();
     Upload upload;
@@ -229,7 +219,7 @@ final class InsertWriter {
             session.services().allocator(),
             merged.parameterCount(),
             executions.stream()
-                .map(each -> merged.parameters(Objects.requireNonNull(bind(each, layout))))
+                .map(each -> merged.parameters(Objects.requireNonNull(each.bind(layout))))
                 .flatMap(List::stream)
                 .iterator())) {
       upload = stager.stage(session.caller(), rows, client.cancellation());
@@ -248,17 +238,10 @@ final class InsertWriter {
     }
   }
 
-  private void countSkipping(List<PendingInsert> executions, InsertLayout layout) {
-    List<List<String>> keys = new ArrayList<>();
-    for (PendingInsert execution : executions) {
-      keys.addAll(Objects.requireNonNull(Objects.requireNonNull(bind(execution, layout)).keys()));
-    }
-    countNew(executions, findTaken(keys, layout.target(), new HashSet<>()));
-  }
-
   private void writeAlone(PendingInsert execution) throws IOException {
     running = execution;
     execution.count(run(execution.portal().sql(), execution.portal().values(), null));
+    execution.markWritten();
   }
 
   private long run(String sql, List<@Nullable Object> values, @Nullable String parameterRows)
@@ -275,10 +258,6 @@ final class InsertWriter {
     // The layouts search the keys of the earlier version.
     layouts.values().removeIf(Optional::isPresent);
     return count.rows();
-  }
-
-  private static @Nullable BoundRows bind(PendingInsert execution, InsertLayout layout) {
-    return layout.bind(execution.shape(), execution.portal().typedValues());
   }
 
   /** Returns null if the execution must run on its own, which also reports any error. */

@@ -1,6 +1,9 @@
 package dev.weir.engine.protocol.postgres.session;
 
+import dev.weir.engine.protocol.postgres.insert.BoundRows;
+import dev.weir.engine.protocol.postgres.insert.InsertLayout;
 import dev.weir.engine.protocol.postgres.insert.InsertShape;
+import org.jspecify.annotations.Nullable;
 
 /** An execution of an INSERT whose rows have not been written yet. Not thread-safe. */
 final class PendingInsert {
@@ -9,6 +12,7 @@ final class PendingInsert {
   private final Portal portal;
   private final InsertShape shape;
   private long count;
+  private boolean written;
 
   PendingInsert(Portal portal, InsertShape shape) {
     this.portal = portal;
@@ -35,5 +39,18 @@ final class PendingInsert {
 
   void count(long rows) {
     count = rows;
+  }
+
+  /** Returns the rows; null if the execution must run on its own. */
+  @Nullable BoundRows bind(InsertLayout layout) {
+    return layout.bind(shape, portal.typedValues());
+  }
+
+  boolean isWritten() {
+    return written;
+  }
+
+  void markWritten() {
+    written = true;
   }
 }

@@ -58,6 +58,7 @@ final class PendingInserts {
   private final List<String> parsed = new ArrayList<>();
   private InsertWriter writer;
   private long bytes;
+  private long parsedBytes;
   private @Nullable ClientText failed;
 
   PendingInserts(
@@ -137,6 +138,7 @@ final class PendingInserts {
   void parsed(String name) {
     if (withholdsOutput() && !name.isEmpty()) {
       parsed.add(name);
+      parsedBytes += PARAMETER_BYTES + 2L * name.length();
     }
   }
 
@@ -171,7 +173,7 @@ final class PendingInserts {
 
   /** Completes the withheld output if it has reached its limit. */
   void limitOutput() throws IOException {
-    if (out.size() > WITHHELD_BYTES_MAX) {
+    if (out.size() + parsedBytes > WITHHELD_BYTES_MAX) {
       respond();
     }
   }
@@ -261,6 +263,7 @@ final class PendingInserts {
     }
     withheld = new ArrayList<>();
     parsed.clear();
+    parsedBytes = 0;
   }
 
   /** Returns the text of the withheld execution that has just failed, and forgets it. */

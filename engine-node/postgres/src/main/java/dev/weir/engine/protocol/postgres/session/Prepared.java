@@ -71,6 +71,11 @@ final class Prepared {
     return oids.length;
   }
 
+  /** Returns the number of parameters without the unused ones at the end. */
+  int usedCount() {
+    return used;
+  }
+
   /** Returns a parameter's OID; 0 if it is not known yet. */
   int oid(int index) {
     return oids[index];
