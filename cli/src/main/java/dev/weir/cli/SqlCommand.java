@@ -202,7 +202,7 @@ final class SqlCommand implements Callable<Integer> {
     if (statements.stream().anyMatch(each -> SqlScript.needsSession(each.sql()))) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "Background jobs cannot use transactions or temporary tables.",
+          "Background jobs cannot use transactions, temporary tables or PREPARE.",
           "No statement was submitted. Run the script without --async.");
     }
     for (int i = 0; i < statements.size(); i++) {

@@ -27,6 +27,7 @@ final class SqlSession implements AutoCloseable {
   // Guarded by this.
   private @Nullable String transaction;
   private boolean temporaryTables;
+  private boolean preparedStatements;
   private boolean committing;
   private boolean released;
 
@@ -77,6 +78,7 @@ final class SqlSession implements AutoCloseable {
       settings.put("session", UUID.randomUUID().toString());
     }
     temporaryTables |= SqlScript.createsTemporaryTable(sql);
+    preparedStatements |= SqlScript.usesPreparedStatement(sql);
     committing = SqlScript.commits(sql);
     return client.post(QUERIES, request(sql)).path("id").asText();
   }
@@ -131,6 +133,10 @@ final class SqlSession implements AutoCloseable {
               : rolledBack
                   ? "The open transaction was rolled back."
                   : "The open transaction was not committed. The server discards it after its idle timeout.");
+    }
+    if (preparedStatements) {
+      // After a failure, they expire.
+      boolean unused = cleanUp("DEALLOCATE ALL");
     }
     if (temporaryTables && !cleanUp("DISCARD TEMP")) {
       System.err.println("The server drops the temporary tables after the session's idle timeout.");

@@ -3,6 +3,7 @@ package dev.weir.engine;
 import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.FinishedQuery;
@@ -161,6 +162,7 @@ public final class EngineNode implements AutoCloseable {
             components.sessions(),
             clusters,
             commands,
+            new MetaServiceCalls(dependencies.meta()),
             results,
             shared,
             dependencies.finished(),

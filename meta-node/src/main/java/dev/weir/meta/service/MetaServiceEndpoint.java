@@ -11,6 +11,8 @@ import dev.weir.contracts.meta.v1.BeginSignInRequest;
 import dev.weir.contracts.meta.v1.BeginSignInResponse;
 import dev.weir.contracts.meta.v1.BeginTransactionResponse;
 import dev.weir.contracts.meta.v1.ChangeMembersRequest;
+import dev.weir.contracts.meta.v1.ChangePreparedSqlRequest;
+import dev.weir.contracts.meta.v1.ChangePreparedSqlResponse;
 import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
 import dev.weir.contracts.meta.v1.ChangeRoleRequest;
 import dev.weir.contracts.meta.v1.CommitTransactionRequest;
@@ -48,8 +50,10 @@ import dev.weir.contracts.meta.v1.ListTransactionSnapshotsRequest;
 import dev.weir.contracts.meta.v1.ListTransactionSnapshotsResponse;
 import dev.weir.contracts.meta.v1.LoadPointerRequest;
 import dev.weir.contracts.meta.v1.LoadPointerResponse;
+import dev.weir.contracts.meta.v1.LoadPreparedSqlRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaStatus;
+import dev.weir.contracts.meta.v1.PreparedSql;
 import dev.weir.contracts.meta.v1.PreparedTransaction;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.PurgeDroppedTableResponse;
@@ -271,6 +275,17 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   public void discardTemporaryTables(
       Scope request, StreamObserver<DiscardTemporaryTablesResponse> out) {
     respond(out, () -> scopes.discardTemporaryTables(request));
+  }
+
+  @Override
+  public void loadPreparedSql(LoadPreparedSqlRequest request, StreamObserver<PreparedSql> out) {
+    respond(out, () -> scopes.loadPrepared(request));
+  }
+
+  @Override
+  public void changePreparedSql(
+      ChangePreparedSqlRequest request, StreamObserver<ChangePreparedSqlResponse> out) {
+    respond(out, () -> scopes.changePrepared(request));
   }
 
   @Override

@@ -18,6 +18,7 @@ import dev.weir.meta.state.v1.SqlTransactionRecord;
 import dev.weir.meta.state.v1.SqlTransactionRecord.Relation;
 import dev.weir.meta.stream.LogFence;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,10 @@ final class ScopeState {
   /** Maximum number of temporary tables per session. */
   static final int TEMPORARY_TABLES_MAX = 100;
 
-  /** Maximum number of sessions with temporary tables per user. */
+  /**
+   * Maximum number of sessions with temporary tables per user, and of those with prepared
+   * statements.
+   */
   static final int SESSIONS_MAX = 200;
 
   /** Maximum number of a user's sessions, including expired ones, that the limit is checked on. */
@@ -191,7 +195,11 @@ final class ScopeState {
           "a session can have at most " + TEMPORARY_TABLES_MAX + " temporary tables",
           "Drop the temporary tables that are no longer needed, or run DISCARD TEMP.");
     }
-    if (temporary.list().isEmpty() && countSessions() >= SESSIONS_MAX) {
+    if (temporary.list().isEmpty()
+        && countSessions(
+                session ->
+                    session.getTablesList().stream().anyMatch(SessionRecord.Table::hasPointer))
+            >= SESSIONS_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "a user can have temporary tables in at most " + SESSIONS_MAX + " sessions",
@@ -199,13 +207,23 @@ final class ScopeState {
     }
   }
 
-  private long countSessions() {
+  /** Throws unless the session may have prepared statements. */
+  void requirePreparedCapacity() {
+    if (temporary.prepared().isEmpty()
+        && countSessions(session -> session.getStatementsCount() > 0) >= SESSIONS_MAX) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "a user can have prepared statements in at most " + SESSIONS_MAX + " sessions",
+          "Run DEALLOCATE ALL in other sessions, or wait until their statements expire.");
+    }
+  }
+
+  private long countSessions(Predicate<SessionRecord> counted) {
     byte[] prefix = StateKeys.session(context.tenant(), userId, "");
     return view.scan(prefix, new byte[0], SESSIONS_SCANNED_MAX).stream()
         .map(entry -> RecordParser.parse(entry, SessionRecord.parser()))
         .filter(session -> session.getExpiresMillis() > now)
-        .filter(
-            session -> session.getTablesList().stream().anyMatch(SessionRecord.Table::hasPointer))
+        .filter(counted)
         .count();
   }
 

@@ -2,11 +2,15 @@ package dev.weir.meta.service;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ChangePreparedSqlRequest;
+import dev.weir.contracts.meta.v1.ChangePreparedSqlResponse;
 import dev.weir.contracts.meta.v1.DiscardTemporaryTablesResponse;
 import dev.weir.contracts.meta.v1.DropRelationsRequest;
 import dev.weir.contracts.meta.v1.DropRelationsResponse;
 import dev.weir.contracts.meta.v1.LoadPointerRequest;
 import dev.weir.contracts.meta.v1.LoadPointerResponse;
+import dev.weir.contracts.meta.v1.LoadPreparedSqlRequest;
+import dev.weir.contracts.meta.v1.PreparedSql;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RenewScopeResponse;
 import dev.weir.contracts.meta.v1.Scope;
@@ -203,5 +207,28 @@ public final class ScopeStore {
   DiscardTemporaryTablesResponse discardTemporaryTables(Scope scope) {
     run(scope, state -> state.temporary().discardAll());
     return DiscardTemporaryTablesResponse.getDefaultInstance();
+  }
+
+  PreparedSql loadPrepared(LoadPreparedSqlRequest request) {
+    return call(request.getScope(), state -> state.temporary().prepared().load(request.getName()));
+  }
+
+  ChangePreparedSqlResponse changePrepared(ChangePreparedSqlRequest request) {
+    run(
+        request.getScope(),
+        state -> {
+          PreparedSqlList prepared = state.temporary().prepared();
+          switch (request.getChangeCase()) {
+            case PUT -> {
+              state.requirePreparedCapacity();
+              prepared.put(request.getPut());
+            }
+            case REMOVE -> prepared.remove(request.getRemove());
+            case REMOVE_ALL -> prepared.clear();
+            case CHANGE_NOT_SET ->
+                throw new WeirException(ErrorCode.BAD_REQUEST, "the request has no change");
+          }
+        });
+    return ChangePreparedSqlResponse.getDefaultInstance();
   }
 }

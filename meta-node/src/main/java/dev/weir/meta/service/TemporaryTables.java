@@ -11,7 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A working copy of one session's temporary tables. Names ignore case. Not thread-safe.
+ * A working copy of one session's temporary tables, whose names ignore case. Its prepared
+ * statements share their record and their expiry. Not thread-safe.
  *
  * <p>An expired table leaves its name behind. Otherwise the session's next statement would silently
  * use the permanent table that the temporary table was shadowing.
@@ -25,6 +26,7 @@ final class TemporaryTables {
   private final SessionRecord before;
   private final List<SessionRecord.Table> tables;
   private final DiscardedFolders discarded;
+  private final PreparedSqlList prepared;
   private long expires;
 
   /** Reads the stored record and applies its expiry. */
@@ -39,13 +41,18 @@ final class TemporaryTables {
     this.tables = new ArrayList<>(before.getTablesList());
     this.discarded = discarded;
     this.expires = before.getExpiresMillis();
-    if (expires <= now && list().isEmpty()) {
+    this.prepared = new PreparedSqlList(expires <= now ? List.of() : before.getStatementsList());
+    if (expires <= now && list().isEmpty() && before.getStatementsCount() == 0) {
       tables.clear();
     } else if (expires <= now) {
       list().forEach(table -> discarded.addRelation(table.getPointer()));
       tables.replaceAll(table -> table.toBuilder().clearPointer().build());
       expires = now + EXPIRED_NAMES.toMillis();
     }
+  }
+
+  PreparedSqlList prepared() {
+    return prepared;
   }
 
   /** Returns the tables that have not expired. */
@@ -77,24 +84,34 @@ final class TemporaryTables {
   }
 
   void renew(long now, ScopeTimeouts timeouts) {
-    long timeout = list().isEmpty() ? EXPIRED_NAMES.toMillis() : timeouts.temporaryTableMillis();
+    long timeout =
+        list().isEmpty() && prepared.isEmpty()
+            ? EXPIRED_NAMES.toMillis()
+            : timeouts.temporaryTableMillis();
     expires = ScopeTimeouts.renewed(expires, now, timeout);
   }
 
   /** Adds the changes to {@code write} and returns whether there are any. */
   boolean saveTo(ConditionalWrite write) {
+    boolean empty = tables.isEmpty() && prepared.isEmpty();
     boolean unchanged =
         tables.equals(before.getTablesList())
-            && (tables.isEmpty() || expires == before.getExpiresMillis());
+            && prepared.list().equals(before.getStatementsList())
+            && (empty || expires == before.getExpiresMillis());
     if (unchanged) {
       return false;
     }
     WriteConflictException.requireUnchanged(write, key, stored);
-    if (tables.isEmpty()) {
+    if (empty) {
       write.delete(key);
     } else {
       write.put(
-          key, SessionRecord.newBuilder().setExpiresMillis(expires).addAllTables(tables).build());
+          key,
+          SessionRecord.newBuilder()
+              .setExpiresMillis(expires)
+              .addAllTables(tables)
+              .addAllStatements(prepared.list())
+              .build());
     }
     return true;
   }

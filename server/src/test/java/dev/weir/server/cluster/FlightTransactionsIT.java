@@ -101,6 +101,32 @@ class FlightTransactionsIT {
   }
 
   @Test
+  void shouldExecuteAPreparedStatementInItsDialectAndTransaction() throws Exception {
+    try (Connection connection = jdbc()) {
+      update(connection, "SET dialect = 'postgresql'");
+      update(connection, "PREPARE half (int) AS SELECT ($1 / 2 * 2 + $2)::bigint");
+      update(connection, "SET dialect = 'duckdb'");
+      update(connection, "PREPARE echo AS SELECT $1");
+      for (String sql :
+          List.of("EXECUTE half(7, 1 + 1)", "EXECUTE echo(8)", "EXECUTE echo(4.0 * 2)")) {
+        try (Statement statement = connection.createStatement();
+            ResultSet rows = statement.executeQuery(sql)) {
+          assertThat(rows.next()).isTrue();
+          assertThat(rows.getLong(1)).isEqualTo(8);
+        }
+      }
+      update(connection, "PREPARE put AS INSERT INTO t VALUES ($1, 0)");
+      update(connection, "BEGIN");
+      update(connection, "EXECUTE put(9001)");
+      assertThat(value(connection, "count(*) FROM t WHERE id = 9001")).isOne();
+      update(connection, "ROLLBACK");
+    }
+
+    assertThat(committedValue("count(*) FROM t WHERE id = 9001")).isZero();
+    awaitInHistory("DEALLOCATE ALL");
+  }
+
+  @Test
   void shouldRollBackWhenTheClientDisconnects() throws Exception {
     Transaction transaction;
     try (FlightSqlClient client = client()) {

@@ -8,6 +8,7 @@ import static dev.weir.server.cluster.TestingCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
 import dev.weir.server.testing.TestingQueryRunner;
@@ -200,6 +201,19 @@ class TemporaryTableIT {
         .isEqualTo("[[9]]");
     assertThat(session.run("DISCARD TEMP").rows("SELECT count(*) FROM precious"))
         .isEqualTo("[[2]]");
+  }
+
+  @Test
+  void shouldExpirePreparedStatementsLikeTables() {
+    TestingSqlSession session = warehouse.admin().run("PREPARE p AS SELECT 1");
+    for (int i = 0; i < 2; i++) {
+      warehouse.advance(Duration.ofHours(3));
+      assertThat(session.rows("EXECUTE p")).isEqualTo("[[1]]");
+    }
+
+    warehouse.advance(Duration.ofHours(6));
+
+    session.fails("EXECUTE p", ErrorCode.RESOURCE_NOT_FOUND);
   }
 
   @Test

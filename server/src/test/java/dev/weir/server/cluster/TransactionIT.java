@@ -95,6 +95,92 @@ class TransactionIT {
   }
 
   @Test
+  void shouldCombineConsecutiveInsertsAndRetainTheEarlierHistory() {
+    create("runs");
+    Instant before = Instant.now();
+    begin(
+        "INSERT INTO runs VALUES (3, 30), (7, 70)",
+        "INSERT INTO runs VALUES (4, 40)",
+        "DELETE FROM runs WHERE k IN (1, 3, 4)",
+        "UPDATE runs SET n = 0 WHERE k = 7",
+        "INSERT INTO runs VALUES (3, 31)",
+        "INSERT INTO runs VALUES (6, 60)",
+        "COMMIT");
+
+    assertThat(other.rows("FROM runs ORDER BY k")).isEqualTo("[[2,20],[3,31],[6,60],[7,0]]");
+    assertThat(other.rows("SELECT count(*) FROM runs AT (TIMESTAMP => '" + before + "')"))
+        .isEqualTo("[[2]]");
+    Table runs = warehouse.rest().table("runs");
+    assertThat(runs.snapshots())
+        .extracting(each -> each.sequenceNumber())
+        .containsExactly(1L, 2L, 3L, 4L, 5L);
+    assertThat(runs.currentSnapshot().operation()).isEqualTo("append");
+    assertThat(runs.currentSnapshot().summary()).containsEntry("added-records", "2");
+  }
+
+  @Test
+  void shouldCombineTheInsertsIntoANewOrReplacedTable() {
+    for (int version : List.of(2, 3)) {
+      String table = "combined" + version;
+      String insert = "INSERT INTO " + table + " VALUES ";
+      begin(
+          "CREATE TABLE %s (k INT) PARTITIONED BY (k) WITH (format_version = %d)"
+              .formatted(table, version),
+          insert + "(1)",
+          insert + "(2)",
+          "COMMIT");
+      assertThat(warehouse.rest().table(table).snapshots()).hasSize(1);
+      begin(
+          insert + "(3)",
+          insert + "(4)",
+          "TRUNCATE " + table,
+          insert + "(5)",
+          insert + "(6)",
+          "COMMIT");
+      assertThat(other.rows("FROM " + table + " ORDER BY k")).isEqualTo("[[5],[6]]");
+      begin(
+          "CREATE OR REPLACE TABLE " + table + " AS SELECT 7 AS k",
+          insert + "(8)",
+          insert + "(9)",
+          "COMMIT");
+      assertThat(other.rows("FROM " + table + " ORDER BY k")).isEqualTo("[[7],[8],[9]]");
+    }
+  }
+
+  @Test
+  void shouldRunThePreparedStatementsOfASessionOnAnyGateway() {
+    create("planned");
+    TestingSqlSession session =
+        begin(
+            "PREPARE Put AS INSERT INTO planned VALUES (?, ?) RETURNING n",
+            "EXECUTE put(9, 9)",
+            "ROLLBACK");
+    assertThat(session.rows("EXECUTE put('3', 5 * 6)")).isEqualTo("[[30]]");
+    session.run("PREPARE q AS SELECT n FROM planned WHERE k = ANY($keys) ORDER BY k LIMIT $top");
+    assertThat(session.rows("EXECUTE q(top := 2, keys := [3, 9, 2])")).isEqualTo("[[20],[30]]");
+    session.run(
+        "PREPARE q AS SELECT $1 = $1, DATE '2024-01-01' + $2, $3::VARCHAR, $4 IS NULL, $5[2]");
+    assertThat(session.rows("EXECUTE q(random(), 1, 1.50, NULL, ['', 'a, ''b'])"))
+        .isEqualTo("[[true,2024-01-02,1.50,true,a, 'b]]");
+    session.run("PREPARE typed (int, text) AS SELECT n + $1 FROM planned WHERE k = 1");
+    assertThat(session.rows("EXECUTE typed('2', 'unused')")).isEqualTo("[[12]]");
+
+    session.fails("EXECUTE typed(1)", ErrorCode.BAD_REQUEST);
+    session.fails("EXECUTE typed(k, '')", ErrorCode.COLUMN_NOT_FOUND);
+    session.fails("EXECUTE typed(unnest([1, 2]), '')", ErrorCode.VALUE_ERROR);
+    session.fails("PREPARE bad AS DROP TABLE planned", ErrorCode.SYNTAX_ERROR);
+    session.fails("PREPARE bad AS EXECUTE bad", ErrorCode.SYNTAX_ERROR);
+    session.fails("PREPARE bad AS FROM missing", ErrorCode.TABLE_NOT_FOUND);
+    session.fails(
+        "PREPARE bad AS SELECT '" + "x".repeat(300_000) + "' AS s", ErrorCode.BAD_REQUEST);
+    other.fails("EXECUTE put(4, 4)", ErrorCode.RESOURCE_NOT_FOUND);
+    session.run("DEALLOCATE q").fails("DEALLOCATE q", ErrorCode.RESOURCE_NOT_FOUND);
+    session.run("DEALLOCATE ALL").fails("EXECUTE put(4, 4)", ErrorCode.RESOURCE_NOT_FOUND);
+    assertThatThrownBy(() -> warehouse.rows("PREPARE p AS SELECT 1"))
+        .hasMessageContaining("needs a session");
+  }
+
+  @Test
   void shouldStayUsableAfterAFailedStatementAndUndoEverythingOnRollback() {
     create("undone");
     TestingSqlSession session = begin("INSERT INTO undone VALUES (3, 30)");

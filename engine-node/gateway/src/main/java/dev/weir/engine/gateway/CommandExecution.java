@@ -3,7 +3,6 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryState;
-import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandResult;
@@ -11,16 +10,12 @@ import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.SettingCommand;
 import dev.weir.engine.analyzer.command.WarehouseCommand;
+import dev.weir.engine.gateway.CommandResults.Outcome;
 import dev.weir.engine.result.BatchSink;
-import dev.weir.engine.result.BufferedResult;
-import dev.weir.engine.result.CommandRows;
 import dev.weir.engine.result.ResultSpool;
-import dev.weir.engine.result.ResultSpool.ResultWriter;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.task.AdmissionController;
-import dev.weir.types.ArrowTypeMapping;
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ScheduledFuture;
 import org.apache.arrow.memory.BufferAllocator;
@@ -29,11 +24,10 @@ import org.jspecify.annotations.Nullable;
 /** Executes a command and stores or streams its result. Thread-safe. */
 final class CommandExecution {
 
-  private final EngineConfig config;
   private final SessionOpener sessions;
   private final Clusters clusters;
   private final CommandRunner commands;
-  private final ResultSpool spool;
+  private final CommandResults results;
   private final BufferAllocator allocator;
   private final QueryWaits waits;
   private final SettingStatements settings;
@@ -47,11 +41,11 @@ final class CommandExecution {
       BufferAllocator allocator,
       QueryWaits waits,
       ExplainThreads explainThreads) {
-    this.config = config;
+
     this.sessions = sessions;
     this.clusters = clusters;
     this.commands = commands;
-    this.spool = spool;
+    this.results = new CommandResults(config, spool, allocator);
     this.allocator = allocator;
     this.waits = waits;
     this.settings = new SettingStatements(clusters.definitions(), commands, explainThreads);
@@ -70,37 +64,10 @@ final class CommandExecution {
           statement.execution().isScheduled()
               ? runCommand(query, command)
               : admitAndRun(query, command);
-      if (sink != null) {
-        query.columns(write(outcome, sink, query));
-        query.succeed(null);
-        return;
-      }
-      try (ResultWriter writer = spool.open(query.id(), config.result().bytesMax())) {
-        query.meter().returned(outcome.result().rows().size(), 0);
-        var unused = write(outcome, writer, query);
-        query.succeed(writer.finish(false));
-      }
-    } catch (IOException e) {
-      throw SinkFailures.of(e, sink != null);
+      results.deliver(query, outcome, sink);
     } finally {
       deadline.cancel(false);
     }
-  }
-
-  /** The result of a command, and the rows of its RETURNING clause, if any. */
-  private record Outcome(CommandResult result, byte @Nullable [] returned) {}
-
-  private List<ResultColumn> write(Outcome outcome, BatchSink sink, TrackedQuery query)
-      throws IOException {
-    if (outcome.returned() == null) {
-      CommandRows.write(outcome.result(), allocator, sink);
-      return outcome.result().columns();
-    }
-    List<ResultColumn> columns =
-        ArrowTypeMapping.columnsOf(BufferedResult.replay(outcome.returned(), allocator, sink));
-    query.meter().returned(outcome.result().affectedRows(), outcome.returned().length);
-    sink.end();
-    return columns;
   }
 
   /** Calls {@link CommandRunner#applyBacklogs} as a wait that can be cancelled. */

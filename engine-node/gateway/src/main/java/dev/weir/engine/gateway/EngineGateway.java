@@ -18,7 +18,8 @@ import java.util.function.Consumer;
 public interface EngineGateway extends QueryGateway {
 
   /**
-   * Returns the statement's properties. Only parses the text and resolves no names.
+   * Returns the statement's properties. Only parses the text and resolves no names, except that of
+   * EXECUTE.
    *
    * @throws dev.weir.contracts.error.WeirException SYNTAX_ERROR, or any other error with which the
    *     parser rejects the text

@@ -8,6 +8,7 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.TableUseLog;
+import dev.weir.contracts.script.SqlScript;
 import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.analyzer.lineage.TableUsageBuffer;
 import dev.weir.engine.result.BatchSink;
@@ -36,6 +37,7 @@ final class QueryLifecycle {
   private static final long JOB_MILLIS_MAX = Duration.ofHours(24).toMillis();
 
   private final QueryExecution execution;
+  private final PreparedExecution prepared;
   private final QueryRegistry registry;
   private final StatementCache statements;
   private final ClusterDefinitions definitions;
@@ -46,6 +48,7 @@ final class QueryLifecycle {
 
   QueryLifecycle(
       QueryExecution execution,
+      PreparedExecution prepared,
       QueryRegistry registry,
       StatementCache statements,
       ClusterDefinitions definitions,
@@ -53,6 +56,7 @@ final class QueryLifecycle {
       EngineMetrics metrics,
       ScheduledExecutorService timer) {
     this.execution = execution;
+    this.prepared = prepared;
     this.registry = registry;
     this.statements = statements;
     this.definitions = definitions;
@@ -65,6 +69,10 @@ final class QueryLifecycle {
   TrackedQuery track(QueryRequest request) {
     try {
       ClusterLimits limits = validate(request);
+      if (SqlScript.usesPreparedStatement(request.sql())) {
+        // The parameters of PREPARE get their values from EXECUTE.
+        return register(request, request.sql(), limits);
+      }
       NamedParameters named = NamedParameters.of(request.sql());
       named.requireValues(request);
       return register(named.applyTo(request), request.sql(), limits);
@@ -154,7 +162,7 @@ final class QueryLifecycle {
     } catch (WeirException unknown) {
       // Accept USE CLUSTER even if the request's current cluster was deleted, so that the client
       // can select another cluster.
-      if (QueryStatus.USE_CLUSTER_KIND.equals(execution.descriptor(request).kind())) {
+      if (QueryStatus.USE_CLUSTER_KIND.equals(prepared.descriptor(request).kind())) {
         return definitions.limits(definitions.resolve(null));
       }
       throw unknown;
@@ -163,7 +171,7 @@ final class QueryLifecycle {
 
   /** Executes a query on this thread and always leaves it in a final state. */
   void execute(TrackedQuery query, @Nullable BatchSink sink) {
-    QuerySpans.trace(query, () -> executeInSpan(query, () -> execution.execute(query, sink)));
+    QuerySpans.trace(query, () -> executeInSpan(query, () -> prepared.execute(query, sink)));
   }
 
   void executeLocal(TrackedQuery query, LocalQuery local, BatchSink sink) {

@@ -3,6 +3,7 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ClientDisconnect;
 import dev.weir.contracts.query.FinishedQuery;
@@ -48,6 +49,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(5);
 
   private final QueryExecution execution;
+  private final PreparedExecution prepared;
   private final QueryRegistry registry;
   private final StatementCache statements;
   private final Clusters clusters;
@@ -79,6 +81,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
       DuckSessions sessions,
       Clusters clusters,
       CommandRunner commands,
+      MetaServiceCalls meta,
       ResultSpool spool,
       @Nullable SharedResultCache shared,
       Consumer<FinishedQuery> finished,
@@ -93,12 +96,14 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
             1, Thread.ofPlatform().daemon().name("query-timer").factory());
     // Every query cancels its deadline, which would otherwise stay in the queue until it is due.
     timer.setRemoveOnCancelPolicy(true);
+    DialectTranslator dialects =
+        new DialectTranslator(
+            translator, config.statement().bytesMax(), config.caches().statementBytesMax());
     this.execution =
         new QueryExecution(
             config,
             statements,
-            new DialectTranslator(
-                translator, config.statement().bytesMax(), config.caches().statementBytesMax()),
+            dialects,
             new ModelExpander(models, parser, commands, sessions, config.statement().bytesMax()),
             sessions,
             clusters,
@@ -107,10 +112,24 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
             shared,
             allocator,
             timer);
+    this.prepared =
+        new PreparedExecution(
+            execution,
+            statements,
+            new PreparedStore(meta),
+            new PreparedArguments(this, dialects),
+            new CommandResults(config, spool, allocator));
     this.registry = new QueryRegistry(config.result().retainedMax(), config.result().keepMillis());
     this.lifecycle =
         new QueryLifecycle(
-            execution, registry, statements, clusters.definitions(), finished, metrics, timer);
+            execution,
+            prepared,
+            registry,
+            statements,
+            clusters.definitions(),
+            finished,
+            metrics,
+            timer);
     this.inspector = new GatewayInspector(clusters, registry);
     this.warmer = new ClusterWarmer(clusters, this::needOf, this::run);
     metrics.watch(inspector::demand);
@@ -197,7 +216,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   @Override
   public Descriptor descriptor(QueryRequest request) {
     statements.checkSize(request.sql());
-    return execution.descriptor(numbered(request));
+    return prepared.descriptor(numbered(request));
   }
 
   @Override
@@ -227,7 +246,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   @Override
   public StatementDescription describe(QueryRequest request) {
     ClusterLimits limits = lifecycle.validate(request);
-    return execution.describe(lifecycle.context(numbered(request), limits), limits);
+    return prepared.describe(lifecycle.context(numbered(request), limits), limits);
   }
 
   @Override

@@ -33,12 +33,21 @@ public final class SqlScript {
 
   private SqlScript() {}
 
-  /** Returns whether a statement begins or ends a transaction, or concerns temporary tables. */
+  /**
+   * Returns whether a statement begins or ends a transaction, or concerns temporary tables or
+   * prepared statements.
+   */
   public static boolean needsSession(String sql) {
     Token first = new SqlLexer(sql).next();
     return Stream.of("BEGIN", "START", "ROLLBACK", "ABORT", "DISCARD").anyMatch(first::isWord)
         || commits(sql)
+        || usesPreparedStatement(sql)
         || createsTemporaryTable(sql);
+  }
+
+  /** Returns whether a statement is PREPARE, EXECUTE or DEALLOCATE. */
+  public static boolean usesPreparedStatement(String sql) {
+    return new SqlLexer(sql).next().isWordIn(List.of("PREPARE", "EXECUTE", "DEALLOCATE"));
   }
 
   /** Returns whether a statement is COMMIT or END. */

@@ -63,7 +63,7 @@ final class QueryRequests {
         || SqlScript.needsSession(requireSql(body.sql()))) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "A background job has no session, so it cannot use transactions or temporary tables.",
+          "A background job has no session, so it cannot use transactions, temporary tables or PREPARE.",
           "Run the statement in the foreground.");
     }
   }

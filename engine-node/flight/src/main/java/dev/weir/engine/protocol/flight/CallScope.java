@@ -63,6 +63,9 @@ final class CallScope {
     if (!client.sessionId().isEmpty() && SqlScript.createsTemporaryTable(sql)) {
       createsTemporaryTable();
     }
+    if (!client.sessionId().isEmpty() && SqlScript.usesPreparedStatement(sql)) {
+      state.get().mayHavePreparedSql();
+    }
   }
 
   /**

@@ -21,6 +21,7 @@ final class SessionState {
   private volatile @Nullable String sqlTransaction;
   private volatile @Nullable String endedSqlTransaction;
   private volatile boolean temporaryTables;
+  private volatile boolean preparedSql;
 
   /**
    * @param owner the session's user, with the session ID and without a transaction
@@ -57,13 +58,18 @@ final class SessionState {
     return transaction.equals(endedSqlTransaction);
   }
 
+  void mayHavePreparedSql() {
+    preparedSql = true;
+  }
+
   void mayHaveTemporaryTables() {
     temporaryTables = true;
   }
 
   /**
-   * Rolls back the open transactions and drops the temporary tables. A driver transaction retains
-   * its ID, so that it fails if the client reconnects and continues it.
+   * Rolls back the open transactions and drops the temporary tables and the statements of PREPARE.
+   * A driver transaction retains its ID, so that it fails if the client reconnects and continues
+   * it.
    */
   void release(SessionStatements statements) {
     List<@Nullable String> open = new ArrayList<>();
@@ -79,6 +85,10 @@ final class SessionState {
     if (temporaryTables) {
       temporaryTables = false;
       statements.discardTemporaryTables(owner);
+    }
+    if (preparedSql) {
+      preparedSql = false;
+      statements.deallocateAll(owner);
     }
   }
 }

@@ -31,6 +31,10 @@ public record SessionStatements(EngineGateway gateway, Origin origin) {
     run(caller, "DISCARD TEMP");
   }
 
+  public void deallocateAll(Caller caller) {
+    run(caller, "DEALLOCATE ALL");
+  }
+
   private void run(Caller caller, String sql) {
     gateway.stream(request(caller, sql), new UpdateCount(), query -> {});
   }

@@ -34,7 +34,7 @@ final class CursorParser {
   }
 
   /** Consumes the rest of the statement, and returns its text. */
-  static String rest(TokenCursor tokens, String description) {
+  private static String rest(TokenCursor tokens, String description) {
     if (tokens.atEnd()) {
       throw tokens.unexpected(description);
     }

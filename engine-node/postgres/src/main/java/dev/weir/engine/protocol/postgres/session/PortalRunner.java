@@ -3,6 +3,7 @@ package dev.weir.engine.protocol.postgres.session;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.tracing.Tracing;
 import dev.weir.engine.analyzer.command.Descriptor;
+import dev.weir.engine.analyzer.command.PreparedSyntax;
 import dev.weir.engine.protocol.driver.UpdateCount;
 import dev.weir.engine.protocol.postgres.type.DataRows;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * Describes and executes the statements of one session, and writes the responses. Not thread-safe.
  */
 final class PortalRunner {
-  private static final Set<String> PREPARABLE =
-      Set.of("SELECT", "INSERT", "UPDATE", "DELETE", "MERGE");
 
   private final SessionState session;
   private final StatementExecutor executor;
@@ -107,7 +105,7 @@ final class PortalRunner {
   private void define(ClientStatement.Prepare definition) {
     Prepared statement = prepare(definition.sql(), definition.parameterOids());
     if (!(statement.statement() instanceof ClientStatement.Sql sql
-        && PREPARABLE.contains(sql.descriptor().kind()))) {
+        && PreparedSyntax.Prepare.KINDS.contains(sql.descriptor().kind()))) {
       throw Refusals.recorded(
           session,
           definition.sql(),

@@ -1,66 +1,36 @@
 package dev.weir.engine.protocol.postgres.session;
 
+import dev.weir.engine.analyzer.command.PreparedParser;
+import dev.weir.engine.analyzer.command.PreparedSyntax;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenCursor;
 import dev.weir.sql.TokenSpan;
 import dev.weir.types.PgType;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Parses PREPARE and EXECUTE after their first word. Stateless. */
+/**
+ * Parses PREPARE, EXECUTE and DEALLOCATE after their first word, with PostgreSQL's types.
+ * Stateless.
+ */
 final class PrepareParser {
   private PrepareParser() {}
 
-  static ClientStatement prepare(TokenCursor tokens) {
-    if (tokens.peek().isWord("TRANSACTION") && tokens.peek(1).kind() == Token.Kind.STRING) {
-      throw new PgException(
-          SqlState.FEATURE_NOT_SUPPORTED, "two-phase commit is not supported", "Send COMMIT.");
-    }
-    String name = name(tokens);
-    List<Integer> oids = list(tokens, "a type").stream().map(PrepareParser::oidOf).toList();
-    tokens.expect("AS");
-    return new ClientStatement.Prepare(name, oids, CursorParser.rest(tokens, "a statement"));
-  }
-
-  static ClientStatement execute(TokenCursor tokens) {
-    String name = name(tokens);
-    List<String> arguments = list(tokens, "a value");
-    for (String argument : arguments) {
-      if (TokenSpan.of(argument).containsWord(List.of("SELECT"))) {
-        throw new PgException(
-            SqlState.FEATURE_NOT_SUPPORTED,
-            "cannot use a subquery as a parameter of EXECUTE",
-            "Put the subquery into the prepared statement.");
-      }
-    }
-    return new ClientStatement.Execute(name, arguments);
-  }
-
-  /** The empty name belongs to the unnamed statement of the protocol. */
-  private static String name(TokenCursor tokens) {
-    String unused = tokens.name("the name of a prepared statement");
-    return tokens.previous().folded();
-  }
-
-  /** Consumes an optional list in parentheses, and returns the text of each element. */
-  private static List<String> list(TokenCursor tokens, String description) {
-    List<String> elements = new ArrayList<>();
-    if (tokens.accept('(')) {
-      do {
-        int start = tokens.peek().start();
-        tokens.skipUntil(token -> token.isSymbolIn(",)"), token -> {});
-        if (tokens.peek().start() == start) {
-          throw tokens.unexpected(description);
-        }
-        elements.add(tokens.textFrom(start));
-      } while (tokens.accept(','));
-      tokens.expect(')');
-    }
-    return elements;
+  static ClientStatement read(Token first, TokenCursor tokens) {
+    return switch (PreparedParser.read(first, tokens)) {
+      case PreparedSyntax.Prepare prepare ->
+          new ClientStatement.Prepare(
+              prepare.name(),
+              prepare.types().stream().map(PrepareParser::oidOf).toList(),
+              prepare.sql());
+      case PreparedSyntax.Execute execute ->
+          new ClientStatement.Execute(execute.name(), execute.arguments());
+      case PreparedSyntax.Deallocate deallocate ->
+          new ClientStatement.Deallocate(deallocate.name());
+    };
   }
 
   /** As in PostgreSQL, the length or precision of a parameter's type has no effect. */

@@ -67,10 +67,7 @@ final class SessionStatementParser {
       case "RESET" ->
           new ClientStatement.Reset(tokens.accept("ALL") ? null : setting(), false, "RESET");
       case "SHOW" -> show();
-      case "DEALLOCATE" -> {
-        tokens.accept("PREPARE");
-        yield new ClientStatement.Deallocate(tokens.accept("ALL") ? null : tokens.foldedName());
-      }
+
       case "DISCARD" -> tokens.accept("ALL") ? ClientStatement.Cleanup.DISCARD_ALL : null;
       case "CLOSE" ->
           tokens.accept("ALL")
@@ -82,8 +79,7 @@ final class SessionStatementParser {
       }
       case "DECLARE" -> CursorParser.declare(tokens);
       case "FETCH", "MOVE" -> CursorParser.fetch(tokens, first.isWord("MOVE"));
-      case "PREPARE" -> PrepareParser.prepare(tokens);
-      case "EXECUTE" -> PrepareParser.execute(tokens);
+      case "PREPARE", "EXECUTE", "DEALLOCATE" -> PrepareParser.read(first, tokens);
       case "LISTEN", "NOTIFY" ->
           throw new PgException(
               SqlState.FEATURE_NOT_SUPPORTED, "notifications are not supported", "Poll a table.");
