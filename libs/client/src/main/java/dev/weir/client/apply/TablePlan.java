@@ -43,6 +43,17 @@ record TablePlan(List<String> statements, List<String> problems) {
     if (moved.isPresent()) {
       return new TablePlan(List.of(), List.of(moved.get()));
     }
+    List<String> unknownTypes =
+        table.getSpec().columns().stream()
+            .filter(column -> !TypeNames.isComparable(column.type()))
+            .map(
+                column ->
+                    "column %s cannot have the type %s; declare a built-in type, such as BIGINT, VARCHAR or ENUM('a', 'b')"
+                        .formatted(column.name(), column.type()))
+            .toList();
+    if (!unknownTypes.isEmpty()) {
+      return new TablePlan(List.of(), unknownTypes);
+    }
     return stored == null ? create(table, false) : change(table, stored);
   }
 

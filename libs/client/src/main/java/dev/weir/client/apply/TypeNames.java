@@ -32,7 +32,25 @@ public final class TypeNames {
           .map(names -> List.of(names.split(", ")))
           .toList();
 
+  private static final List<String> WITHOUT_ALIASES = List.of("DATE", "UUID", "JSONB", "INTERVAL");
+
   private TypeNames() {}
+
+  /**
+   * Returns false for an unknown name, such as SERIAL or that of an enum. The catalog would report
+   * another name for such a column, so it could never satisfy its declaration.
+   */
+  static boolean isComparable(String declared) {
+    try {
+      TypeName type = TypeName.parse(declared);
+      return !type.members().isEmpty()
+          || WITHOUT_ALIASES.contains(type.kind())
+          || ALIASES.stream().anyMatch(names -> names.contains(type.kind()));
+    } catch (SqlSyntaxException e) {
+      // The SQL engine reports it.
+      return true;
+    }
+  }
 
   /**
    * Returns the canonical spelling of a type. For example, {@code int} equals {@code INTEGER}, and

@@ -77,6 +77,19 @@ class TablePlanTest {
   }
 
   @Test
+  void shouldRefuseATypeThatTheCatalogReportsByAnotherName() {
+    for (String type : List.of("SERIAL", "size", "pg_catalog.varchar(3)")) {
+      TablePlan plan = TablePlan.of(table(BASE.replace("BIGINT", type)), null);
+
+      assertThat(plan.problems())
+          .singleElement()
+          .asString()
+          .contains("cannot have the type " + type);
+      assertThat(plan.statements()).isEmpty();
+    }
+  }
+
+  @Test
   void shouldPlanNothingForAnUnchangedTable() throws JsonProcessingException {
     // When
     TablePlan plan = TablePlan.of(table(BASE), json(STORED));
