@@ -222,6 +222,14 @@ class PostgresDialectIT {
   }
 
   @Test
+  void shouldRetainTheReleasedSqlStateInDuckDbsDialect() {
+    String sql = "SELECT i * 2147483647 FROM n";
+
+    assertThat(failure(postgres, sql).getSQLState()).isEqualTo("22003");
+    assertThat(failure(weir, sql).getSQLState()).isEqualTo("22000");
+  }
+
+  @Test
   void shouldReportTheDifferencesThatRemainInCommands() throws SQLException {
     try (Statement statement = postgres.createStatement()) {
       statement.execute("CREATE TABLE padded (a char(3), b varchar(3)[])");

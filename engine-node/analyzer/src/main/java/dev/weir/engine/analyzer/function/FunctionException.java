@@ -32,8 +32,9 @@ public final class FunctionException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
   private static final int QUOTED_LENGTH_MAX = 100;
+  private static final String POSTGRES_ONLY = " in PostgreSQL)";
   private static final Pattern TEXT =
-      Pattern.compile("(.*) \\(SQLSTATE (\\w{5})\\)(?:\\R(.+))?\\s*");
+      Pattern.compile("(.*) \\(SQLSTATE (\\w{5})(?: in PostgreSQL)?\\)(?:\\R(.+))?\\s*");
 
   private final String sqlState;
   private final @Nullable String hint;
@@ -81,6 +82,19 @@ public final class FunctionException extends RuntimeException {
       case UNDEFINED_FUNCTION -> ErrorCode.TYPE_MISMATCH;
       default -> ErrorCode.VALUE_ERROR;
     };
+  }
+
+  /**
+   * Appends a SQLSTATE that applies only in PostgreSQL's dialect. Released clients of DuckDB's
+   * dialect rely on the SQLSTATE of the error code.
+   */
+  public static String withPostgresState(String message, String sqlState) {
+    return message.replaceAll("\\R", " ") + " (SQLSTATE " + sqlState + POSTGRES_ONLY;
+  }
+
+  /** Returns whether a message is a result of {@link #withPostgresState}. */
+  public static boolean hasPostgresState(String message) {
+    return message.endsWith(POSTGRES_ONLY);
   }
 
   /** Appends the SQLSTATE to a message. */

@@ -34,7 +34,6 @@ public final class EngineError {
           new StateRule(
               FunctionException.OUT_OF_RANGE,
               "conversion: (Type|Casting value) .* value is out of range"),
-          new StateRule(FunctionException.INVALID_TEXT, "conversion: Malformed JSON"),
           new StateRule(
               FunctionException.DATETIME_OVERFLOW,
               "conversion: (\\w+ field value|Date|Time) out of range"),
@@ -119,10 +118,13 @@ public final class EngineError {
   /** Adds the SQLSTATE to the message for an error of DuckDB's own casts and arithmetic. */
   public String withSqlState(String shown) {
     String text = type() + ": " + message();
+    if (text.startsWith("conversion: Malformed JSON")) {
+      return new FunctionException(FunctionException.INVALID_TEXT, shown).toString();
+    }
     return STATES.stream()
         .filter(rule -> rule.start().matcher(text).lookingAt())
         .findFirst()
-        .map(rule -> new FunctionException(rule.sqlState(), shown).toString())
+        .map(rule -> FunctionException.withPostgresState(shown, rule.sqlState()))
         .orElse(shown);
   }
 }

@@ -377,7 +377,7 @@ public final class MessageHandler {
     }
     inserts.discard();
     ClientText text = Objects.requireNonNullElse(inserts.takeFailed(), source);
-    ErrorReport report = ErrorReport.of(failure);
+    ErrorReport report = ErrorReport.of(failure, session.dialect());
     if (failure instanceof WeirException known && known.code() == ErrorCode.UNAUTHENTICATED) {
       client.send(out);
       client.fail(report);

@@ -2,6 +2,7 @@ package dev.weir.engine.protocol.postgres.wire;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.analyzer.function.FunctionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +39,16 @@ public record ErrorReport(
                 "See the gateway's log."));
       }
     };
+  }
+
+  /** Returns the report of a statement's failure. */
+  public static ErrorReport of(Throwable failure, SqlDialect dialect) {
+    ErrorReport report = of(failure);
+    return dialect == SqlDialect.DUCKDB
+            && failure instanceof WeirException known
+            && FunctionException.hasPostgresState(String.valueOf(known.getMessage()))
+        ? new ErrorReport(SqlState.of(known.code()), report.message, report.detail, report.hint, 0)
+        : report;
   }
 
   private static ErrorReport of(WeirException failure, String message) {
