@@ -29,3 +29,63 @@ INSERT INTO waits (level, wait, doc) VALUES ('low', '9 days', '{"a": 1}') RETURN
 INSERT INTO waits (level, wait) VALUES ('high', '1 month')
 INSERT INTO waits (level, wait) VALUES ('low', '2 days') ON CONFLICT (level) DO UPDATE SET wait = excluded.wait
 DELETE FROM waits RETURNING id, level, extract(day FROM wait), doc ->> 'a'
+-- An explicit NULL is not DEFAULT.
+CREATE TABLE loaded (note text, id serial PRIMARY KEY)
+INSERT INTO loaded VALUES ('a', NULL)
+INSERT INTO loaded VALUES ('a', NULL), ('b', DEFAULT)
+INSERT INTO loaded SELECT 'a', nullif(n, 2) FROM generate_series(1, 2) g (n)
+INSERT INTO loaded VALUES ('a', NULL) ON CONFLICT DO NOTHING
+MERGE INTO loaded USING (VALUES ('a')) s (v) ON note = v WHEN NOT MATCHED THEN INSERT VALUES (v, NULL)
+INSERT INTO loaded SELECT 'a', n FROM generate_series(40, 41) g (n) RETURNING id
+-- The sequence of a column
+SELECT setval(pg_get_serial_sequence('loaded', 'id'), coalesce(max(id), 1), max(id) IS NOT NULL) FROM loaded
+INSERT INTO loaded (note) VALUES ('b') RETURNING id
+SELECT currval(pg_get_serial_sequence('public.loaded', 'id')), nextval('loaded_id_seq')
+SELECT pg_catalog.setval('public.loaded_id_seq', 70, false)
+INSERT INTO loaded (note) VALUES ('c') RETURNING id
+CREATE SEQUENCE loaded_id_seq
+-- Sequences
+CREATE SEQUENCE numbers_seq AS integer START WITH 10 INCREMENT BY 5 NO MINVALUE NO MAXVALUE CACHE 1
+CREATE SEQUENCE IF NOT EXISTS public.numbers_seq
+SELECT currval('numbers_seq')
+SELECT nextval('numbers_seq'), currval('Numbers_Seq'), nextval('public.numbers_seq'::regclass), nextval(NULL)
+SELECT nextval('numbers_seq') FROM generate_series(1, 3)
+SELECT nextval('numbers_seq') + 1, nextval('numbers_seq') / 2, nextval('numbers_seq')::int, nextval('numbers_seq') * 2 - 1, nextval('numbers_seq') % 7
+SELECT 'n' || nextval('numbers_seq'), lpad(nextval('numbers_seq')::text, 5, '0'), to_char(nextval('numbers_seq'), 'FM0000'), concat('n', nextval('numbers_seq')), coalesce(NULL, nextval('numbers_seq'))
+SELECT CASE WHEN n = 2 THEN nextval('numbers_seq') END FROM generate_series(1, 3) g (n)
+SELECT nextval('missing_seq')
+ALTER SEQUENCE numbers_seq RESTART
+CREATE TABLE bills (id int DEFAULT nextval('numbers_seq'::regclass), note text UNIQUE)
+INSERT INTO bills (note) VALUES ('a'), ('b') RETURNING id
+INSERT INTO bills VALUES (DEFAULT, 'c'), (NULL, 'd'), (nextval('numbers_seq'), 'e'), (DEFAULT, 'f') RETURNING id
+INSERT INTO bills SELECT nextval('numbers_seq'), 'g' || n FROM generate_series(1, 5000) g (n)
+SELECT currval('numbers_seq'), max(id), count(DISTINCT id) FROM bills
+INSERT INTO bills (note) VALUES ('a'), ('h') ON CONFLICT (note) DO UPDATE SET id = excluded.id RETURNING id
+INSERT INTO bills (note) VALUES ('i') ON CONFLICT DO NOTHING RETURNING id
+MERGE INTO bills USING (VALUES ('a'), ('j')) s (v) ON note = v WHEN NOT MATCHED THEN INSERT (note) VALUES (v)
+UPDATE bills SET id = DEFAULT WHERE id IS NULL RETURNING id
+ALTER TABLE bills ALTER note SET DEFAULT 'B-' || nextval('numbers_seq')
+INSERT INTO bills DEFAULT VALUES RETURNING *
+BEGIN
+SELECT nextval('numbers_seq')
+CREATE SEQUENCE undone
+SELECT nextval('undone')
+ROLLBACK
+SELECT nextval('undone')
+BEGIN READ ONLY
+SELECT currval('numbers_seq')
+SELECT nextval('numbers_seq')
+ROLLBACK
+DROP SEQUENCE numbers_seq
+DROP SEQUENCE IF EXISTS numbers_seq, missing_seq CASCADE
+INSERT INTO bills DEFAULT VALUES RETURNING *
+CREATE TABLE unbilled (id int DEFAULT nextval('numbers_seq'))
+BEGIN
+CREATE SEQUENCE "Ring" INCREMENT -2 MINVALUE 1 MAXVALUE 5 CYCLE
+SELECT nextval('"Ring"') FROM generate_series(1, 5)
+COMMIT
+SELECT nextval('"Ring"')
+SELECT setval('"Ring"', 6)
+CREATE SEQUENCE ending START 9223372036854775807
+SELECT nextval('ending')
+DROP SEQUENCE ending, "Ring"

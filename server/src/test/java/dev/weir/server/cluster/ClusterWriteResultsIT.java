@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
@@ -29,11 +30,16 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -427,5 +433,138 @@ class ClusterWriteResultsIT {
     assertThat(cluster.rows("UPDATE raced SET n = n + 1 WHERE id = 1")).isEqualTo("[[1]]");
 
     assertThat(cluster.rows("FROM raced WHERE n > 0 ORDER BY id")).isEqualTo("[[0,10],[1,11]]");
+  }
+
+  @Test
+  void shouldNumberRowsFromASequenceInTheirOrder() {
+    same("CREATE SEQUENCE ids");
+    same("CREATE TABLE numbered (id BIGINT PRIMARY KEY DEFAULT nextval('ids'), n BIGINT)");
+    written("INSERT INTO numbered (n) SELECT 300000 - range FROM range(300000) ORDER BY 1");
+    written("INSERT INTO numbered SELECT nextval('ids'), n + 300000 FROM numbered WHERE n < 3");
+    assertThat(same("SELECT count(*) FROM numbered WHERE id = n")).isEqualTo("[[300002]]");
+    assertThat(same("SELECT setval('ids', max(id) + 8) FROM numbered")).isEqualTo("[[300010]]");
+    assertThat(
+            written(
+                "CREATE TABLE renumbered AS SELECT nextval('ids') AS id FROM range(2) ORDER BY range"))
+        .contains("before ORDER BY");
+    assertThat(same("SHOW SEQUENCE ids")).isEqualTo("[[300012,true]]");
+    assertThat(same("INSERT INTO numbered SELECT nextval('gone'), n FROM numbered"))
+        .startsWith("TABLE_NOT_FOUND the sequence");
+    same("CREATE SEQUENCE ending START 9223372036854775807");
+    assertThat(same("INSERT INTO numbered SELECT nextval('ending'), n FROM numbered"))
+        .contains("has no values left");
+  }
+
+  @Test
+  void shouldShareASequenceBetweenGateways() throws Exception {
+    single.rows("CREATE SEQUENCE alone.shared");
+    Callable<List<String>> client =
+        () -> {
+          TestingSqlSession session =
+              new TestingSqlSession(ADMIN, List.of(single.sql(), cluster.sql()));
+          List<String> values = new ArrayList<>();
+          for (int i = 0; i < 5; i++) {
+            values.add(session.rows("SELECT nextval('alone.shared')"));
+            values.add(session.rows("SELECT nextval('alone.shared')"));
+            assertThat(session.rows("SELECT currval('alone.shared')")).isEqualTo(values.getLast());
+          }
+          return values;
+        };
+    List<String> all = new ArrayList<>();
+    try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<List<String>> values : clients.invokeAll(List.of(client, client, client))) {
+        all.addAll(values.get());
+      }
+    }
+    assertThat(all).hasSize(30).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void shouldUseNoValueOfASequenceWhereItCannotBeRight() {
+    TestingSqlSession admin = new TestingSqlSession(ADMIN, List.of(cluster.sql()));
+    admin.run("CREATE SEQUENCE alone.idle", "CREATE TABLE alone.idlers AS SELECT 1 AS n");
+    String call = "nextval('alone.idle')";
+    String query = "SELECT " + call + " AS n";
+    for (String sql :
+        List.of(
+            "CREATE VIEW alone.counting AS " + query,
+            "CREATE MACRO alone.counting() AS " + call,
+            "CREATE DYNAMIC TABLE alone.counting TARGET_LAG = '1 minute' AS " + query,
+            "ALTER TABLE alone.idlers ADD id INT DEFAULT " + call,
+            "ALTER TABLE alone.idlers ADD CHECK (n < " + call + ")",
+            "ALTER TABLE alone.idlers ALTER n SET DEFAULT setval('alone.idle', 5)",
+            "SELECT count(*) FROM (SELECT setval('alone.idle', 5))",
+            "SELECT system.main." + call)) {
+      admin.fails(sql, ErrorCode.FUNCTION_NOT_ALLOWED);
+    }
+    for (String sql :
+        List.of(
+            "EXPLAIN ANALYZE " + query,
+            "CREATE TEMP SEQUENCE brief",
+            "ALTER SEQUENCE alone.idle OWNED BY alone.idlers.n")) {
+      admin.fails(sql, ErrorCode.STATEMENT_NOT_SUPPORTED);
+    }
+    for (String options :
+        List.of(
+            "INCREMENT 0",
+            "START 0",
+            "CYCLE NO CYCLE",
+            "AS INT2 MAXVALUE 40000",
+            "START 9223372036854775808")) {
+      admin.fails("CREATE SEQUENCE alone.invalid " + options, ErrorCode.SYNTAX_ERROR);
+    }
+    admin.run("EXPLAIN " + query, "DESCRIBE " + query);
+    QueryRequest request = request(single, ADMIN, query);
+    assertThat(single.sql().describe(request).effect().writes()).isTrue();
+    assertThat(outcome(single, request.withCaller(ADMIN.viewedBy("root"))))
+        .startsWith("PERMISSION_DENIED");
+    assertThat(outcome(single, request.withOrigin(Origin.of(Origin.Kind.DASHBOARD))))
+        .startsWith("FUNCTION_NOT_ALLOWED");
+
+    assertThat(admin.rows(query)).isEqualTo("[[1]]");
+    admin.fails(query + ", currval('alone.idle') FROM range(2)", ErrorCode.STATEMENT_NOT_SUPPORTED);
+    assertThat(admin.run("CREATE OR REPLACE SEQUENCE alone.idle START 2").rows(query))
+        .isEqualTo("[[2]]");
+    assertThat(admin.rows("SHOW SEQUENCES IN alone LIKE 'idl%'"))
+        .startsWith("[[alone,idle,AS BIGINT START WITH 2 ");
+  }
+
+  @Test
+  void shouldRequirePrivilegesOnASequence() {
+    TestingSqlSession admin = new TestingSqlSession(ADMIN, List.of(single.sql()));
+    admin.run(
+        "CREATE ROLE clerks",
+        "CREATE USER cleo",
+        "GRANT ROLE clerks TO USER cleo",
+        "CREATE SEQUENCE alone.guarded",
+        "CREATE TABLE alone.forms (id SERIAL, n INT DEFAULT nextval('alone.guarded'))",
+        "GRANT INSERT, UPDATE ON alone.forms TO clerks");
+    TestingSqlSession clerk =
+        new TestingSqlSession(
+            new Caller("default", "cleo", "Cleo", List.of("clerks"), false),
+            List.of(cluster.sql()));
+    String insert = "INSERT INTO alone.forms DEFAULT VALUES";
+    clerk.fails(insert, ErrorCode.TABLE_NOT_FOUND);
+    admin.run("GRANT SELECT ON SEQUENCE alone.guarded TO clerks");
+    clerk.fails(insert, ErrorCode.PERMISSION_DENIED);
+    admin.run(
+        "REVOKE ALL ON SEQUENCE alone.guarded FROM clerks",
+        "GRANT USAGE ON SEQUENCE alone.guarded TO clerks");
+    assertThat(
+            clerk
+                .run(insert)
+                .rows(
+                    "SELECT currval('alone.guarded'), currval(pg_get_serial_sequence('alone.forms', 'id'))"))
+        .isEqualTo("[[1,1]]");
+    for (String sql :
+        List.of(
+            "SELECT setval('alone.guarded', 1)",
+            "SELECT setval(pg_get_serial_sequence('alone.forms', 'id'), 1)",
+            "ALTER SEQUENCE alone.guarded RESTART",
+            "SHOW SEQUENCE alone.guarded",
+            "DROP SEQUENCE alone.guarded",
+            "CREATE SEQUENCE alone.own")) {
+      clerk.fails(sql, ErrorCode.PERMISSION_DENIED);
+    }
   }
 }

@@ -22,6 +22,7 @@ import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.DynamicTableCommand;
 import dev.weir.engine.analyzer.command.InsertTarget;
 import dev.weir.engine.analyzer.command.LogCommand;
+import dev.weir.engine.analyzer.command.SequenceCommand;
 import dev.weir.engine.analyzer.command.SessionCommand;
 import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.analyzer.command.StreamCommand;
@@ -32,6 +33,8 @@ import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SequenceScope;
+import dev.weir.engine.session.Sequences;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.transaction.ScopeAudit;
 import dev.weir.engine.transaction.TransactionStatements;
@@ -43,6 +46,7 @@ import dev.weir.engine.write.dml.QueryColumns;
 import dev.weir.engine.write.dml.StatementParameters;
 import dev.weir.engine.write.file.WriteResult;
 import dev.weir.engine.write.table.CatalogProvider;
+import dev.weir.engine.write.table.StatementSequences;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.WriteStep;
 import dev.weir.storage.StorageFailures;
@@ -68,6 +72,7 @@ public final class CommandDispatcher implements CommandRunner {
   private final ScheduledWrites writes;
   private final ResubmittedWrites resubmitted;
   private final CatalogStatements catalog;
+  private final SequenceStatements sequences;
   private final ManagedObjectEdits managed;
   private final BrokenContentWarnings brokenContent;
   private final ConflictRetries retries = new ConflictRetries();
@@ -151,6 +156,7 @@ public final class CommandDispatcher implements CommandRunner {
             new DropStatements(catalogs, access, meta),
             dropped,
             streaming.dynamicTables());
+    this.sequences = new SequenceStatements(catalogs, access, sessions, catalog);
     this.managed = new ManagedObjectEdits(meta.call(OwnershipStore::new), access);
     this.show =
         new ShowStatements(
@@ -225,6 +231,11 @@ public final class CommandDispatcher implements CommandRunner {
   }
 
   @Override
+  public Sequences openSequences(QueryContext context) {
+    return new StatementSequences(sequences.lookup(context), false);
+  }
+
+  @Override
   public Activity enter(Caller caller) {
     return transactions.enter(caller);
   }
@@ -237,7 +248,13 @@ public final class CommandDispatcher implements CommandRunner {
     ScopeAudit.amend(statement, context, access, progress.usage());
     List<Ownership> edited = managed.list(statement.target(), context);
     Supplier<List<String>> broken = brokenContent.prepare(command, context);
-    CommandOutput output = execute(command, statement, context, progress);
+    sequences.checkStoredCalls(command, context);
+    CommandOutput output =
+        SequenceStatements.evaluatesCalls(command)
+            ? SequenceScope.run(
+                new StatementSequences(sequences.lookup(context), true),
+                () -> execute(command, statement, context, progress))
+            : execute(command, statement, context, progress);
     broken.get().forEach(progress::warn);
     if (statement.target() instanceof Target.Table table && table.change().affectsPolicies()) {
       TableIdentifier name =
@@ -307,6 +324,7 @@ public final class CommandDispatcher implements CommandRunner {
       case ShowCommand showCommand -> show.run(showCommand, context, progress);
       case AccessCommand change -> accessStatements.run(change, context);
       case ConnectionCommand change -> connectionStatements.run(change, context, progress);
+      case SequenceCommand sequence -> sequences.run(sequence, context, progress);
       case LogCommand log -> logStatements.run(log, context);
       case StreamCommand stream -> streaming.streams().run(stream, context.caller(), progress);
       case DynamicTableCommand table -> streaming.dynamicTables().run(table, context, progress);

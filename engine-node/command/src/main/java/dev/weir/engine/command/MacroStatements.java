@@ -149,7 +149,7 @@ record MacroStatements(
     CommandOutput output = new CommandOutput();
     access.listWithMacros(context.caller(), null).getRelationsList().stream()
         .map(relation -> RelationName.of(relation.getName()))
-        .filter(name -> MacroNames.isStored(name.name()) && !MacroNames.isType(name.name()))
+        .filter(name -> MacroNames.isMacro(name.name()))
         .filter(name -> like.test(MacroNames.shown(name.name())))
         .filter(
             name ->

@@ -2,6 +2,7 @@ package dev.weir.engine.compute;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.WriteConfig;
+import dev.weir.contracts.engine.v1.CallSequence;
 import dev.weir.contracts.engine.v1.GatewayRequest;
 import dev.weir.contracts.engine.v1.ReserveIdentity;
 import dev.weir.contracts.engine.v1.WriteStart;
@@ -18,6 +19,8 @@ import dev.weir.engine.command.WriteServices;
 import dev.weir.engine.execution.duckdb.ScratchDirectory;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SequenceScope;
+import dev.weir.engine.session.Sequences;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.task.EngineMetrics;
 import dev.weir.engine.task.wire.ApplyMessages;
@@ -34,6 +37,7 @@ import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.Counter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -112,9 +116,13 @@ public final class NodeWrites implements AutoCloseable {
           ScopedValue.where(GatewayLink.CURRENT, link)
               .call(
                   () ->
-                      services
-                          .executor()
-                          .execute(command, start.getReplace(), cluster, context, progress));
+                      SequenceScope.run(
+                          (call, rows) -> callSequence(link, call, rows),
+                          () ->
+                              services
+                                  .executor()
+                                  .execute(
+                                      command, start.getReplace(), cluster, context, progress)));
       writes.inc();
       return outcome;
     } catch (RuntimeException failure) {
@@ -148,6 +156,19 @@ public final class NodeWrites implements AutoCloseable {
                             beforeCommit));
     writes.inc();
     return outcome;
+  }
+
+  private static List<Long> callSequence(GatewayLink link, Sequences.Call call, int rows) {
+    CallSequence.Builder request =
+        CallSequence.newBuilder()
+            .setFunction(call.function())
+            .setSequence(call.sequence())
+            .setValue(call.value())
+            .setCalled(call.called())
+            .setRows(rows);
+    return link.call(GatewayRequest.newBuilder().setCallSequence(request))
+        .getSequenceValues()
+        .getValuesList();
   }
 
   private static long reserve(Caller caller, IdentityCounters.Counter counter, long count) {

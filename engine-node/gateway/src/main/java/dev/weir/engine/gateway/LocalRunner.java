@@ -11,6 +11,7 @@ import dev.weir.engine.execution.explain.BytesReadEstimator;
 import dev.weir.engine.execution.memory.MemoryWatch;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.CommandRows;
+import dev.weir.engine.session.SequenceScope;
 import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.PlanTotals;
 import dev.weir.engine.task.QueryCanceller;
@@ -61,8 +62,16 @@ public final class LocalRunner implements StatementRunner {
     // A native call pins the carrier of a virtual thread, so a few heavy queries on such threads
     // would block all HTTP requests.
     if (additional || Thread.currentThread().isVirtual()) {
+      String scope = SequenceScope.currentId();
       DisposableThread.run(
-          () -> runAttempts(task, watcher, sink), () -> additional && slot.hasActiveRival());
+          () ->
+              SequenceScope.resume(
+                  scope,
+                  () -> {
+                    runAttempts(task, watcher, sink);
+                    return task;
+                  }),
+          () -> additional && slot.hasActiveRival());
     } else {
       runAttempts(task, watcher, sink);
     }

@@ -16,6 +16,7 @@ import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.command.InsertTarget;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.resolve.RemovalPreview;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.execution.duckdb.DuckSession;
@@ -25,6 +26,7 @@ import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.ResultSpool;
 import dev.weir.engine.result.SharedResultCache;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SequenceScope;
 import dev.weir.engine.task.ClusterLimits;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -107,7 +109,9 @@ final class QueryExecution implements AutoCloseable {
             query.limits(),
             expanded -> {
               query.rewritten(expanded);
-              dialects.listWarnings(written, query.limits().isTrino()).forEach(query::warn);
+              dialects
+                  .listWarnings(SequenceRequests.normalize(written), query.limits().isTrino())
+                  .forEach(query::warn);
               executeExpanded(query, sink);
               return query;
             });
@@ -117,19 +121,30 @@ final class QueryExecution implements AutoCloseable {
   private <T> T rewrite(
       QueryContext context, ClusterLimits limits, Function<QueryContext, T> action) {
     boolean trino = limits.isTrino();
+    QueryContext normalized = context.withRequest(SequenceRequests.normalize(context.request()));
     return dialects.apply(
-        context.request(),
+        normalized.request(),
         trino,
-        new AssignmentCatalog(context, trino, dialects, commands, query -> describe(query, limits)),
+        new AssignmentCatalog(
+            normalized, trino, dialects, commands, query -> describe(query, limits)),
         request -> expand(context.withRequest(request), trino, action));
   }
 
   private <T> T translate(QueryRequest request, Function<QueryRequest, T> action) {
-    return dialects.apply(request, clusters.definitions().isTrino(request.cluster()), action);
+    return dialects.apply(
+        SequenceRequests.normalize(request),
+        clusters.definitions().isTrino(request.cluster()),
+        action);
   }
 
   private <T> T expand(QueryContext context, boolean trino, Function<QueryContext, T> action) {
-    return models.apply(context, trino, expanded -> times.apply(expanded, trino, action));
+    return models.apply(
+        context,
+        trino,
+        expanded -> {
+          SequenceRequests.requireWritten(context, expanded);
+          return times.apply(expanded, trino, action);
+        });
   }
 
   private void executeExpanded(TrackedQuery query, @Nullable BatchSink sink) {
@@ -149,10 +164,28 @@ final class QueryExecution implements AutoCloseable {
           if (caller.inTransaction()) {
             commandExecution.applyBacklogs(query, Descriptor.QUERY);
           }
-          selects.execute(query, select.parsed(), sink);
+          executeSelect(query, select.parsed(), sink);
         }
       }
     }
+  }
+
+  private void executeSelect(TrackedQuery query, ParsedStatement select, @Nullable BatchSink sink) {
+    if (!SequenceCalls.areEvaluated(select)) {
+      selects.execute(query, select, sink);
+      return;
+    }
+    if (SequenceCalls.changesSequence(select)) {
+      SequenceRequests.requireWriter(query.context());
+    }
+    SequenceCalls.warnings(select).forEach(query::warn);
+    var unused =
+        SequenceScope.run(
+            commands.openSequences(query.context()),
+            () -> {
+              selects.execute(query, select, sink);
+              return query;
+            });
   }
 
   /** Like {@link #execute}, for a query that the gateway answers itself. */
@@ -180,11 +213,12 @@ final class QueryExecution implements AutoCloseable {
 
   private Descriptor descriptorOfTranslated(QueryRequest request) {
     if (models.isQueryOnModel(request.sql())) {
-      return Descriptor.QUERY;
+      return SequenceCalls.occurIn(request.sql()) ? Descriptor.SEQUENCE_QUERY : Descriptor.QUERY;
     }
     return switch (parse(request)) {
       case StatementCache.CommandStatement(Command command) -> command.descriptor();
-      case StatementCache.QueryStatement _ -> Descriptor.QUERY;
+      case StatementCache.QueryStatement(ParsedStatement query) ->
+          SequenceCalls.changesSequence(query) ? Descriptor.SEQUENCE_QUERY : Descriptor.QUERY;
     };
   }
 

@@ -6,9 +6,11 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.StatementDescription;
+import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.StringComparisons;
 import dev.weir.engine.execution.duckdb.DuckSession;
@@ -148,6 +150,18 @@ final class SelectExecution {
     }
   }
 
+  private Cluster findCluster(StatementTask task) {
+    String name = task.context().request().cluster();
+    if (!runsInGateway(task.context(), task.statement())) {
+      return clusters.find(name);
+    }
+    Cluster local = clusters.findForHealthCheck(name);
+    // Such a query may read tables, and must not delay health checks.
+    return SequenceCalls.areEvaluated(task.statement())
+        ? new Cluster(local.name(), clusters.commands(), local.runner(), local.nodes())
+        : local;
+  }
+
   /** Waits for an admission slot and makes one attempt to run the query. */
   private void runOnce(
       TrackedQuery query,
@@ -156,11 +170,7 @@ final class SelectExecution {
       long rowsMax,
       @Nullable ResultKey key)
       throws NodeLostException {
-    String name = task.context().request().cluster();
-    Cluster cluster =
-        runsInGateway(task.context(), task.statement())
-            ? clusters.findForHealthCheck(name)
-            : clusters.find(name);
+    Cluster cluster = findCluster(task);
     try (AdmissionController.Permit permit =
         QueryWaits.admit(query, cluster.admission(), sink == null ? key : null)) {
       ResultCache.Entry cachedMeanwhile = key == null ? null : cache.find(key);
@@ -224,9 +234,13 @@ final class SelectExecution {
     }
   }
 
-  /** Returns whether a query is a health check, which must neither start nor retain a node. */
+  /**
+   * Returns whether a query is a health check, which must neither start nor retain a node, or calls
+   * sequences, which a query on a node cannot reach.
+   */
   boolean runsInGateway(QueryContext context, ParsedStatement statement) {
-    return HealthCheck.isPossible(clusters, context.request()) && HealthCheck.matches(statement);
+    return (HealthCheck.isPossible(clusters, context.request()) && HealthCheck.matches(statement))
+        || (clusters.hasRemoteNodes() && SequenceCalls.areEvaluated(statement));
   }
 
   private boolean isCacheable(
@@ -354,6 +368,16 @@ final class SelectExecution {
       StatementDescription described =
           Explainer.describe(
               statement, SessionDescription.describe(session, context.request().parameters()));
+      if (SequenceCalls.changesSequence(statement)) {
+        SequenceRequests.requireWriter(context);
+        return new StatementDescription(
+            described.kind(),
+            described.columns(),
+            described.parameterTypes(),
+            described.tables(),
+            described.tableColumns(),
+            Descriptor.SEQUENCE_QUERY.effect());
+      }
       return context.origin().kind() == Origin.Kind.DASHBOARD
           ? described.withTableRoles(
               FilterPlan.describe(statement, context.defaultNamespace(), resolution))

@@ -60,8 +60,15 @@ final class AccessParser {
     }
     Token first = reader.peek();
     Set<Privilege> privileges = privileges(reader);
-    boolean execute = TokenSpan.of(reader.textFrom(first.start())).containsWord(List.of("EXECUTE"));
+    TokenSpan written = TokenSpan.of(reader.textFrom(first.start()));
+    boolean execute = written.containsWord(List.of("EXECUTE"));
     reader.expect("ON");
+    if (written.containsWord(List.of("USAGE")) && !SequenceParser.isGrantObject(reader)) {
+      throw reader.error(
+          first,
+          "USAGE applies only to one sequence",
+          "Write ON SEQUENCE name, or grant SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, DROP or ALL.");
+    }
     if (execute && !MacroParser.isGrantObject(reader)) {
       throw reader.error(
           first,
@@ -81,6 +88,9 @@ final class AccessParser {
     } else if (EnumTypeParser.isGrantObject(reader)) {
       reader.next();
       object = EnumTypeParser.storedLevels(reader);
+    } else if (SequenceParser.isGrantObject(reader)) {
+      reader.next();
+      object = SequenceParser.storedLevels(reader);
     } else if (!everything) {
       reader.accept("TABLE");
       object = reader.levels("a table, NAMESPACE name, or *");
@@ -114,6 +124,7 @@ final class AccessParser {
           .filter(
               privilege ->
                   token.isWord(privilege.name())
+                      || (privilege == Privilege.INSERT && token.isWord("USAGE"))
                       || (privilege == Privilege.SELECT && token.isWord("EXECUTE")))
           .findFirst()
           .ifPresentOrElse(

@@ -104,6 +104,9 @@ public final class CommandParser {
     if (DynamicTableParser.isNext(reader)) {
       return DynamicTableParser.parse(reader);
     }
+    if (SequenceParser.isNext(reader)) {
+      return SequenceParser.parse(reader);
+    }
     if (VacuumParser.isNext(reader)) {
       return VacuumParser.vacuum(reader);
     }

@@ -4,9 +4,11 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.lineage.StatementUsage;
+import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.QueueWait;
+import dev.weir.engine.session.Sequences;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -101,6 +103,11 @@ public interface CommandRunner {
    */
   default Activity enter(Caller caller) {
     return () -> {};
+  }
+
+  /** Returns the sequences for a query. A command opens its own. */
+  default Sequences openSequences(QueryContext context) {
+    throw SequenceCalls.refusedIn("this warehouse");
   }
 
   /** The time during which a statement counts as activity of its transaction and session. */

@@ -28,6 +28,19 @@ public record Descriptor(
           Target.NONE,
           new Execution(Set.of(), Sources.NONE, true, null));
 
+  /** Describes a query that calls {@code nextval} or {@code setval}. */
+  public static final Descriptor SEQUENCE_QUERY =
+      new Descriptor(
+          QUERY.kind,
+          new ResultShape(List.of(), List.of(), true, "SELECT #"),
+          StatementEffect.UNREPEATABLE,
+          QUERY.transaction,
+          QUERY.audit,
+          QUERY.history,
+          QUERY.target,
+          QUERY.retry,
+          QUERY.execution);
+
   /** Whether a transaction can contain a statement. */
   public enum InTransaction {
     /** All effects of the statement go through the transaction's catalog. */

@@ -63,7 +63,7 @@ final class IdentityParser {
       throw reader.error(
           first, "the increment of an identity column cannot be 0", "Write INCREMENT BY 1.");
     }
-    return new Identity(always, start == null ? Long.signum(increment) : start, increment);
+    return new Identity(always, start == null ? Long.signum(increment) : start, increment, false);
   }
 
   static long integer(TokenCursor reader) {

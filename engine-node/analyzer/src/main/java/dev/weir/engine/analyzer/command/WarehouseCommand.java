@@ -7,6 +7,7 @@ public sealed interface WarehouseCommand extends Command
         DataCommand,
         DynamicTableCommand,
         LogCommand,
+        SequenceCommand,
         SessionCommand,
         ShowCommand,
         StreamCommand,

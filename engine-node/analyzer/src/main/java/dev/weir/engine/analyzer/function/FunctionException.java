@@ -26,6 +26,7 @@ public final class FunctionException extends RuntimeException {
   public static final String INVALID_PARAMETER = "22023";
   public static final String INVALID_ESCAPE = "22025";
   public static final String INVALID_TEXT = "22P02";
+  public static final String NOT_NULL_VIOLATION = "23502";
   public static final String SYNTAX_ERROR = "42601";
   public static final String UNDEFINED_FUNCTION = "42883";
   public static final String LIMIT_EXCEEDED = "54000";
@@ -79,6 +80,7 @@ public final class FunctionException extends RuntimeException {
   public ErrorCode code() {
     return switch (sqlState) {
       case NOT_SUPPORTED -> ErrorCode.STATEMENT_NOT_SUPPORTED;
+      case NOT_NULL_VIOLATION -> ErrorCode.NULL_NOT_ALLOWED;
       case UNDEFINED_FUNCTION -> ErrorCode.TYPE_MISMATCH;
       default -> ErrorCode.VALUE_ERROR;
     };

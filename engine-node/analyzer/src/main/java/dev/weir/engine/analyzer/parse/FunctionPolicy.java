@@ -61,7 +61,7 @@ public final class FunctionPolicy {
    * cached.
    */
   public boolean isVolatile(String name) {
-    return allows("volatile", name);
+    return allows("volatile", name) || SequenceCalls.isFunction(name);
   }
 
   /** Returns whether a function is known and deliberately denied. */

@@ -17,7 +17,9 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -175,11 +177,23 @@ final class StatementScan {
 
   private void scanFunction(Expr.Call node) {
     String name = node.name();
+    boolean sequence = SequenceCalls.isFunction(name);
+    if (sequence && !macros && !policy.allowsExpression(name)) {
+      throw SequenceCalls.refusedIn("this expression");
+    }
+    if (name.equals(SequenceCalls.SETVAL) && isInDerivedTable(node)) {
+      // DuckDB would skip the call if no expression reads its column.
+      throw notAllowed(
+          ErrorCode.FUNCTION_NOT_ALLOWED,
+          "setval in FROM or WITH",
+          node,
+          "Call it in the outermost select list.");
+    }
     boolean user = UserFunctions.contains(name);
     if (user) {
       userNames.add(name + "()");
     }
-    if ((user || CATALOG_FUNCTIONS.contains(name)) && node.path().size() > 1) {
+    if ((user || sequence || CATALOG_FUNCTIONS.contains(name)) && node.path().size() > 1) {
       throw notAllowed(
           ErrorCode.FUNCTION_NOT_ALLOWED,
           "a schema before " + name,
@@ -191,6 +205,11 @@ final class StatementScan {
     } else if (!policy.allowsExpression(name) && !addMacro(node, node)) {
       throw unknownFunction(name, node, policy.expressions());
     }
+  }
+
+  private static boolean isInDerivedTable(Node call) {
+    return Stream.iterate(call, Objects::nonNull, Node::parent)
+        .anyMatch(node -> node instanceof FromItem || node instanceof Query.Cte);
   }
 
   /** Detects {@code current_date} and similar functions, which parse as column references. */

@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.resolve;
 
+import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.sql.Identity;
 import dev.weir.sql.SqlText;
 import java.nio.ByteBuffer;
@@ -71,5 +72,11 @@ public record ColumnDefaults(Map<Integer, String> expressions) {
   /** Returns the definition of an identity column; empty for any other column. */
   public Optional<Identity> findIdentity(Types.NestedField field) {
     return Identity.find(find(field));
+  }
+
+  /** Returns whether the column's default calls {@code nextval}. */
+  public boolean usesSequence(Types.NestedField field) {
+    String expression = find(field);
+    return expression != null && SequenceCalls.occurIn(expression);
   }
 }

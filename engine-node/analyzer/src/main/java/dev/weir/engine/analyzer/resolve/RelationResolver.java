@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
@@ -12,6 +13,7 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
@@ -422,6 +424,9 @@ public final class RelationResolver {
     String location = relation.getMetadataLocation();
     ViewDefinition definition =
         views.get(location, key -> ViewDefinition.of(name, key, metadata.view(key), parser));
+    if (!SequenceCalls.list(definition.statement()).isEmpty()) {
+      throw SequenceCalls.refusedIn("the " + MacroNames.describe("view", name.toString()));
+    }
     return new ResolvedView(name, relation.getPolicy(), pin, definition, authors);
   }
 }

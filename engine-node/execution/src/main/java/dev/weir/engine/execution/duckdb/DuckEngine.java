@@ -83,6 +83,7 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
         }
       }
       SessionUser.defineMacros(root);
+      SequenceFunctions.define(root);
       TransactionTime.defineMacros(root);
       DuckEngine engine = new DuckEngine(url, properties, root, config.sqlEngine());
       MemoryGuard.start(config.sqlEngine().memoryBytesMax(), engine.budget::releaseFreedMemory);

@@ -8,6 +8,7 @@ import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.TimeZones;
 import dev.weir.engine.analyzer.lineage.QuerySources;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.parse.SourceText;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationKey;
@@ -18,6 +19,7 @@ import dev.weir.engine.execution.memory.MemoryWatch;
 import dev.weir.engine.planner.OrderedColumns;
 import dev.weir.engine.planner.StatementColumns;
 import dev.weir.engine.planner.StatementPlan;
+import dev.weir.engine.session.SequenceScope;
 import dev.weir.engine.session.SqlSession;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlText;
@@ -28,6 +30,7 @@ import java.sql.Statement;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -59,6 +62,7 @@ public final class DuckSession implements SqlSession {
   private boolean closed;
   private boolean timeZoneChanged;
   private boolean userSet;
+  private boolean scopeSet;
   private boolean timeFixed;
   private boolean lackedMemory;
 
@@ -111,9 +115,11 @@ public final class DuckSession implements SqlSession {
   @Override
   public List<String> warnings() {
     return Stream.concat(
-            Stream.concat(
-                plan.resolution().warnings().stream(),
-                StringComparisons.inDuckDb(parsed, plan.resolution()).stream()),
+            Stream.of(
+                    plan.resolution().warnings(),
+                    StringComparisons.inDuckDb(parsed, plan.resolution()),
+                    SequenceCalls.warnings(parsed))
+                .flatMap(Collection::stream),
             plan.hot().values().stream().flatMap(scan -> scan.warnings().stream()))
         .toList();
   }
@@ -253,11 +259,26 @@ public final class DuckSession implements SqlSession {
     }
   }
 
-  /** Resets the user, the time and the time zone, because the connection is reused. */
+  /** Lets the statement call the sequences of the current {@link SequenceScope}. */
+  void useSequences() {
+    scopeSet = !SequenceCalls.list(parsed).isEmpty();
+    try {
+      if (scopeSet) {
+        SequenceFunctions.setScope(connection, SequenceScope.currentId());
+      }
+    } catch (SQLException e) {
+      throw DuckErrors.plain(e);
+    }
+  }
+
+  /** Resets the variables and the time zone, because the connection is reused. */
   private void resetSettings() {
     try {
       if (userSet) {
         SessionUser.reset(connection);
+      }
+      if (scopeSet) {
+        SequenceFunctions.setScope(connection, "");
       }
       if (timeFixed) {
         TransactionTime.reset(connection);

@@ -150,6 +150,7 @@ final class SessionFactory {
     try {
       session.useTimeZone(context.request().timeZone());
       session.useUser(context.caller().principal());
+      session.useSequences();
       if (context.caller().inTransaction()) {
         TransactionIds.findStart(context.caller().transaction()).ifPresent(session::useTime);
       }

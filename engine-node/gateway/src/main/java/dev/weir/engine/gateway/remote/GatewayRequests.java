@@ -2,12 +2,14 @@ package dev.weir.engine.gateway.remote;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.weir.contracts.engine.v1.CallSequence;
 import dev.weir.contracts.engine.v1.CatalogFailure;
 import dev.weir.contracts.engine.v1.GatewayRequest;
 import dev.weir.contracts.engine.v1.GatewayResponse;
 import dev.weir.contracts.engine.v1.NamespaceLevels;
 import dev.weir.contracts.engine.v1.ReadUpload;
 import dev.weir.contracts.engine.v1.ReserveIdentity;
+import dev.weir.contracts.engine.v1.SequenceValues;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.TableName;
@@ -16,6 +18,8 @@ import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.command.WriteTask;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.load.upload.Upload;
+import dev.weir.engine.session.SequenceScope;
+import dev.weir.engine.session.Sequences;
 import dev.weir.engine.task.wire.WriteMessages;
 import dev.weir.engine.write.file.WriteResult;
 import dev.weir.engine.write.table.CommitFailures;
@@ -105,6 +109,7 @@ final class GatewayRequests {
         task.catalogs().namespaces(caller).createNamespace(namespace);
       }
       case RESERVE_IDENTITY -> response.setFirstValue(reserve(request.getReserveIdentity()));
+      case CALL_SEQUENCE -> response.setSequenceValues(call(request.getCallSequence()));
       case READ_UPLOAD -> response.setChunk(read(request.getReadUpload()));
       case REQUEST_NOT_SET ->
           throw new WeirException(
@@ -133,6 +138,15 @@ final class GatewayRequests {
             request.getIncrement());
     return new MetaCounters(task.access())
         .reserve(task.context().caller(), counter, request.getCount());
+  }
+
+  private static SequenceValues.Builder call(CallSequence request) {
+    var call =
+        new Sequences.Call(
+            request.getFunction(), request.getSequence(), request.getValue(), request.getCalled());
+    int rows = Math.clamp(request.getRows(), 1, Sequences.ROWS_MAX);
+    return SequenceValues.newBuilder()
+        .addAllValues(SequenceScope.evaluate(SequenceScope.currentId(), call, rows));
   }
 
   private Namespace own(NamespaceLevels levels) {

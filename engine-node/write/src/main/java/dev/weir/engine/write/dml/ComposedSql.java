@@ -10,10 +10,12 @@ import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.table.TableLayout;
+import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
@@ -82,7 +84,24 @@ public final class ComposedSql {
   ComposedSql addValue(SqlSlice value, Types.NestedField column, TableLayout layout) {
     return value.isDefault()
         ? add("(" + layout.defaultSql(column) + ")")
-        : add("(").add(value).add("\n)");
+        : addGiven(column, layout, () -> add("(").add(value).add("\n)"));
+  }
+
+  /**
+   * Appends an explicit value. In an identity column, NULL would be taken for DEFAULT, so it fails.
+   */
+  ComposedSql addGiven(
+      Types.NestedField column, TableLayout layout, Supplier<ComposedSql> addValue) {
+    if (layout.defaults().findIdentity(column).isEmpty()) {
+      return addValue.get();
+    }
+
+    add("coalesce(CAST(");
+    return addValue
+        .get()
+        .add(
+            " AS %s), weir_null_identity(%s))"
+                .formatted(layout.types().inputName(column), SqlText.string(column.name())));
   }
 
   private void addSegment(SqlSlice slice, int from, String written) {

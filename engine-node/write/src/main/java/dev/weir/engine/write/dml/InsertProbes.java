@@ -10,6 +10,7 @@ import dev.weir.engine.write.file.StagedWork;
 import dev.weir.engine.write.file.TableWriter;
 import dev.weir.engine.write.file.WriteEnginePool;
 import dev.weir.engine.write.file.WriteScope;
+import dev.weir.engine.write.table.CounterState;
 import dev.weir.engine.write.table.DefaultExpressions;
 import dev.weir.engine.write.table.IdentityCounters;
 import dev.weir.engine.write.table.MetaCounters;
@@ -67,7 +68,9 @@ record InsertProbes(
   boolean hasFreeNumbers(String column) {
     Types.NestedField field = layout.column(column);
     IdentityCounters.Counter counter = IdentityCounters.Counter.of(table, field);
-    long next = new MetaCounters(access).reserve(context.caller(), counter, 0);
+    CounterState state =
+        new MetaCounters(access).load(context.caller(), MetaCounters.Key.of(counter));
+    long next = state.called() ? state.last() + counter.increment() : state.last();
     double max = field.type().typeId() == Type.TypeID.LONG ? Long.MAX_VALUE : Integer.MAX_VALUE;
     return counter.increment() > 0
         && Math.abs((double) next) + SPARE_NUMBERS * counter.increment() < max

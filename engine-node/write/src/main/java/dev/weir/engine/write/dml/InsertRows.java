@@ -12,6 +12,7 @@ import dev.weir.engine.write.file.CancellableSqlRunner;
 import dev.weir.engine.write.file.CastFailures;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.engine.write.table.TableLayout;
+import dev.weir.sql.SqlText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.BitSet;
@@ -67,6 +68,9 @@ public final class InsertRows {
           values.rows().size() > 1
               ? !isUniform(values, column)
               : values.rows().getFirst().get(column).isDefault());
+      if (mayGiveNullIdentity(values, column)) {
+        mixed.set(column);
+      }
     }
     layout.numberedColumns().stream()
         .filter(this::givesValue)
@@ -95,6 +99,12 @@ public final class InsertRows {
         throw InsertColumns.mismatch(row.size(), InsertColumns.of(insert, layout));
       }
     }
+  }
+
+  private boolean mayGiveNullIdentity(ValuesList list, int column) {
+    return layout.defaults().findIdentity(targets.get(column)).isPresent()
+        && !list.rows().stream()
+            .allMatch(row -> row.get(column).text().chars().allMatch(Character::isDigit));
   }
 
   private static boolean isUniform(ValuesList values, int column) {
@@ -147,7 +157,10 @@ public final class InsertRows {
               .map(layout::defaultSql)
               .collect(Collectors.joining(", ", "SELECT ", "")));
     }
-    if (values == null || mixed.isEmpty()) {
+    if (values == null) {
+      return addCheckedQuery(sql);
+    }
+    if (mixed.isEmpty()) {
       return sql.add(query);
     }
     List<String> types = targets.stream().map(layout.types()::inputName).toList();
@@ -160,13 +173,35 @@ public final class InsertRows {
         if (value.isDefault()) {
           sql.add(layout.defaultSql(targets.get(column)));
         } else {
-          sql.add(value);
+          sql.addGiven(targets.get(column), layout, () -> sql.add(value));
         }
         sql.add(" AS " + types.get(column) + ")");
         copied = start + value.text().length();
       }
     }
     return sql.add(query.subSlice(copied, query.text().length()));
+  }
+
+  /** Appends a query that is no VALUES list, with a check of its values for identity columns. */
+  private ComposedSql addCheckedQuery(ComposedSql sql) {
+    List<Integer> checked =
+        layout.numberedColumns().stream()
+            .map(targets::indexOf)
+            .filter(column -> column >= 0)
+            .sorted()
+            .toList();
+    if (checked.isEmpty() || ValuesList.of(query) != null) {
+      return sql.add(query);
+    }
+    String before = "SELECT * REPLACE (";
+    for (int column : checked) {
+      String name = SqlText.name(targets.get(column).name());
+      sql.add(before).addGiven(targets.get(column), layout, () -> sql.add(name)).add(" AS " + name);
+      before = ", ";
+    }
+    String names =
+        SqlText.names(InsertColumns.of(insert, layout).subList(0, checked.getLast() + 1));
+    return sql.add(") FROM (").add(query).add("\n) AS source(" + names + ")");
   }
 
   /**

@@ -255,7 +255,7 @@ final class MergeStatement implements RowChanges {
       if (value != null) {
         query.addValue(value, field, layout);
       } else if (sourceColumn != null) {
-        query.add(source.column(sourceColumn));
+        query.addGiven(field, layout, () -> query.add(source.column(sourceColumn)));
       } else if (clause.inserts()) {
         query.add(layout.defaultSql(field));
       } else {

@@ -94,7 +94,16 @@ public class MappedSource implements WriteSource {
                   return layout.types().encode(field, value) + " AS " + SqlText.name(field.name());
                 })
             .collect(Collectors.joining(", "));
-    return "SELECT " + select + " FROM " + relation;
+    boolean numbers =
+        omittedColumns(layout).stream()
+            .map(layout::column)
+            .anyMatch(layout.defaults()::usesSequence);
+    // A streaming window makes one thread evaluate the defaults, in the order of the rows.
+    return "SELECT "
+        + select
+        + " FROM "
+        + relation
+        + (numbers ? " QUALIFY count(*) OVER (ROWS UNBOUNDED PRECEDING) > 0" : "");
   }
 
   @Override

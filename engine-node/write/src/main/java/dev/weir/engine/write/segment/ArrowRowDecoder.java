@@ -147,6 +147,7 @@ public final class ArrowRowDecoder {
         deletes.cardinality() == rows
             || column.hasDefault()
             || !column.isRequired(Operation.UPSERT));
+    require(!column.usesSequence());
   }
 
   private static void checkNulls(FieldVector vector, Column column, BitSet deletes) {

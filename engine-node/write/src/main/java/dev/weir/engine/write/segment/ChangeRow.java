@@ -136,6 +136,13 @@ public final class ChangeRow {
     }
     for (Column column : schema.columns()) {
       Object value = values[column.index()];
+      if (value == null && column.usesSequence() && operation == Operation.UPSERT) {
+        return new InvalidValueException(
+            ErrorCode.NULL_NOT_ALLOWED,
+            "the column "
+                + column.field().name()
+                + " is missing, and a stream cannot use its sequence");
+      }
       if ((value == NULL || (value == null && !takesDefault(column, operation)))
           && column.isRequired(operation)) {
         return missing(column, value == null ? " is missing" : " is NULL");

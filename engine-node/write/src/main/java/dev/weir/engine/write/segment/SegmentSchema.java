@@ -35,6 +35,7 @@ public final class SegmentSchema {
    * A top-level column.
    *
    * @param index the column's position, from 0
+   * @param usesSequence whether its default calls a sequence, which a stream cannot do
    */
   record Column(
       int index,
@@ -42,6 +43,7 @@ public final class SegmentSchema {
       boolean key,
       boolean version,
       boolean hasDefault,
+      boolean usesSequence,
       @Nullable LogicalType logical) {
     /** Converts an input value like {@link ValueConverter#convert}, and checks its logical type. */
     @Nullable Object convert(@Nullable Object value) {
@@ -83,6 +85,7 @@ public final class SegmentSchema {
               schema.identifierFieldIds().contains(field.fieldId()),
               version.equals(Optional.of(field.fieldId())),
               defaults.describe(field) != null && defaults.findIdentity(field).isEmpty(),
+              defaults.usesSequence(field),
               ColumnTypes.find(field, properties));
       all.add(column);
       byName.put(field.name(), column);

@@ -6,9 +6,11 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.engine.execution.duckdb.FunctionInstaller;
+import dev.weir.engine.session.SequenceScope;
 import dev.weir.sql.ColumnReferences;
 import dev.weir.sql.Identity;
 import dev.weir.sql.SqlText;
@@ -65,8 +67,14 @@ public final class DefaultExpressions {
   public static String sql(
       String column, Type type, @Nullable LogicalType logical, String expression) {
     try {
-      return VALID.get(
-          new Typed(expression, SqlTypeNames.of(type), logical), DefaultExpressions::validate);
+      String sql =
+          VALID.get(
+              new Typed(expression, SqlTypeNames.of(type), logical), DefaultExpressions::validate);
+      return SequenceCalls.replaceCalls(
+          sql,
+          name ->
+              "nextval(%s, weir_scope := '%s')"
+                  .formatted(SqlText.string(name), SequenceScope.currentId()));
     } catch (WeirException invalid) {
       throw new WeirException(
           invalid.code(),
@@ -131,6 +139,7 @@ public final class DefaultExpressions {
       requireSingleExpression(expression);
       ParsedStatement parsed = duck.parse("SELECT " + enclosed(expression));
       requireSelfContained(parsed.root(), true);
+
       for (Expr.Column column : parsed.root().findAll(Expr.Column.class)) {
         // current_user and similar functions parse as column references.
         String name = ColumnReferences.fold(column.path().getLast());
@@ -169,19 +178,24 @@ public final class DefaultExpressions {
     requireSingleExpression(typed.expression());
     try (SandboxedDuckDb duck = SandboxedDuckDb.start();
         Statement statement = duck.connection().createStatement()) {
-      ParsedStatement parsed = duck.parse("SELECT " + enclosed(typed.expression()));
+      ParsedStatement parsed = duck.parseDefault("SELECT " + enclosed(typed.expression()));
       requireSelfContained(parsed.root(), false);
       String sql = parsed.selectedSql();
       LogicalType logical = typed.logical();
-      String stored = logical == null ? sql : logical.encode(sql);
+      String sample = SequenceCalls.replaceCalls(sql, _ -> "CAST(1 AS BIGINT)");
+      if (SequenceCalls.occurIn(sample)) {
+        throw notAllowed("nextval without a literal name");
+      }
+      String stored = logical == null ? sample : logical.encode(sample);
       var unused =
           new FunctionInstaller(duck.connection().unwrap(DuckDBConnection.class))
               .installFor(stored);
-      // A WHERE clause rejects aggregates, window functions and UNNEST. DuckDB's own DEFAULT clause
-      // would also reject the lambdas inside macros.
-      statement.execute("SELECT 1 WHERE " + sql + " IS NULL");
-      statement.execute(
-          "CREATE TABLE probe AS SELECT CAST(" + stored + " AS " + typed.type() + ") AS value");
+
+      statement.execute("CREATE TABLE probe (value " + typed.type() + ")");
+      // A WHERE clause rejects aggregates, window functions and UNNEST. DuckDB's DEFAULT clause
+      // would also reject the lambdas in the macros of PostgreSQL's dialect.
+      statement.execute("FROM probe WHERE " + sample + " IS NULL");
+      statement.execute("INSERT INTO probe SELECT " + stored);
       return sql;
     } catch (SQLException failure) {
       throw rejected(failure);
@@ -228,7 +242,8 @@ public final class DefaultExpressions {
 
   private static WeirException rejected(SQLException failure) {
     String message = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
-    String cause = message.substring(message.indexOf(':') + 1).strip();
+    String cause =
+        message.substring(message.indexOf(':') + 1).strip().replace("WHERE clause", "it");
     if (message.startsWith("Out of Memory")) {
       return new WeirException(ErrorCode.VALUE_ERROR, "its value is too large", RULE, failure);
     }

@@ -2,6 +2,7 @@ package dev.weir.engine.write.table;
 
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.syntax.SyntaxConverter;
 import dev.weir.engine.execution.duckdb.DuckErrors;
@@ -11,6 +12,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Properties;
 
 /**
@@ -52,6 +54,13 @@ public final class SandboxedDuckDb implements AutoCloseable {
   /** Parses and checks a query like {@link StatementParser#parse}. */
   public ParsedStatement parse(String query) {
     return new StatementParser(this::convertSyntax, FunctionPolicy.standard()).parse(query);
+  }
+
+  /** Like {@link #parse}, but accepts {@code nextval}, as a default does. */
+  ParsedStatement parseDefault(String query) {
+    return new StatementParser(this::convertSyntax, FunctionPolicy.standard())
+        .allowing(List.of(SequenceCalls.NEXTVAL))
+        .parse(query);
   }
 
   /** Like {@link #parse}, but accepts calls of macros. */

@@ -145,7 +145,8 @@ public final class TableAccess {
   public static void requirePrivilege(Relation relation, Privilege privilege, Caller caller) {
     if (!caller.admin() && !relation.getPolicy().getPrivilegesList().contains(privilege)) {
       String name = relation.getName().getName();
-      String kind = MacroNames.isType(name) ? "TYPE " : MacroNames.isStored(name) ? "MACRO " : "";
+      String kind =
+          MacroNames.isStored(name) ? MacroNames.kindOf(name).toUpperCase(Locale.ROOT) + " " : "";
       String object = kind + MacroNames.shown(identifier(relation).toString());
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
@@ -236,8 +237,16 @@ public final class TableAccess {
     }
   }
 
-  private WeirException notFound(TableIdentifier name, QueryContext context) {
+  WeirException notFound(TableIdentifier name, QueryContext context) {
     TableIdentifier full = qualified(name, context);
+    if (MacroNames.isSequence(name.name())) {
+      return new WeirException(
+          ErrorCode.TABLE_NOT_FOUND,
+          "the sequence "
+              + MacroNames.shown(full.toString())
+              + " does not exist or is not visible to you",
+          "Run SHOW SEQUENCES to list the available sequences.");
+    }
     if (MacroNames.isType(name.name())) {
       return EnumTypes.notFound(full.toString(), null);
     }

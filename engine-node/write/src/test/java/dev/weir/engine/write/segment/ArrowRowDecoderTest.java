@@ -129,6 +129,16 @@ class ArrowRowDecoderTest {
   }
 
   @Test
+  void shouldRejectARowThatNeedsASequence() throws Exception {
+    SegmentSchema schema =
+        SegmentSchema.of(
+            table("id BIGINT", "n BIGINT"), Map.of(ColumnDefaults.PREFIX + 2, "nextval('a.s')"));
+
+    assertThat(decode(schema, segments.arrow("SELECT 1 AS id")).rejectedRows()).isOne();
+    assertThat(decode(schema, segments.arrow("SELECT 1 AS id, 2 AS n")).rejectedRows()).isZero();
+  }
+
+  @Test
   void shouldRefuseATruncatedOrForeignStream() throws Exception {
     byte[] stream = segments.arrow("SELECT i AS id, 'a' AS name FROM range(100) t(i)");
 

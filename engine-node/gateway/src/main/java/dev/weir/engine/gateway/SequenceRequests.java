@@ -1,0 +1,51 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.engine.analyzer.parse.SequenceCalls;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.sql.MainKeyword;
+import java.util.List;
+import java.util.Objects;
+
+/** Prepares and checks the requests that call sequence functions. Stateless. */
+final class SequenceRequests {
+  private SequenceRequests() {}
+
+  /** Gives the calls the form that both dialects accept. A stored default gets a qualified name. */
+  static QueryRequest normalize(QueryRequest request) {
+    String sql = request.sql();
+    if (!SequenceCalls.occurIn(sql)) {
+      return request;
+    }
+    boolean stored = MainKeyword.of(sql).isWordIn(List.of("CREATE", "ALTER"));
+    String namespace = Objects.requireNonNullElse(request.defaultNamespace(), "default");
+    return request.withSql(
+        SequenceCalls.normalize(
+            sql,
+            name ->
+                (stored ? name.qualify(namespace) : name)
+                    .mapNamespace(request.dialect()::namespaceOf)));
+  }
+
+  /** Refuses calls that a model has added, which would run with the privileges of its reader. */
+  static void requireWritten(QueryContext written, QueryContext expanded) {
+    String before = written.request().sql();
+    String after = expanded.request().sql();
+    if (!before.equals(after) && SequenceCalls.count(after) > SequenceCalls.count(before)) {
+      throw SequenceCalls.refusedIn("a model");
+    }
+  }
+
+  /** Refuses a query that changes a sequence on behalf of a reader. */
+  static void requireWriter(QueryContext context) {
+    context.caller().requireNoViewer();
+    Origin origin = context.origin();
+    if (origin.kind() == Origin.Kind.DASHBOARD
+        || origin.kind() == Origin.Kind.REPORT
+        || List.of(Origin.EXPORT, Origin.PREVIEW, Origin.WEB).contains(origin)
+        || context.caller().hasGuestName()) {
+      throw SequenceCalls.refusedIn("a chart, report, preview or export");
+    }
+  }
+}
