@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.NameFilter;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
@@ -8,6 +9,7 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.RelationShape;
+import dev.weir.sql.Identity;
 import dev.weir.sql.TableConstraint;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -41,6 +43,9 @@ final class CatalogContents {
   /** The kind of a CHECK or foreign key constraint, which is no relation. */
   static final char CONSTRAINT = 'k';
 
+  /** The kind of a sequence. The query of its shape stores its options. */
+  static final char SEQUENCE = 'S';
+
   /** PostgreSQL reserves smaller OIDs for its own objects, and clients rely on that. */
   private static final int USER_OID_MIN = 16_384;
 
@@ -51,11 +56,12 @@ final class CatalogContents {
   record Schema(long oid, String name, @Nullable String comment) {}
 
   /**
-   * A table, a view, an index, or a constraint without an index.
+   * A table, a view, a sequence, an index, or a constraint without an index.
    *
    * @param kind {@code pg_class.relkind}, or {@link #CONSTRAINT}
    * @param shape for an index or constraint, its columns and its definition
-   * @param table for an index or constraint, the OID of its table; otherwise 0
+   * @param table for an index, a constraint or the sequence of an identity column, the OID of its
+   *     table; otherwise 0
    */
   record Entry(
       long oid,
@@ -109,8 +115,9 @@ final class CatalogContents {
     for (Relation relation : listed.getRelationsList()) {
       RelationName name = RelationName.of(relation.getName());
       List<Privilege> privileges = relation.getPolicy().getPrivilegesList();
-      entries.add(
-          entry(oid("relation " + name, used), schemas, name, shapes.get(name), privileges));
+      Entry entry =
+          entry(oid("relation " + name, used), schemas, name, shapes.get(name), privileges);
+      entries.add(MacroNames.isSequence(name.name()) ? sequenceOf(entry) : entry);
     }
     for (Entry table : List.copyOf(entries)) {
       List<RelationShape.Column> key =
@@ -123,8 +130,37 @@ final class CatalogContents {
         entries.add(new Entry(oid, table.schema(), name, 'i', shape, List.of(), table.oid()));
       }
       table.shape().constraints().forEach(each -> entries.add(entryOf(each, table, used)));
+      for (RelationShape.Column column : table.shape().columns()) {
+        Identity.find(column.defaultSql())
+            .ifPresent(identity -> entries.add(sequenceOf(identity, column, table, used)));
+      }
     }
     return new CatalogContents(List.copyOf(schemas.values()), entries, filter);
+  }
+
+  private static Entry sequenceOf(Entry view) {
+    RelationName name =
+        new RelationName(view.name().namespace(), MacroNames.shown(view.name().name()));
+    RelationShape shape = new RelationShape(List.of(), null, view.shape().query());
+    return new Entry(view.oid(), view.schema(), name, SEQUENCE, shape, view.privileges(), 0);
+  }
+
+  private static Entry sequenceOf(
+      Identity identity, RelationShape.Column column, Entry table, Set<Long> used) {
+    RelationName name =
+        new RelationName(
+            table.name().namespace(), Identity.sequenceName(table.name().name(), column.name()));
+    RelationShape shape =
+        new RelationShape(
+            List.of(column), null, identity.options(column.type().equals("BIGINT")).storedQuery());
+    return new Entry(
+        oid("sequence " + name, used),
+        table.schema(),
+        name,
+        SEQUENCE,
+        shape,
+        table.privileges(),
+        table.oid());
   }
 
   private static Entry entryOf(TableConstraint constraint, Entry table, Set<Long> used) {

@@ -2,7 +2,9 @@ package dev.weir.engine.protocol.postgres.catalog;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.syntax.Expr;
@@ -43,6 +45,9 @@ record CatalogQuery(String sql, boolean readsRelations, @Nullable List<RelationK
   static Evidence scan(String sql) {
     Token keyword = MainKeyword.of(sql);
     if (!keyword.isWord("SELECT") && !keyword.isWord("VALUES") && !keyword.isWord("TABLE")) {
+      return Evidence.NONE;
+    }
+    if (SequenceCalls.occurIn(sql)) {
       return Evidence.NONE;
     }
     Evidence evidence = Evidence.NONE;
@@ -100,6 +105,13 @@ record CatalogQuery(String sql, boolean readsRelations, @Nullable List<RelationK
                 !tables.isEmpty(),
                 RelationPruning.findKeys(parsed, provided).orElse(null)))
         : Optional.empty();
+  }
+
+  /**
+   * Returns whether the query names the column through which {@code pg_type} is joined to columns.
+   */
+  boolean joinsColumnTypes() {
+    return Dialect.mentions(sql, "atttypid") || Dialect.mentions(sql, "udt_name");
   }
 
   /** Returns the relations that matter with these parameters; empty if any may matter. */

@@ -9,6 +9,7 @@ import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.SqlDialect;
@@ -18,7 +19,9 @@ import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.RelationShape;
 import dev.weir.engine.analyzer.resolve.SchemaRows;
+import dev.weir.sql.Identity;
 import dev.weir.sql.SqlText;
+import dev.weir.sql.TableConstraint;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the objects and privileges that a caller may see from the meta service. Thread-safe. */
@@ -46,7 +50,7 @@ final class CatalogSource {
 
   /** Loads the contents as the caller's session and transaction see them. */
   CatalogContents load(Caller caller, SqlDialect dialect) {
-    ListRelationsResponse listed = meta.listRelations(caller);
+    ListRelationsResponse listed = listWithSequences(caller);
     CatalogContents contents = contentsOf(listed, dialect, null);
     boolean unused = oids.record(contents);
     return contents;
@@ -65,16 +69,41 @@ final class CatalogSource {
     return oids.record(contents)
             && selection.oids().stream().allMatch(contents::covers)
             && !contents.hasForeignKey()
-            && (selection.isFoundIn(contents) || !selectsConstraint(caller, filter))
+            && (selection.isFoundIn(contents) || !selectsOtherObject(caller, filter))
         ? contents
         : load(caller, dialect);
   }
 
-  /** A name that no table has may be that of an index or constraint of any table. */
-  private boolean selectsConstraint(Caller caller, NameFilter filter) {
-    return SchemaRows.shapes(meta.listRelations(caller), metadata).values().stream()
-        .flatMap(shape -> shape.constraints().stream())
-        .anyMatch(each -> filter.matches(each.name()));
+  private ListRelationsResponse listWithSequences(Caller caller) {
+    ListRelationsResponse all = meta.listWithMacros(caller);
+    return MacroNames.omit(all).toBuilder()
+        .addAllRelations(
+            all.getRelationsList().stream()
+                .filter(
+                    each ->
+                        each.getKind() == RelationKind.VIEW
+                            && MacroNames.isSequence(each.getName().getName()))
+                .toList())
+        .build();
+  }
+
+  /**
+   * A name that no table has may be that of a sequence, or of an index or constraint of any table.
+   */
+  private boolean selectsOtherObject(Caller caller, NameFilter filter) {
+    return SchemaRows.shapes(listWithSequences(caller), metadata).entrySet().stream()
+        .flatMap(each -> otherNames(each.getKey().name(), each.getValue()))
+        .anyMatch(filter::matches);
+  }
+
+  private static Stream<String> otherNames(String relation, RelationShape shape) {
+    return MacroNames.isSequence(relation)
+        ? Stream.of(MacroNames.shown(relation))
+        : Stream.concat(
+            shape.constraints().stream().map(TableConstraint::name),
+            shape.columns().stream()
+                .filter(column -> Identity.find(column.defaultSql()).isPresent())
+                .map(column -> Identity.sequenceName(relation, column.name())));
   }
 
   private CatalogContents contentsOf(

@@ -1,15 +1,19 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import dev.weir.engine.analyzer.parse.SequenceReference;
 import dev.weir.engine.analyzer.resolve.RelationShape;
 import dev.weir.engine.protocol.postgres.catalog.CatalogContents.Entry;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
 import dev.weir.sql.Identity;
+import dev.weir.sql.SequenceOptions;
+import dev.weir.sql.SqlText;
 import dev.weir.sql.TableConstraint;
 import dev.weir.types.PgType;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
@@ -27,7 +31,9 @@ final class CatalogTables {
         on_update VARCHAR, on_delete VARCHAR);
       CREATE TEMP TABLE weir_columns (relation_oid BIGINT, number INTEGER, name VARCHAR,
         type_oid INTEGER, modifier INTEGER, engine_type VARCHAR, required BOOLEAN, remark VARCHAR,
-        default_sql VARCHAR, identity_kind VARCHAR)""";
+        default_sql VARCHAR, identity_kind VARCHAR);
+      CREATE TEMP TABLE weir_sequences (oid BIGINT, type_name VARCHAR, start_value BIGINT,
+        increment_by BIGINT, min_value BIGINT, max_value BIGINT, cycles BOOLEAN)""";
 
   private static final String CREATE_SHARED =
       """
@@ -74,6 +80,7 @@ final class CatalogTables {
     execute(connection, CREATE);
     try (DuckDBAppender schemas = connection.createAppender("temp", "main", "weir_schemas");
         DuckDBAppender relations = connection.createAppender("temp", "main", "weir_relations");
+        DuckDBAppender sequences = connection.createAppender("temp", "main", "weir_sequences");
         DuckDBAppender columns = connection.createAppender("temp", "main", "weir_columns")) {
       for (CatalogContents.Schema schema : contents.schemas()) {
         schemas.beginRow().append(schema.oid()).append(schema.name()).append(schema.comment());
@@ -82,11 +89,16 @@ final class CatalogTables {
       for (Entry entry : contents.entries()) {
         appendRelation(relations, entry, contents.find(entry.table()).orElse(entry));
         appendConstraint(relations, entry, contents);
-        appendColumns(columns, entry);
+        if (entry.kind() == CatalogContents.SEQUENCE) {
+          appendSequence(sequences, entry);
+        } else {
+          appendColumns(columns, entry);
+        }
       }
       schemas.flush();
       relations.flush();
       columns.flush();
+      sequences.flush();
     }
   }
 
@@ -137,6 +149,19 @@ final class CatalogTables {
     return columns.stream().map(name -> all.indexOf(name) + 1).toList();
   }
 
+  private static void appendSequence(DuckDBAppender rows, Entry entry) throws SQLException {
+    SequenceOptions options = SequenceOptions.findStored(entry.shape().query()).orElse(null);
+    if (options != null) {
+      rows.beginRow().append(entry.oid()).append(options.type().name().toLowerCase(Locale.ROOT));
+      rows.append(options.start())
+          .append(options.increment())
+          .append(options.min())
+          .append(options.max())
+          .append(options.cycle())
+          .endRow();
+    }
+  }
+
   private static void appendColumns(DuckDBAppender rows, Entry entry) throws SQLException {
     boolean index = entry.kind() == 'i';
     if (entry.kind() == CatalogContents.CONSTRAINT) {
@@ -150,8 +175,18 @@ final class CatalogTables {
       rows.append(column.required() && !index).append(index ? null : column.comment());
       String defaultSql = index ? null : column.defaultSql();
       Optional<Identity> identity = Identity.find(defaultSql);
-      rows.append(identity.isPresent() ? null : defaultSql);
-      rows.append(identity.map(each -> each.always() ? "a" : "d").orElse("")).endRow();
+      if (identity.filter(Identity::serial).isPresent()) {
+        List<String> path =
+            List.of(
+                entry.name().namespace(),
+                Identity.sequenceName(entry.name().name(), column.name()));
+        rows.append("nextval(" + SqlText.string(new SequenceReference(path, null).text()) + ")")
+            .append("")
+            .endRow();
+      } else {
+        rows.append(identity.isPresent() ? null : defaultSql);
+        rows.append(identity.map(each -> each.always() ? "a" : "d").orElse("")).endRow();
+      }
     }
   }
 

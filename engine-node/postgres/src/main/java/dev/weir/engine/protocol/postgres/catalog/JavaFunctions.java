@@ -44,7 +44,7 @@ final class JavaFunctions {
     return value == null ? null : value.toString();
   }
 
-  private static Object evaluate(SessionView view, String name, List<String> arguments) {
+  private static @Nullable Object evaluate(SessionView view, String name, List<String> arguments) {
     PgSession session = view.session();
     String first = arguments.isEmpty() ? "" : arguments.getFirst();
     return switch (name) {
@@ -62,11 +62,17 @@ final class JavaFunctions {
       case "set" -> session.set(first, arguments.get(1), Boolean.parseBoolean(arguments.get(2)));
       case "cancel" ->
           session.cancel(Integer.parseInt(first), Boolean.parseBoolean(arguments.get(1)));
+      case "default" -> view.printDefault(first);
+      case "default_sequences" -> view.listSequences(first);
+      case "serial_sequence" ->
+          view.findSequenceName(
+              view.findRelation(first).orElseThrow(() -> notFound("regclass", first)),
+              arguments.get(1));
       case "quote_ident" -> view.quote(first);
       case "parse_ident" -> PostgresText.parseIdentifiers(first);
       case "format_type" ->
           view.findEnumType(Long.parseLong(first))
-              .map(type -> view.quote(type.name()))
+              .map(view::printType)
               .orElseGet(
                   () ->
                       CatalogTypes.format(
@@ -91,8 +97,11 @@ final class JavaFunctions {
     return switch (property) {
       case "is_visible" -> view.isVisible(relation);
       case "comment" -> comment(relation.shape(), Integer.parseInt(arguments.get(1)));
-      case "query" -> relation.shape().query();
-      case "key" -> relation.table() != 0 ? view.keyDefinition(relation) : null;
+      case "query" -> relation.kind() == 'v' ? relation.shape().query() : null;
+      case "key" ->
+          index || relation.kind() == CatalogContents.CONSTRAINT
+              ? view.keyDefinition(relation)
+              : null;
       case "index" ->
           index
               ? view.indexDefinition(
@@ -126,7 +135,10 @@ final class JavaFunctions {
   private static Optional<Long> findOid(SessionView view, String type, String name) {
     return switch (type) {
       case "regclass" -> view.findRelation(name).map(Entry::oid);
-      case "regtype" -> CatalogTypes.findOid(name).map(Integer::longValue);
+      case "regtype" ->
+          CatalogTypes.findOid(name)
+              .map(Integer::longValue)
+              .or(() -> view.findEnumType(name).map(CatalogSource.EnumType::oid));
       case "regrole" -> view.findRole(PostgresText.parseIdentifiers(name).getLast());
       default ->
           view.findSchema(String.join(".", PostgresText.parseIdentifiers(name)))
@@ -144,7 +156,9 @@ final class JavaFunctions {
     Optional<String> name =
         switch (type) {
           case "regclass" -> view.findRelation(oid).map(view::print);
-          case "regtype" -> CatalogTypes.findName(Long.parseLong(oid));
+          case "regtype" ->
+              CatalogTypes.findName(Long.parseLong(oid))
+                  .or(() -> view.findEnumType(Long.parseLong(oid)).map(view::printType));
           case "regrole" -> view.findRoleName(oid).map(view::quote);
           default -> view.findSchema(oid).map(schema -> view.quote(schema.name()));
         };

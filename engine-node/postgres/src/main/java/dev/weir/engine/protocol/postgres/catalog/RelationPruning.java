@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the few tables and views on which the result of a catalog query depends, so that the others
@@ -37,7 +39,14 @@ final class RelationPruning {
           pg_settings pg_tablespace pg_timezone_names pg_type pg_user schemata""");
 
   private static final Set<String> OID_COLUMNS =
-      QueryTranslator.words("adrelid attrelid conindid conrelid indexrelid indrelid objoid");
+      QueryTranslator.words(
+          "adrelid attrelid conindid conrelid indexrelid indrelid objid objoid refobjid seqrelid");
+
+  /** The functions whose result belongs to the same table as their first argument. */
+  private static final Set<String> SAME_TABLE =
+      Stream.of("regclass", "regclassout", "pg_get_serial_sequence")
+          .map(SystemFunctions::nameOf)
+          .collect(Collectors.toSet());
 
   /** These columns have values only for a foreign key, with which all relations are loaded. */
   private static final Set<String> FOREIGN_COLUMNS = Set.of("confrelid", "unique_constraint_name");
@@ -171,7 +180,7 @@ final class RelationPruning {
                     && subquery.query() instanceof Query.Select select
                     && select.items().size() == 1
                 ? scopes.resolve(select.items().getFirst(), select.from())
-                : scopes.resolve(other, scope))
+                : scopes.resolve(target.name().equals("seqrelid") ? ownerOf(other) : other, scope))
             .orElse(null);
     if (source == null) {
       return;
@@ -185,6 +194,16 @@ final class RelationPruning {
         && identifier(source) != Identifier.RELATION_NAME) {
       equalities.add(new Equality(target.table(), source.table()));
     }
+  }
+
+  /** SQLAlchemy joins a column's sequence through the names of the table and the sequence. */
+  private static Expr ownerOf(Expr sequence) {
+    return switch (sequence) {
+      case Expr.Cast cast -> ownerOf(cast.operand());
+      case Expr.Call call when SAME_TABLE.contains(call.name()) && !call.arguments().isEmpty() ->
+          ownerOf(call.arguments().getFirst());
+      default -> sequence;
+    };
   }
 
   private void addConstants(Column target, List<Expr> values) {

@@ -1,8 +1,13 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
 import dev.weir.contracts.query.Caller;
+import dev.weir.engine.analyzer.parse.SequenceCalls;
+import dev.weir.engine.analyzer.parse.SequenceReference;
+import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.protocol.postgres.catalog.CatalogContents.Entry;
 import dev.weir.engine.protocol.postgres.session.PgSession;
+import dev.weir.sql.Identity;
+import dev.weir.sql.SqlText;
 import dev.weir.sql.TableConstraint;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +42,7 @@ final class SessionView {
   private final CatalogSource source;
   private final Set<String> keywords;
   private final @Nullable RelationSelection selection;
+  private final boolean joinsColumnTypes;
   private @Nullable CatalogContents contents;
   private @Nullable List<CatalogSource.EnumType> enumTypes;
 
@@ -44,12 +51,15 @@ final class SessionView {
    *
    * @param keywords the words that an identifier must be quoted to be
    * @param selection null if the statement may read any relation
+   * @param joinsColumnTypes see {@link CatalogQuery#joinsColumnTypes}
    */
   SessionView(
       PgSession session,
       CatalogSource source,
       Set<String> keywords,
-      @Nullable RelationSelection selection) {
+      @Nullable RelationSelection selection,
+      boolean joinsColumnTypes) {
+    this.joinsColumnTypes = joinsColumnTypes;
     this.selection = selection;
     this.session = session;
     this.source = source;
@@ -95,11 +105,15 @@ final class SessionView {
     return source.listGrants(session.caller(), session.dialect(), contents());
   }
 
-  /** No column has an enum's OID, so a query about certain tables is spared the full listing. */
+  /**
+   * No column has an enum's OID, so a query about the columns of certain tables is spared the full
+   * listing.
+   */
   List<CatalogSource.EnumType> enumTypes() {
     if (enumTypes == null) {
       boolean any =
-          selection == null
+          !joinsColumnTypes
+              || selection == null
               || (selection.names().isEmpty()
                   && selection.patterns().isEmpty()
                   && selection.oids().isEmpty());
@@ -113,6 +127,29 @@ final class SessionView {
     return CatalogContents.isSystemOid(oid)
         ? Optional.empty()
         : enumTypes().stream().filter(type -> type.oid() == oid).findFirst();
+  }
+
+  /** Finds an enum type by its name as written in SQL. */
+  Optional<CatalogSource.EnumType> findEnumType(String reference) {
+    if (!reference.matches("(\"[^\"]*+\"|[\\w.])++")) {
+      return Optional.empty();
+    }
+    RelationName name = RelationName.of(PostgresText.parseIdentifiers(reference), namespace());
+    return findSchema(name.namespace())
+        .flatMap(
+            schema ->
+                enumTypes().stream()
+                    .filter(
+                        type ->
+                            type.namespace() == schema.oid()
+                                && type.name().equalsIgnoreCase(name.name()))
+                    .findFirst());
+  }
+
+  /** Returns a type's name as {@code regtype} prints it. */
+  String printType(CatalogSource.EnumType type) {
+    String schema = findSchema(String.valueOf(type.namespace())).orElseThrow().name();
+    return (isSearched(schema) ? "" : quote(schema) + ".") + quote(type.name());
   }
 
   /** Returns whether a type's unqualified name refers to it. */
@@ -141,7 +178,11 @@ final class SessionView {
     if (path.size() == 2) {
       path.set(0, session.dialect().shownName(path.getFirst()));
     }
-    return contentsThat(loaded -> loaded.covers(path.getLast())).find(path, namespace());
+    return contentsThat(
+            loaded ->
+                loaded.covers(path.getLast())
+                    || (path.size() > 1 && loaded.find(path, namespace()).isPresent()))
+        .find(path, namespace());
   }
 
   /** Finds a namespace by its OID or by its exact name. */
@@ -174,7 +215,57 @@ final class SessionView {
 
   /** Returns a relation's name as {@code regclass} prints it. */
   String print(Entry relation) {
-    return isVisible(relation) ? quote(relation.name().name()) : qualified(relation);
+    return needsNoNamespace(relation) ? quote(relation.name().name()) : qualified(relation);
+  }
+
+  private boolean needsNoNamespace(Entry relation) {
+    String schema = relation.name().namespace();
+    return isVisible(relation) && (!schema.equals(namespace()) || isSearched(schema));
+  }
+
+  /** Implements {@code pg_get_serial_sequence}. */
+  @Nullable String findSequenceName(Entry table, String column) {
+    return table.shape().columns().stream()
+            .anyMatch(
+                each -> each.name().equals(column) && Identity.find(each.defaultSql()).isPresent())
+        ? quote(table.name().namespace())
+            + "."
+            + quote(Identity.sequenceName(table.name().name(), column))
+        : null;
+  }
+
+  /** Prints the sequences in a default as PostgreSQL does, by which clients recognize SERIAL. */
+  String printDefault(String sql) {
+    return SequenceCalls.replaceCalls(
+        sql,
+        name ->
+            "nextval("
+                + SqlText.string(SequenceReference.find(name).map(this::printSequence).orElse(name))
+                + "::regclass)");
+  }
+
+  /** Lists the OIDs of the loaded sequences that a default calls. */
+  List<Long> listSequences(String sql) {
+    return SequenceCalls.listNames(sql).stream()
+        .flatMap(name -> SequenceReference.find(name).stream())
+        .map(name -> name.mapNamespace(session.dialect()::shownName).path())
+        .flatMap(path -> contents().find(path, namespace()).stream())
+        .map(Entry::oid)
+        .toList();
+  }
+
+  private String printSequence(SequenceReference stored) {
+    List<String> path = stored.mapNamespace(session.dialect()::shownName).path();
+    return path.stream()
+        .skip(path.size() == 2 && isSearched(path.getFirst()) ? 1 : 0)
+        .map(this::quote)
+        .collect(Collectors.joining("."));
+  }
+
+  /** pg_dump empties the search path, so that all names are printed with their namespaces. */
+  private boolean isSearched(String schema) {
+    return schema.equals(namespace())
+        && !Set.of("", "\"\"").contains(session.findSetting("search_path").orElse(schema));
   }
 
   /** Implements {@code pg_get_constraintdef}. */
@@ -189,7 +280,10 @@ final class SessionView {
   private TableConstraint withShortTarget(TableConstraint constraint) {
     TableConstraint.Reference target = constraint.reference();
     return target != null
-            && contents().find(target.table(), namespace()).filter(this::isVisible).isPresent()
+            && contents()
+                .find(target.table(), namespace())
+                .filter(this::needsNoNamespace)
+                .isPresent()
         ? constraint.withTarget(List.of(target.table().getLast()), target.columns())
         : constraint;
   }
@@ -211,7 +305,11 @@ final class SessionView {
 
   /** Returns whether the caller has one of the comma-separated privileges on a relation. */
   boolean hasPrivilege(Entry relation, String privileges) {
-    return requested(privileges)
+    String wanted =
+        relation.kind() == CatalogContents.SEQUENCE
+            ? privileges.replaceAll("(?i)usage", "INSERT")
+            : privileges;
+    return requested(wanted)
         .anyMatch(
             name -> relation.privileges().stream().anyMatch(held -> held.name().equals(name)));
   }

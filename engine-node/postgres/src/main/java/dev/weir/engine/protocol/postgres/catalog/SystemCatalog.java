@@ -67,7 +67,7 @@ public final class SystemCatalog implements AutoCloseable {
 
   /** Returns an executor that answers catalog queries and passes other statements on. */
   public StatementExecutor before(StatementExecutor others) {
-    StatementExecutor next = new TableLocks(others);
+    StatementExecutor next = new TableLocks(new SequenceReads(others, source));
     return new StatementExecutor() {
       @Override
       public Descriptor descriptor(PgRequest request) {
@@ -140,7 +140,9 @@ public final class SystemCatalog implements AutoCloseable {
   private void run(CatalogQuery query, PgRequest request, QueryCanceller canceller, BatchSink sink)
       throws IOException {
     RelationSelection selection = query.select(request.parameters()).orElse(null);
-    SessionView view = new SessionView(request.session(), source, database().keywords(), selection);
+    SessionView view =
+        new SessionView(
+            request.session(), source, database().keywords(), selection, query.joinsColumnTypes());
     CatalogContents contents =
         query.readsRelations() ? load(view, canceller) : CatalogContents.EMPTY;
     try (CatalogDatabase.Lease lease = database().lease(contents, view)) {

@@ -60,7 +60,7 @@ CREATE MACRO pg$pg_collation_is_visible(id) AS id IS NOT NULL OR NULL;
 CREATE MACRO pg$pg_function_is_visible(id) AS id IS NOT NULL OR NULL;
 
 -- Definitions and comments
-CREATE MACRO pg$pg_get_expr(tree, id) AS tree::VARCHAR, (tree, id, pretty) AS tree::VARCHAR;
+CREATE MACRO pg$pg_get_expr(tree, id) AS java('default', tree), (tree, id, pretty) AS java('default', tree);
 CREATE MACRO pg$pg_get_viewdef(reference) AS java('query', reference) || ';',
   (reference, pretty) AS java('query', reference) || ';';
 CREATE MACRO pg$pg_get_constraintdef(id) AS java('key', id::UINTEGER), (id, pretty) AS java('key', id::UINTEGER);
@@ -78,7 +78,7 @@ CREATE MACRO pg$pg_relation_is_publishable(id) AS id IS NULL AND NULL;
 
 -- Objects that Weir does not have. Clients call these functions on the rows of empty relations.
 CREATE MACRO pg$shobj_description(id, source) AS NULL::VARCHAR;
-CREATE MACRO pg$pg_get_serial_sequence(relation, attribute) AS NULL::VARCHAR;
+CREATE MACRO pg$pg_get_serial_sequence(relation, attribute) AS java('serial_sequence', relation, attribute);
 CREATE MACRO pg$pg_get_partkeydef(id) AS NULL::VARCHAR;
 CREATE MACRO pg$pg_get_ruledef(id) AS NULL::VARCHAR, (id, pretty) AS NULL::VARCHAR;
 CREATE MACRO pg$pg_get_triggerdef(id) AS NULL::VARCHAR, (id, pretty) AS NULL::VARCHAR;
@@ -97,6 +97,8 @@ CREATE MACRO pg$pg_stat_get_numscans(id) AS NULL::BIGINT;
 
 -- Privileges. Weir grants none on single columns.
 CREATE MACRO has_privilege(kind, role, reference, wanted) AS java('privilege', kind, role, reference, wanted)::BOOLEAN;
+CREATE MACRO pg$has_sequence_privilege(reference, wanted) AS has_privilege('regclass', java('user'), reference, wanted),
+  (grantee, reference, wanted) AS has_privilege('regclass', grantee, reference, wanted);
 CREATE MACRO pg$has_table_privilege(reference, wanted) AS has_privilege('regclass', java('user'), reference, wanted),
   (role, reference, wanted) AS has_privilege('regclass', role, reference, wanted);
 CREATE MACRO pg$has_any_column_privilege(reference, wanted) AS has_privilege('regclass', java('user'), reference, wanted),

@@ -85,7 +85,9 @@ CREATE VIEW catalog_rows.pg_class AS
   SELECT oid, name AS relname, schema_oid AS relnamespace, 10 AS relowner,
     CASE kind WHEN 'r' THEN 2 WHEN 'i' THEN 403 ELSE 0 END AS relam, -1 AS reltuples, has_key AS relhasindex,
     CASE schema_name WHEN 'pg_temp' THEN 't' ELSE 'p' END AS relpersistence, kind AS relkind, column_count AS relnatts,
-    true AS relispopulated, CASE kind WHEN 'r' THEN 'd' ELSE 'n' END AS relreplident, check_count AS relchecks
+    true AS relispopulated, CASE kind WHEN 'r' THEN 'd' ELSE 'n' END AS relreplident, check_count AS relchecks,
+    -- PostgreSQL implements foreign keys with triggers, so pg_dump and psql look for them only if this is set.
+    oid IN (SELECT table_oid FROM weir_relations WHERE constraint_kind = 'FOREIGN_KEY') AS relhastriggers
   FROM weir_relations WHERE kind <> 'k';
 
 CREATE VIEW catalog_rows.pg_attribute AS
@@ -109,7 +111,7 @@ CREATE VIEW weir_keys AS
   SELECT i.oid, i.schema_oid, i.schema_name, i.name, i.table_oid, t.name AS table_name, i.column_count,
     i.key_numbers::SMALLINT[] AS numbers, i.kind, i.constraint_kind, i.target_oid, i.target_numbers::SMALLINT[] AS target_numbers,
     i.on_update, i.on_delete
-  FROM weir_relations i JOIN weir_relations t ON t.oid = i.table_oid;
+  FROM weir_relations i JOIN weir_relations t ON t.oid = i.table_oid WHERE i.kind <> 'S';
 
 -- index_oid is the constraint's own index, or the index that a foreign key refers to.
 CREATE VIEW weir_constraints AS
@@ -152,11 +154,37 @@ CREATE VIEW catalog_rows.pg_views AS
   SELECT schema_name AS schemaname, name AS viewname, 'weir' AS viewowner, query AS definition
   FROM weir_relations WHERE kind = 'v';
 
+CREATE VIEW catalog_rows.pg_sequence AS
+  SELECT s.oid AS seqrelid, t.oid AS seqtypid, start_value AS seqstart, increment_by AS seqincrement, max_value AS seqmax,
+    min_value AS seqmin, 1 AS seqcache, cycles AS seqcycle
+  FROM weir_sequences s JOIN weir_types t ON t.display_name = type_name;
+
+CREATE VIEW catalog_rows.pg_sequences AS
+  SELECT schema_name AS schemaname, name AS sequencename, 'weir' AS sequenceowner, seqtypid AS data_type, seqstart AS start_value,
+    seqmin AS min_value, seqmax AS max_value, seqincrement AS increment_by, seqcycle AS "cycle", seqcache AS cache_size
+  FROM catalog_rows.pg_sequence JOIN weir_relations ON oid = seqrelid;
+
+-- Only the dependencies of sequences on their columns, and of defaults on sequences, by which pg_dump orders its script.
+CREATE VIEW catalog_rows.pg_depend AS
+  SELECT 1259 AS classid, s.oid AS objid, 1259 AS refclassid, table_oid AS refobjid, number AS refobjsubid,
+    CASE identity_kind WHEN '' THEN 'a' ELSE 'i' END AS deptype
+  FROM weir_relations s JOIN weir_columns ON relation_oid = table_oid AND number = (key_numbers::INTEGER[])[1]
+  WHERE kind = 'S'
+  UNION ALL
+  SELECT 2604, oid, 1259, unnest(java('default_sequences', adbin)::BIGINT[]), 0, 'n' FROM catalog_rows.pg_attrdef;
+
 -- information_schema
+CREATE VIEW catalog_rows.sequences AS
+  SELECT java('database') AS sequence_catalog, schema_name AS sequence_schema, r.name AS sequence_name, type_name AS data_type,
+    8 * t.length AS numeric_precision, 2 AS numeric_precision_radix, 0 AS numeric_scale, start_value, min_value AS minimum_value,
+    max_value AS maximum_value, increment_by AS "increment", CASE WHEN cycles THEN 'YES' ELSE 'NO' END AS cycle_option
+  FROM weir_sequences s JOIN weir_relations r ON r.oid = s.oid JOIN weir_types t ON t.display_name = type_name
+  WHERE s.oid NOT IN (SELECT objid FROM catalog_rows.pg_depend WHERE deptype = 'i');
+
 CREATE VIEW weir_tables AS
   SELECT *, java('database') AS table_catalog, schema_name AS table_schema, name AS table_name,
     CASE WHEN kind = 'r' AND oid >= 16384 THEN 'YES' ELSE 'NO' END AS writable
-  FROM weir_relations WHERE table_oid = 0;
+  FROM weir_relations WHERE kind IN ('r', 'v');
 
 CREATE VIEW catalog_rows.schemata AS
   SELECT java('database') AS catalog_name, name AS schema_name, 'weir' AS schema_owner FROM weir_schemas;
@@ -177,7 +205,7 @@ CREATE VIEW catalog_rows.views AS
 -- The data_type of a nested column is Weir's type rather than ARRAY or json, because tools copy it into DDL.
 CREATE VIEW catalog_rows.columns AS
   SELECT table_catalog, table_schema, table_name, c.name AS column_name, number AS ordinal_position,
-    default_sql AS column_default, CASE WHEN required THEN 'NO' ELSE 'YES' END AS is_nullable,
+    java('default', default_sql) AS column_default, CASE WHEN required THEN 'NO' ELSE 'YES' END AS is_nullable,
     CASE WHEN t.element_oid <> 0 OR (t.name = 'json' AND engine_type <> 'JSON') THEN engine_type ELSE t.display_name END AS data_type,
     CASE t.name WHEN 'int2' THEN 16 WHEN 'int4' THEN 32 WHEN 'int8' THEN 64 WHEN 'float4' THEN 24 WHEN 'float8' THEN 53
       WHEN 'numeric' THEN (modifier - 4) >> 16 END AS numeric_precision,

@@ -143,6 +143,7 @@ class SystemCatalogIT {
               "SELECT conname, contype, conkey, confkey, confdeltype, conindid::regclass::text, pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'pets'::regclass",
               "SELECT conname, contype, conkey FROM pg_constraint WHERE conrelid = 'owners'::regclass AND contype <> 'n' ORDER BY 1",
               "SELECT t.relname FROM pg_constraint c JOIN pg_class t ON t.oid = c.confrelid WHERE c.conrelid = 'pets'::regclass",
+              "SELECT relhastriggers FROM pg_class WHERE relname = 'pets'",
               "SELECT relkind, pg_get_indexdef(oid) FROM pg_class WHERE relname = 'by_b'",
               "SELECT indexdef FROM pg_indexes WHERE tablename = 'owners' ORDER BY 1",
               "SELECT column_name, ordinal_position, position_in_unique_constraint FROM information_schema.key_column_usage WHERE table_name = 'pets' ORDER BY 1",
@@ -157,6 +158,41 @@ class SystemCatalogIT {
       }
     } finally {
       for (String sql : List.of("DROP TABLE shop.pets", "DROP TABLE shop.owners")) {
+        node.administer(sql);
+        execute(postgres, sql);
+      }
+    }
+  }
+
+  @Test
+  void shouldDescribeSequencesLikePostgres() throws SQLException {
+    for (String sql :
+        List.of(
+            "CREATE SEQUENCE shop.\"Down\" AS smallint INCREMENT -2 CYCLE",
+            "CREATE TABLE shop.bills (a SERIAL, b BIGINT GENERATED ALWAYS AS IDENTITY (START WITH 5), c INT DEFAULT nextval('shop.\"Down\"'))")) {
+      node.administer(sql);
+      execute(postgres, sql);
+    }
+    String ofColumns =
+        "SELECT attidentity, (SELECT seqstart FROM pg_sequence WHERE seqrelid = CAST(CAST(pg_get_serial_sequence(CAST(CAST(a.attrelid AS REGCLASS) AS TEXT), a.attname) AS REGCLASS) AS OID)) AS first FROM pg_attribute a WHERE attrelid = 'bills'::regclass AND attnum > 0 ORDER BY attnum";
+    try {
+      for (String sql :
+          List.of(
+              ofColumns,
+              "SELECT relkind, pg_table_is_visible(oid), has_sequence_privilege(oid, 'SELECT') FROM pg_class WHERE relname = 'Down'",
+              "SELECT relkind FROM pg_class WHERE relname = 'bills_a_seq'",
+              "SELECT seqtypid, seqstart, seqmin, seqmax, seqcycle FROM pg_sequence ORDER BY 1",
+              "SELECT column_default FROM information_schema.columns WHERE table_name = 'bills' ORDER BY 1",
+              "SELECT adnum, refobjid::regclass::text AS used FROM pg_depend JOIN pg_attrdef d ON d.oid = objid WHERE deptype = 'n' ORDER BY 1",
+              "SELECT sequencename, increment_by FROM pg_sequences ORDER BY 1",
+              "SELECT sequence_name, data_type, maximum_value FROM information_schema.sequences ORDER BY 1",
+              "SELECT relname, refobjsubid, deptype FROM pg_depend JOIN pg_class c ON c.oid = objid WHERE refobjid = 'bills'::regclass ORDER BY 1",
+              "SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'bills'::regclass ORDER BY adnum")) {
+        assertThat(query(weir, sql)).as(sql).hasSizeGreaterThan(1).isEqualTo(query(postgres, sql));
+      }
+      assertThat(catalog.find(ofColumns).orElseThrow().select(List.of())).isPresent();
+    } finally {
+      for (String sql : List.of("DROP TABLE shop.bills", "DROP SEQUENCE shop.\"Down\"")) {
         node.administer(sql);
         execute(postgres, sql);
       }

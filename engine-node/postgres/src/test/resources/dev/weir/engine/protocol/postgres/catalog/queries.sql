@@ -227,3 +227,7 @@ SELECT initcap(relname), to_char(relnatts, 'FM000') FROM pg_class WHERE relname 
 SELECT t.typname, pg_catalog.pg_type_is_visible(t.oid), n.nspname, array_agg(e.enumlabel::text ORDER BY e.enumsortorder) AS labels
 FROM pg_catalog.pg_type t JOIN pg_catalog.pg_namespace n ON n.oid = t.typnamespace JOIN pg_catalog.pg_enum e ON e.enumtypid = t.oid
 WHERE t.typtype = 'e' GROUP BY t.oid, t.typname, n.nspname ORDER BY 1
+
+-- enum types by name, and beside the lookup of a table
+SELECT to_regclass('orders')::text AS t, to_regtype('size')::text AS own, format_type('"Back-Office".mood'::regtype, NULL) AS other,
+  (SELECT count(*) FROM pg_enum) AS labels
