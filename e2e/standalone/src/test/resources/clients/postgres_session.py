@@ -87,6 +87,31 @@ def use_sqlalchemy() -> None:
     with engine.begin() as connection:
         connection.exec_driver_sql("DROP TABLE shop.visits")
     use_orm()
+    use_sequences()
+
+
+def use_sequences() -> None:
+    import sqlalchemy as sa
+
+    engine = sa.create_engine(f"postgresql+psycopg://token:{TOKEN}@127.0.0.1:{PORT}/postgres")
+    metadata = sa.MetaData()
+    numbers = sa.Sequence("cart_numbers", start=10)
+    carts = sa.Table("carts", metadata, sa.Column("id", sa.Integer, numbers, primary_key=True), sa.Column("n", sa.Integer))
+    for _ in range(2):
+        metadata.create_all(engine)
+    assert "cart_numbers" in sa.inspect(engine).get_sequence_names()
+    with engine.begin() as connection:
+        expect(connection.scalar(numbers), 10)
+        insert = carts.insert().returning(carts.c.id, carts.c.n, sort_by_parameter_order=True)
+        expect([tuple(row) for row in connection.execute(insert, [{"n": 2}, {"n": 1}])], [(11, 2), (12, 1)])
+        connection.execute(carts.insert(), [{"n": 3}, {"n": 4}])
+        expect(connection.scalar(sa.func.max(carts.c.id)), 14)
+        connection.exec_driver_sql("ALTER TABLE carts ALTER id SET DEFAULT nextval('cart_numbers')")
+        with connection.connection.cursor().copy("COPY carts (n) FROM STDIN") as copy:
+            copy.write("5\n6\n")
+        expect(connection.scalar(sa.func.max(carts.c.id)), 16)
+    metadata.drop_all(engine)
+    assert not sa.inspect(engine).has_sequence("cart_numbers")
 
 
 def use_orm() -> None:

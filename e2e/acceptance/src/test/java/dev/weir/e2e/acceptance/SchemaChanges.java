@@ -22,6 +22,7 @@ final class SchemaChanges {
     assertThat(admin.sql("SELECT body.n::INT FROM depot.events WHERE span > '9 days'"))
         .hasToString("[[1]]");
     admin.sql("DROP TABLE depot.events PURGE");
+    checkSequence(admin);
     admin.sql("ALTER TABLE depot.stock ALTER COLUMN amount SET NOT NULL");
     admin.sql("COMMENT ON TABLE depot.stock IS 'Items in the depot'");
     admin.sql("INSERT INTO depot.stock (item) VALUES (5000000000)");
@@ -46,5 +47,15 @@ final class SchemaChanges {
     admin.sql("DROP NAMESPACE depot CASCADE");
     admin.sql("PURGE TABLE depot.stock");
     assertThat(admin.sql("SHOW DROPPED TABLES FROM depot")).isEmpty();
+  }
+
+  /** The INSERT runs on a compute node, and the queries with sequence functions in the gateway. */
+  private static void checkSequence(AcceptanceRestClient admin) throws Exception {
+    admin.sql("CREATE SEQUENCE depot.ids START 10");
+    admin.sql("CREATE TABLE depot.labels (id INTEGER DEFAULT nextval('depot.ids'), item BIGINT)");
+    admin.sql("INSERT INTO depot.labels (item) SELECT item FROM depot.stock");
+    admin.sql("SELECT setval('depot.ids', 2 * max(id)) FROM depot.labels");
+    assertThat(admin.sql("SELECT nextval('depot.ids')")).hasToString("[[25]]");
+    admin.sql("DROP TABLE depot.labels PURGE");
   }
 }

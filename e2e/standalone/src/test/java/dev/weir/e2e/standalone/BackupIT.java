@@ -57,10 +57,15 @@ class BackupIT {
     weir.api()
         .succeed("CREATE TABLE thinned PRIMARY KEY (id) AS SELECT range AS id FROM range(100)");
     weir.api().succeed("DELETE FROM thinned WHERE id < 3");
+    weir.api().succeed("CREATE SEQUENCE receipts START 100");
+    weir.api().succeed("CREATE TABLE paid (id SERIAL, receipt INT DEFAULT nextval('receipts'))");
+    weir.api().succeed("INSERT INTO paid DEFAULT VALUES");
     long bytes = bytesBelow(temp);
     Outcome second = weir.succeed("backup", place);
     weir.api().succeed("DROP TABLE later");
     weir.api().succeed("DROP TABLE thinned");
+    weir.api().succeed("DROP TABLE paid");
+    weir.api().succeed("DROP SEQUENCE receipts");
     assertThat(bytesBelow(temp) - bytes)
         .as("flights are not copied again: %s", second.out())
         .isLessThan(bytes / 2);
@@ -83,6 +88,8 @@ class BackupIT {
           .hasToString("[[97,3]]");
       assertThat(restored.succeed("get", "all").out()).contains("Table", "Dashboard", "Ready");
       restored.api().succeed("INSERT INTO later VALUES (8)");
+      assertThat(restored.api().rows("INSERT INTO paid DEFAULT VALUES RETURNING *"))
+          .hasToString("[[2,101]]");
 
       // And a non-empty directory is not overwritten
       Outcome refused = restored.run("restore", place);

@@ -228,6 +228,35 @@ class PostgresClientsIT {
   }
 
   @Test
+  @Tag("long") // starts PostgreSQL
+  void shouldDumpSequencesAndForeignKeys() throws Exception {
+    requirePsql();
+    Stream.of(
+            "CREATE NAMESPACE billing",
+            "CREATE SEQUENCE billing.numbers START 100",
+            "CREATE TABLE billing.bills (id SERIAL PRIMARY KEY, line BIGINT GENERATED ALWAYS AS IDENTITY (START WITH 10), n INT DEFAULT nextval('billing.numbers'))",
+            "CREATE TABLE billing.payments (bill INT REFERENCES billing.bills (id))",
+            "INSERT INTO billing.bills DEFAULT VALUES")
+        .forEach(weir.api()::succeed);
+    try (TestingPostgresDatabase target = TestingPostgresDatabase.create()) {
+      Path file = folder.resolve("billing.sql");
+      clients.bash(
+          "PGPASSWORD=$WEIR_TOKEN pg_dump -O -x -n billing -h 127.0.0.1 -U token postgres -p %s -f %s"
+              .formatted(weir.postgresPort(), file));
+
+      assertThat(
+              inPostgres(
+                  target,
+                  "\\i " + file,
+                  "INSERT INTO billing.bills DEFAULT VALUES RETURNING *",
+                  "SELECT conname FROM pg_constraint WHERE contype = 'f'"))
+          .contains("2|11|101", "payments_bill_fkey");
+    } finally {
+      weir.api().succeed("DROP NAMESPACE billing CASCADE");
+    }
+  }
+
+  @Test
   @Tag("long") // installs and starts Superset
   void shouldDrawAChartInSuperset() throws Exception {
     Optional<String> chromium =

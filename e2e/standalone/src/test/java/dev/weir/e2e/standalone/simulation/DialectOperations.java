@@ -17,6 +17,7 @@ final class DialectOperations {
           new Operation("updateInPostgresDialect", 2, DialectOperations::update),
           new Operation("readInPostgresDialect", 2, DialectOperations::read),
           new Operation("copyIntoConstrainedTable", 2, DialectOperations::copyWithConstraints),
+          new Operation("numberRowsFromSequence", 2, DialectOperations::numberRows),
           new Operation("shareViewBetweenDialects", 1, DialectOperations::shareView));
 
   /** The SQLSTATEs of a table that is closed or hidden. */
@@ -76,6 +77,41 @@ final class DialectOperations {
         "a UNIQUE constraint is not enforced",
         again.message());
     world.admin.execute("DROP TABLE " + copy + " PURGE").require();
+  }
+
+  /** The sequence and its table outlive the step, so the values must also survive restarts. */
+  private static void numberRows(World world, Choices choices) {
+    Table table = world.table(choices);
+    StreamOperations.maybeLeaveBacklog(world, table, choices);
+    String sequence = world.sandbox + ".tickets";
+    String issued = world.sandbox + ".issued";
+    String next = "nextval('" + sequence + "')";
+    world.admin.execute("CREATE SEQUENCE IF NOT EXISTS " + sequence).require();
+    run(
+            world.admin,
+            "CREATE TABLE IF NOT EXISTS %s (ticket bigint DEFAULT %s, id bigint)"
+                .formatted(issued, next))
+        .require();
+    run(world.admin, "INSERT INTO %s (id) SELECT id FROM %s".formatted(issued, table.sqlName()))
+        .require();
+    world
+        .admin
+        .execute(
+            "INSERT INTO %s (ticket) VALUES (%s), (DEFAULT), (DEFAULT)".formatted(issued, next))
+        .require();
+    if (choices.percent(50)) {
+      run(world.admin, "SELECT " + next).require();
+      run(world.admin, "SELECT setval('%s', max(ticket)) FROM %s".formatted(sequence, issued))
+          .require();
+    }
+    Violation.checkRows(
+        run(
+                world.admin,
+                "SELECT count(*) - count(DISTINCT ticket), max(ticket) - count(*) FROM " + issued)
+            .require()
+            .rows(),
+        List.of("0|0"),
+        "a sequence has repeated or skipped a value");
   }
 
   private static List<String> ids(Table table) {
