@@ -14,6 +14,8 @@ UPDATE sized SET note = note || note
 UPDATE sized SET seen = seen + interval '0.6 seconds' WHERE land = 'de' RETURNING seen::text
 MERGE INTO sized USING (SELECT 'four' AS k) s ON code = k WHEN NOT MATCHED THEN INSERT (code) VALUES (k)
 SELECT code, note, flag, land || '.', length(land), seen::text, extract(epoch FROM sent), clock::text FROM sized ORDER BY ascii(code)
+SELECT data_type, character_maximum_length, datetime_precision FROM information_schema.columns WHERE table_name = 'sized' ORDER BY ordinal_position
+SELECT format_type(atttypid, atttypmod) FROM pg_attribute WHERE attrelid = 'sized'::regclass AND attnum > 0 ORDER BY attnum
 CREATE TABLE sized_copy (LIKE sized)
 INSERT INTO sized_copy (code) VALUES ('long')
 ALTER TABLE sized ADD COLUMN extra varchar(2) DEFAULT 'abc'

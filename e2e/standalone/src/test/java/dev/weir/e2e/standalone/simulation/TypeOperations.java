@@ -16,6 +16,7 @@ final class TypeOperations {
           new Sample("JSONB", "('[1]'), ('[2,3]')", "[2, 3]"),
           new Sample("INTERVAL", "('9 days'), ('P10D')", "10 days"),
           new Sample("ENUM('s', 'l')", "('s'), ('l')", "l"),
+          new Sample("pg_catalog.time(0)", "('09:00:00'), ('10:00:00.6')", "10:00:01"),
           new Sample("HUGEINT", "(9), (10)", "10"));
 
   private TypeOperations() {}

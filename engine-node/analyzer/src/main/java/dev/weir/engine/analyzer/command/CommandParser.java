@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class CommandParser {
 
   private static final String CATALOG = "weir";
+  private static final String NO_NESTED_PREPARE =
+      "Run it as a statement of its own in a session, or send parameter values with the statement.";
   private static final String NO_SETTINGS =
       "Sessions cannot change SQL engine settings. Configure limits on the " + "ComputeCluster.";
   private static final String NO_EXTERNAL_ACCESS =
@@ -53,15 +55,9 @@ public final class CommandParser {
               "ANALYZE", "ANALYZE is not needed: statistics are stored with every data file."),
           Map.entry("SAVEPOINT", NO_SAVEPOINTS),
           Map.entry("RELEASE", NO_SAVEPOINTS),
-          Map.entry(
-              "PREPARE",
-              "Use ? or $1 placeholders and send the parameter values with the statement."),
-          Map.entry(
-              "EXECUTE",
-              "Use ? or $1 placeholders and send the parameter values with the statement."),
-          Map.entry(
-              "DEALLOCATE",
-              "Use ? or $1 placeholders and send the parameter values with the statement."));
+          Map.entry("PREPARE", NO_NESTED_PREPARE),
+          Map.entry("EXECUTE", NO_NESTED_PREPARE),
+          Map.entry("DEALLOCATE", NO_NESTED_PREPARE));
 
   private CommandParser() {}
 

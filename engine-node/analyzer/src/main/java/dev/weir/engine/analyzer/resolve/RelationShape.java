@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.sql.TableConstraint;
 import dev.weir.types.ColumnTypes;
 import dev.weir.types.LogicalType;
+import dev.weir.types.SizedType;
 import dev.weir.types.SqlTypeNames;
 import java.io.IOException;
 import java.util.List;
@@ -41,6 +42,7 @@ public record RelationShape(
    * @param type the SQL type name
    * @param key whether the column is part of the primary key
    * @param defaultSql the default expression
+   * @param sized the length or precision; null if the column has none
    */
   public record Column(
       String name,
@@ -48,7 +50,8 @@ public record RelationShape(
       boolean required,
       boolean key,
       @Nullable String comment,
-      @Nullable String defaultSql) {}
+      @Nullable String defaultSql,
+      @Nullable SizedType sized) {}
 
   static RelationShape of(TableMetadata table) {
     return new RelationShape(
@@ -90,7 +93,8 @@ public record RelationShape(
         field.isRequired(),
         schema.identifierFieldIds().contains(field.fieldId()),
         field.doc(),
-        defaults.describe(field));
+        defaults.describe(field),
+        logical == null ? null : logical.sized());
   }
 
   /**

@@ -169,7 +169,7 @@ final class CatalogTables {
     }
     int number = 0;
     for (RelationShape.Column column : entry.shape().columns()) {
-      PgColumn typed = CatalogTypes.column(column.name(), column.type());
+      PgColumn typed = CatalogTypes.column(column);
       rows.beginRow().append(entry.oid()).append(++number).append(column.name());
       rows.append(typed.type().oid()).append(typed.modifier()).append(column.type());
       rows.append(column.required() && !index).append(index ? null : column.comment());

@@ -1,7 +1,9 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import dev.weir.engine.analyzer.resolve.RelationShape;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
 import dev.weir.types.PgType;
+import dev.weir.types.SizedType;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,11 +27,29 @@ final class CatalogTypes {
     };
   }
 
+  /** Returns the type of a table's column, with its length or precision. */
+  static PgColumn column(RelationShape.Column column) {
+    SizedType sized = column.sized();
+    return sized == null
+        ? column(column.name(), column.type())
+        : new PgColumn(
+            column.name(),
+            sized.type(),
+            sized.size() + (sized.type().isString() ? PgColumn.MODIFIER_OFFSET : 0));
+  }
+
   /** Implements {@code format_type}. */
   static String format(long oid, int modifier) {
     PgType type = PgType.find((int) oid).orElse(null);
     if (type == null) {
       return PseudoType.find(oid).map(PseudoType::typeName).orElse(oid == 0 ? "-" : "???");
+    }
+    if ((type == PgType.VARCHAR || type == PgType.BPCHAR) && modifier > PgColumn.MODIFIER_OFFSET) {
+      return type.displayName() + "(" + (modifier - PgColumn.MODIFIER_OFFSET) + ")";
+    }
+    if ((type == PgType.TIME || type == PgType.TIMESTAMP || type == PgType.TIMESTAMPTZ)
+        && modifier >= 0) {
+      return type.displayName().replaceFirst(" ", "(" + modifier + ") ");
     }
     if (modifier < PgColumn.MODIFIER_OFFSET
         || (type != PgType.NUMERIC && type != PgType.NUMERIC_ARRAY)) {

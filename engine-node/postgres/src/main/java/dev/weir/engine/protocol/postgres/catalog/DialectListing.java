@@ -58,7 +58,8 @@ record DialectListing(SqlDialect dialect) {
                         column.required(),
                         column.key(),
                         column.comment(),
-                        asWritten(column.defaultSql())))
+                        asWritten(column.defaultSql()),
+                        column.sized()))
             .toList();
     return new RelationShape(
         columns,

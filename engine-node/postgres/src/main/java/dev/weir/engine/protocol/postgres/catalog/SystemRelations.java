@@ -175,6 +175,7 @@ final class SystemRelations {
         word.endsWith("!"),
         false,
         null,
+        null,
         null);
   }
 

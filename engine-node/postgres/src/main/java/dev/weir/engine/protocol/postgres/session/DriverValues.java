@@ -86,7 +86,7 @@ final class DriverValues {
       return new Translation(sql, Set.of());
     }
     String translated = EditedText.of(values.sql, values.edits).text();
-    if (HEX_STRING.matcher(translated).find()) {
+    if (dialect == SqlDialect.DUCKDB && HEX_STRING.matcher(translated).find()) {
       values.warnings.add(HEX_WARNING);
     }
     return new Translation(translated, values.warnings);

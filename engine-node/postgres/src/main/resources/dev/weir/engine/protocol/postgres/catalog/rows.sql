@@ -212,7 +212,8 @@ CREATE VIEW catalog_rows.columns AS
     CASE WHEN t.name = 'numeric' THEN 10 WHEN t.name IN ('int2', 'int4', 'int8', 'float4', 'float8') THEN 2 END
       AS numeric_precision_radix,
     CASE WHEN t.name = 'numeric' THEN (modifier - 4) & 65535 WHEN t.name IN ('int2', 'int4', 'int8') THEN 0 END AS numeric_scale,
-    CASE WHEN t.name = 'date' THEN 0 WHEN t.name LIKE 'time%' THEN 6 END AS datetime_precision,
+    CASE WHEN t.name = 'date' THEN 0 WHEN t.name LIKE 'time%' THEN coalesce(nullif(modifier, -1), 6) END AS datetime_precision,
+    CASE WHEN t.name IN ('varchar', 'bpchar') THEN nullif(modifier, -1) - 4 END AS character_maximum_length,
     java('database') AS udt_catalog, 'pg_catalog' AS udt_schema, t.name AS udt_name, number AS dtd_identifier,
     'NO' AS is_self_referencing, CASE identity_kind WHEN '' THEN 'NO' ELSE 'YES' END AS is_identity,
     CASE identity_kind WHEN 'a' THEN 'ALWAYS' WHEN 'd' THEN 'BY DEFAULT' END AS identity_generation,
