@@ -263,6 +263,24 @@ class PolicyWritesIT {
     assertDenied(BROKEN, "DELETE FROM t WHERE id = 1");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "region = 'north'",
+        "md5(region || id) = md5('north' || id)",
+        "region IN ('north', 'a', 'b', 'c', 'd', 'e', 'f') OR id < 0"
+      })
+  void shouldNotRaiseAFunctionsErrorForAHiddenRow(String filter) throws Exception {
+    grant(NORA, policy().addRowFilters(filter));
+
+    db.runAs(NORA, "INSERT INTO copy FROM t WHERE pg_sqrt(25 - salary) > 0");
+    db.runAs(NORA, "UPDATE t SET salary = salary + 1 WHERE pg_sqrt(25 - salary) > 0");
+    db.runAs(NORA, "DELETE FROM t WHERE pg_sqrt(25 - salary) > 0");
+
+    assertThat(db.rows("FROM copy")).hasSize(2);
+    assertThat(rows()).hasSize(2);
+  }
+
   /** A conversion error must not reveal a value from a hidden row. */
   @Test
   void shouldNotLeakHiddenValuesInErrors() throws Exception {

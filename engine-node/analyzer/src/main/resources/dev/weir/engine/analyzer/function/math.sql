@@ -3,7 +3,8 @@
 -- every branch, and reports an impossible cast only if a row reaches it.
 
 -- Fits a branch of any type. DuckDB's error function is volatile, which neither a window's keys nor TRY accept.
-CREATE MACRO weir_error(state, message) AS [NULL][len(weir_raise(state, message))];
+-- The optimizer must not see that the value is always NULL, or it evaluates IS NULL without the call.
+CREATE MACRO weir_error(state, message) AS from_json(weir_raise(state, message), '"NULL"');
 CREATE MACRO weir_is_integer(x) AS typeof(x) LIKE '%INT' OR typeof(x) LIKE '%INTEGER';
 CREATE MACRO weir_is_float(x) AS typeof(x) IN ('DOUBLE', 'FLOAT');
 CREATE MACRO weir_is_null(x) AS (x IS NULL)::INTEGER;
