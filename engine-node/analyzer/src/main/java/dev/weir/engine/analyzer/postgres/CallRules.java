@@ -87,6 +87,9 @@ final class CallRules {
     if (DateTimeRules.isCountOfUnits(call)) {
       return new Operand(rebuilt, Kind.INTERVAL, call.name(), 0);
     }
+    if (call.name().equals("length") && arguments.size() == 1 && mayBeBytes(arguments.getFirst())) {
+      return arguments.getFirst().in("pg_op_length", Kind.INTEGER);
+    }
     if (COUNTING.contains(call.name())) {
       return Operand.of(rename(call, rebuilt).cast(Fragment.type("INTEGER")), Kind.INTEGER);
     }
@@ -128,7 +131,7 @@ final class CallRules {
   }
 
   private @Nullable Operand binary(Expr.Call call, Operand a, Operand b) {
-    Operand json = JsonRules.rewrite(call.name(), a, b);
+    Operand json = JsonRules.rewrite(call, a, b);
     if (json != null) {
       return json;
     }
@@ -178,6 +181,10 @@ final class CallRules {
     return value.kind() == Kind.PARAMETER
         ? Fragment.call("pg_op_parameter", value.sql(), other.sql())
         : ArrayRules.asTypeOf(value, other).sql();
+  }
+
+  private static boolean mayBeBytes(Operand value) {
+    return value.kind() == Kind.UNKNOWN || value.kind() == Kind.OTHER;
   }
 
   private static boolean isTextual(Operand value) {

@@ -23,7 +23,8 @@ final class DateTimeRules {
     }
     // The other fields of infinity are NULL in PostgreSQL too.
     boolean monotonic = name.matches("(?i)epoch|y.*|isoyear|dec.*|c.*|mils?|millenni.*|julian");
-    String function = !monotonic ? "date_part" : exact ? "pg_op_finite_part" : "pg_op_float_part";
+    String cyclic = name.matches("(?i)quarters?") ? "pg_op_part_once" : "date_part";
+    String function = !monotonic ? cyclic : exact ? "pg_op_finite_part" : "pg_op_float_part";
     Fragment part = Fragment.call(function, field.sql(), source.sql());
     Fragment value =
         switch (name.toLowerCase(Locale.ROOT)) {

@@ -11,10 +11,12 @@ final class JsonRules {
   private JsonRules() {}
 
   /** Returns null if the operator needs no rule of this class. */
-  static @Nullable Operand rewrite(String operator, Operand a, Operand b) {
-    return switch (operator) {
-      case PostgresSyntax.JSON_MEMBER -> call("pg_op_json", a, b.sql(), Kind.JSON);
-      case PostgresSyntax.JSON_MEMBER_TEXT -> call("pg_op_json_text", a, b.sql(), Kind.TEXT);
+  static @Nullable Operand rewrite(Expr.Call operator, Operand a, Operand b) {
+    return switch (operator.name()) {
+      case PostgresSyntax.JSON_MEMBER ->
+          call("pg_op_json", container(operator, a, b), b.sql(), Kind.JSON);
+      case PostgresSyntax.JSON_MEMBER_TEXT ->
+          call("pg_op_json_text", container(operator, a, b), b.sql(), Kind.TEXT);
       case PostgresSyntax.JSON_PATH -> call("pg_json_path", a, ArrayRules.asList(b), Kind.JSON);
       case PostgresSyntax.JSON_PATH_TEXT ->
           call("pg_json_path_text", a, ArrayRules.asList(b), Kind.TEXT);
@@ -69,6 +71,24 @@ final class JsonRules {
         ? value.kind() == Kind.TEXT
         : text.matches(
             "(?i)(?!(nan|inf|infinity|epoch|now|today|tomorrow|yesterday)$|pt?\\d)[\\p{L}_]\\S*");
+  }
+
+  /** Only the syntax distinguishes jsonb, whose scalars have an element 0, from json. */
+  private static Operand container(Expr.Call operator, Operand document, Operand selector) {
+    if (selector.kind().isUntyped()) {
+      return document;
+    }
+    Expr source = operator.arguments().getFirst();
+    while (source instanceof Expr.Call step
+        && step.arguments().size() == 2
+        && (step.name().equals(PostgresSyntax.JSON_MEMBER)
+            || step.name().equals(PostgresSyntax.JSON_PATH))) {
+      source = step.arguments().getFirst();
+    }
+    boolean jsonb =
+        (source instanceof Expr.Cast cast && cast.type().name().endsWith("JSONB"))
+            || (source instanceof Expr.Call call && resultOf(call) == Kind.JSON);
+    return jsonb ? document.in("pg_op_jsonb_indexed", Kind.JSON) : document;
   }
 
   private static Operand call(String macro, Operand document, Fragment argument, Kind kind) {

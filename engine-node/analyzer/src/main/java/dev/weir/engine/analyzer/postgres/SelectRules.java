@@ -177,7 +177,7 @@ final class SelectRules {
       // DuckDB casts the rows of each step to the types of the first.
       return value.kind().mayBeDecimal() ? value.in("pg_op_unbounded", value.kind()) : value;
     }
-    return outer == select ? value : value.narrowed();
+    return outer == select && !sets.mayWidenStar(select, item) ? value : value.narrowed();
   }
 
   private static boolean isRenamed(Query query, FromItem.Values values) {

@@ -21,12 +21,21 @@ final class SetOperationRules {
   /** A converted star prunes no files, so stars are converted only if this shows the need. */
   private final boolean castsToWideDecimal;
 
+  private final boolean combinesStars;
+
   SetOperationRules(Translation translation, CaseConflicts conflicts, Query root) {
     this.translation = translation;
     this.names = new ColumnNames(translation);
     this.conflicts = conflicts;
     this.castsToWideDecimal =
         root.findAll(Expr.TypeName.class).stream().anyMatch(SetOperationRules::isWide);
+    this.combinesStars =
+        root.findAll(Expr.Star.class).stream()
+            .anyMatch(
+                star ->
+                    Translation.isWritten(star)
+                        && star.parent() instanceof Query.Select select
+                        && select.parent() instanceof Query.SetOperation);
   }
 
   /** Converts the operands, which are already rewritten. */
@@ -76,6 +85,13 @@ final class SetOperationRules {
           star,
           Operand.of(Fragment.call("pg_op_narrow_once", translation.get(star).sql().asColumns())));
     }
+  }
+
+  /** Returns whether a computed column may be a wide decimal that a star passes to an operand. */
+  boolean mayWidenStar(Query.Select select, Expr item) {
+    return combinesStars
+        && (select.parent() instanceof Query.Cte || select.parent() instanceof FromItem)
+        && item.findAll(Expr.Call.class).stream().anyMatch(call -> call.name().matches("\\*|sum"));
   }
 
   private void convert(Expr.Literal literal, Operand type, boolean result) {

@@ -19,7 +19,9 @@ final class UntypedLiterals {
       return value;
     }
     Operand number = value.asNumber();
-    if (number.kind() == Kind.NUMERIC && text.contains(".") && other.kind().mayBeDecimal()) {
+    if (number.kind() == Kind.NUMERIC
+        && text.contains(".")
+        && (other.kind().mayBeDecimal() || other.kind() == Kind.INTEGER)) {
       return call("pg_op_number", other, value.sql(), number.sql());
     }
     return switch (other.kind()) {

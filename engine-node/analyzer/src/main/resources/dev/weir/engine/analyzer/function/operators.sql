@@ -326,6 +326,10 @@ CREATE MACRO pg_op_texts_as(tag STRUCT(matches BOOL), x) AS list_transform(x, la
 CREATE MACRO pg_op_texts(x) AS
   invoke(lambda _pg_x: pg_op_texts_as(pg_op_tag_if(_pg_x, '^(DOUBLE|FLOAT|INTERVAL|BLOB|DECIMAL[^[]*)\[\]\[\]$'), _pg_x), x);
 
+CREATE MACRO pg_op_length_as(tag STRUCT(matches BOOL), x) AS octet_length(x), (tag, x) AS length(x);
+
+CREATE MACRO pg_op_length(x) AS invoke(lambda _pg_x: pg_op_length_as(pg_op_tag_if(_pg_x, '^BLOB\[\]$'), _pg_x), x)::INTEGER;
+
 CREATE MACRO pg_op_padded(x, n) AS rpad(x, n, ' ');
 
 CREATE MACRO pg_op_unpadded(x, n) AS
@@ -401,7 +405,9 @@ CREATE MACRO pg_op_literal(written, elements, other) AS
   invoke(lambda _pg_other: pg_op_literal_as(pg_op_tag_if(_pg_other, '\]\[\]$'), written, elements, _pg_other), pg_op_null_like(other));
 
 -- A literal such as '1.5', which DuckDB would round to the scale of a decimal that it is compared with.
-CREATE MACRO pg_op_number_as(tag STRUCT(matches BOOL), written, number, other) AS number,
+CREATE MACRO pg_op_number_as(tag STRUCT(matches BOOL), written, number, other) AS
+    CASE WHEN typeof(other) IN ('SMALLINT', 'INTEGER', 'BIGINT')
+      THEN weir_error('22P02', 'invalid input syntax for type integer: "' || written || '": write the number without quotes') ELSE number END,
   (tag, written, number, other) AS cast_to_type(written, other);
 
 CREATE MACRO pg_op_number(written, number, other) AS
@@ -547,13 +553,26 @@ CREATE MACRO pg_op_iso_as(tag STRUCT(matches BOOL), x) AS pg_op_iso_once(x), (ta
 
 CREATE MACRO pg_op_iso(x) AS pg_op_iso_as(pg_op_tag_if(x, '^VARCHAR'), x);
 
+-- DuckDB counts a year 0, rounds a decade towards it, and counts the quarters of a negative interval down from 1.
+CREATE MACRO pg_op_part(field, x) AS
+  invoke(lambda _pg_part:
+    CASE
+      WHEN typeof(x) = 'INTERVAL' THEN
+        _pg_part - CASE WHEN field ILIKE 'q%' AND date_trunc('month', try_cast(x AS INTERVAL)) < INTERVAL '0 days' THEN 2 ELSE 0 END
+      WHEN regexp_matches(field, '(?i)^(iso)?y') AND _pg_part <= 0 THEN _pg_part - 1
+      WHEN field ILIKE 'dec%' AND year(try_cast(x AS DATE)) % 10 < 0 THEN _pg_part - 1
+      ELSE _pg_part
+    END, date_part(field, x));
+
+CREATE MACRO pg_op_part_once(field, x) AS invoke(lambda _pg_x: pg_op_part(field, _pg_x), x);
+
 -- DuckDB returns NULL for a field of infinity. The second operand of coalesce is evaluated only then, or for NULL.
 CREATE MACRO pg_op_finite(part, x) AS
   coalesce(part, weir_raise('22003', 'extract cannot return ' || x::VARCHAR || ' as a numeric: use date_part')::BIGINT);
 
-CREATE MACRO pg_op_finite_part(field, x) AS invoke(lambda _pg_x: pg_op_finite(date_part(field, _pg_x), _pg_x), x);
+CREATE MACRO pg_op_finite_part(field, x) AS invoke(lambda _pg_x: pg_op_finite(pg_op_part(field, _pg_x), _pg_x), x);
 
-CREATE MACRO pg_op_float_part(field, x) AS invoke(lambda _pg_x: coalesce(date_part(field, _pg_x), _pg_x::VARCHAR::DOUBLE), x);
+CREATE MACRO pg_op_float_part(field, x) AS invoke(lambda _pg_x: coalesce(pg_op_part(field, _pg_x), _pg_x::VARCHAR::DOUBLE), x);
 
 -- epoch_us counts a year of an interval as 360 days, and PostgreSQL as 365.25.
 CREATE MACRO pg_op_epoch_as(tag STRUCT(matches BOOL), x) AS epoch_us(x) + year(x) * 453600000000,
@@ -571,7 +590,7 @@ CREATE MACRO pg_op_date_part(field, x) AS
       WHEN regexp_matches(_pg_field, '^(epoch|y|isoyear|dec|c|mils?$|millenni)') AND epoch(_pg_x) IS NULL THEN _pg_x::VARCHAR::DOUBLE
       WHEN _pg_field = 'epoch' THEN epoch(_pg_x)
       WHEN _pg_field = 'julian' THEN weir_raise('0A000', 'the field ' || _pg_field || ' must be a literal')::DOUBLE
-      ELSE date_part(_pg_field, _pg_x)
+      ELSE pg_op_part(_pg_field, _pg_x)
     END, lower(field), x);
 
 -- Centuries and millennia begin with a year that ends in 1.
@@ -640,6 +659,10 @@ CREATE MACRO pg_op_json(document, selector) AS
 CREATE MACRO pg_op_json_text(document, selector) AS
   invoke(lambda _pg_document, _pg_selector: pg_json_path_text(pg_op_json_container(_pg_document, _pg_selector), [_pg_selector::VARCHAR]),
     document::JSON, selector);
+
+-- For an index of ->, a scalar of jsonb is an array of one element.
+CREATE MACRO pg_op_jsonb_indexed(document) AS
+  invoke(lambda _pg_text: CASE WHEN _pg_text[1] = '{' THEN _pg_text ELSE pg_op_json_as_array(_pg_text) END, document::VARCHAR);
 
 -- A literal that is compared with a document. PostgreSQL compares only jsonb, whose text is canonical.
 CREATE MACRO pg_op_document_as(tag STRUCT(matches BOOL), written, other) AS pg_jsonb(written),

@@ -132,6 +132,7 @@ SELECT count(qty) FROM (SELECT * FROM t NATURAL JOIN items) q
 REFUSED SELECT * FROM t NATURAL JOIN items
 REFUSED SELECT count(b) FROM t LEFT JOIN t b ON false
 REFUSED SELECT t.id FROM t LEFT JOIN t b ON false WHERE b IS NULL
+REFUSED SELECT t.id FROM t LEFT JOIN t b ON b.id = t.id + 1 WHERE b IS NOT NULL
 SELECT count(g) FROM generate_series(1, 3) g WHERE g IS NOT NULL
 
 -- Common types
@@ -139,6 +140,10 @@ SELECT amount FROM items UNION ALL SELECT share FROM items ORDER BY amount
 SELECT amount FROM items GROUP BY 1 UNION SELECT share FROM items GROUP BY share ORDER BY 1
 SELECT * FROM (SELECT 1.5::numeric(38,2) AS a, 'x' AS b) q UNION ALL SELECT 1 / 3.0, 'y' ORDER BY a
 SELECT qty / 2 AS half, qty / 2 + 1, (SELECT 1), max(code) FROM t GROUP BY 1, 3 HAVING qty / 2 > 0 UNION SELECT 1, 1, 1, NULL ORDER BY 1
+WITH a AS (SELECT sum(amount) AS n FROM items), b AS (SELECT price / 7 FROM t) SELECT * FROM a UNION ALL SELECT * FROM b ORDER BY n
+SELECT * FROM (SELECT price * views AS a, sum(views) * 1.5 AS b, sum(sum(views)) OVER () + 0.5 AS c FROM t GROUP BY 1) q UNION ALL SELECT 1 / 3.0, 1 / 3.0, 1 / 3.0 ORDER BY 1
+WITH a AS (SELECT DISTINCT qty * 2 AS qty, sum(price) AS price, sum(gone - seen) AS span FROM t GROUP BY t.qty HAVING sum(price) > 0 ORDER BY sum(price)) SELECT * FROM a UNION SELECT * FROM a ORDER BY 1
+SELECT * FROM (SELECT id, x FROM t, LATERAL (SELECT price * qty AS x) l) q UNION SELECT 9, 1 / 3.0 ORDER BY 1
 VALUES (1.5::numeric(38,2)), (1 / 3.0)
 SELECT qty, day1, price, code, tags FROM t UNION SELECT '7', '2020-01-01', '1.234', '1', '{z}' ORDER BY 1
 SELECT '7' AS n UNION SELECT count(*) + 9 FROM t GROUP BY paid UNION SELECT '8' ORDER BY n
@@ -156,6 +161,9 @@ TIMESTAMP '2020-01-01 00:00:00.1234567', TIMESTAMPTZ '2020-12-31 23:59:59.999999
 (day1 || ' 23:59:59.9999999')::timestamp, (day1 || 'T01:02:03.123456789Z')::timestamptz, (day1 || ' 23:59:59.9999999')::date, sent::time
 date_part('epoch', 'infinity'::timestamp), date_part('year', '-infinity'::date), date_part('ye' || 'ar', 'infinity'::date), extract(month FROM 'infinity'::date)
 FAILS 'infinity'::date - day1
+FAILS qty = '10.6'
+FAILS SELECT count(*) = '3.6' FROM t
+SELECT sum(views) > '0.5', avg(qty) > '3.9' FROM t
 REFUSED extract(year FROM 'infinity'::date)
 REFUSED extract(epoch FROM 'infinity'::timestamptz)
 
@@ -183,4 +191,17 @@ SELECT doc ? 'n', doc ? '9', doc -> 'n' ? '9', doc ?| ARRAY['o', 'z'], doc ?& '{
 SELECT doc || '{"n":1.50,"a":2}', doc || '{}', '[]' || doc, doc || doc, coalesce(doc, '{"b":1,"a":2}'), '[' || id || '[x]' FROM items ORDER BY id
 SELECT doc - 'n', doc - 'n' - 'o', doc::jsonb - ARRAY['o', '9'], '[1, 2, 3]'::jsonb - (id - 3) FROM items ORDER BY id
 FAILS '1'::jsonb - 'a'
+'1'::jsonb -> 0, '1'::json -> 0, to_jsonb(code) ->> -1, body::jsonb -> 'r' -> (id - 2), body::jsonb -> 's' -> 0, body::jsonb -> 0, body::jsonb -> lower('R')
 SELECT age(timestamp '2020-01-01') = age(current_date, timestamp '2020-01-01') AS same
+
+-- Negative fields
+SELECT extract(year FROM d), date_part('isoyear', d), extract(decade FROM d), extract(quarter FROM d), date_part('ye' || 'ar', d) FROM (SELECT DATE '0001-06-01' + n * 365 AS d FROM generate_series(-12, 1) n) q ORDER BY d
+SELECT extract(quarter FROM s), extract(year FROM s), extract(decade FROM s), date_part('quar' || 'ter', s) FROM (SELECT n * INTERVAL '1 month' - INTERVAL '1 day' AS s FROM generate_series(-16, 4) n) q ORDER BY s
+date_part('epoch', seen::time), date_part('ho' || 'ur', seen::time), date_part('epoch', gone - seen), extract(quarter FROM sent)
+
+-- Lengths
+length(label::bytea), length('\x00ff'::bytea), length(label), length(NULL), (SELECT length(t.code))
+SELECT length(label) + 1, length(max(code)), extract(quarter FROM max(day1)) FROM t GROUP BY length(label) ORDER BY 1
+
+-- Checks in a constant condition
+CASE WHEN sqrt(4) > 1 AND split_part('a,b', ',', 1) = 'a' AND extract(year FROM current_date) > 2020 AND 1.5 = '1.5' THEN id END
