@@ -1,6 +1,7 @@
 package dev.weir.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.meta.v1.Grant;
@@ -447,6 +448,67 @@ class EverydayStatementsIT {
     assertThat(admin.rows("SELECT half(7), n FROM halves")).isEqualTo("[[3,1]]");
     assertThat(postgres("SELECT count(*) FROM items AT (TIMESTAMP => now() + INTERVAL '1 hour')"))
         .isEqualTo("[[2]]");
+  }
+
+  @Test
+  void shouldWarnWhereJsonbIsComparedAsText() {
+    admin.run("CREATE TABLE papers (id INT, doc JSONB)");
+
+    assertThat(
+            List.of(
+                "SELECT id FROM papers ORDER BY doc",
+                "SELECT doc FROM papers GROUP BY 1",
+                "SELECT DISTINCT doc FROM papers",
+                "SELECT count(DISTINCT doc) FROM papers",
+                "SELECT rank() OVER (PARTITION BY doc) FROM papers",
+                "SELECT 1 FROM papers a JOIN papers b ON a.doc = b.doc",
+                "SELECT id FROM papers WHERE doc = '[1]'"))
+        .allSatisfy(sql -> assertThat(postgresWarnings(sql)).contains("JSONB column doc"));
+    assertThat(
+            postgresWarnings(
+                "SELECT doc, lag(doc) OVER (ORDER BY id) FROM papers WHERE doc <> '[]' ORDER BY doc -> 'n'"))
+        .isEmpty();
+  }
+
+  @Test
+  void shouldWarnWhereAUnionOfStarsMayRound() {
+    admin.run(
+        "CREATE TABLE totals (n DECIMAL(38, 2))",
+        "CREATE TABLE ratios (n DECIMAL(38, 18))",
+        "CREATE TABLE mixed (a DECIMAL(38, 2), b DECIMAL(38, 18))",
+        "CREATE TABLE mixed_too AS FROM mixed");
+    postgres("CREATE VIEW products AS SELECT sum(id::bigint) * 1.5 AS n FROM items");
+
+    assertThat(
+            List.of(
+                "SELECT * FROM totals UNION ALL SELECT * FROM ratios",
+                "SELECT * FROM products UNION ALL SELECT * FROM ratios",
+                "SELECT * FROM totals UNION ALL SELECT 1 / 3.0",
+                "CREATE TABLE combined AS SELECT * FROM totals UNION SELECT * FROM ratios"))
+        .allSatisfy(sql -> assertThat(postgresWarnings(sql)).contains("may round"));
+    assertThat(postgresWarnings("SELECT n FROM totals UNION SELECT n FROM ratios")).isEmpty();
+    assertThat(postgresWarnings("SELECT * FROM mixed UNION SELECT * FROM mixed_too")).isEmpty();
+  }
+
+  @Test
+  void shouldReportTheSqlStateOfAnErrorInACheck() {
+    postgres(
+        "CREATE TABLE divisors (i int CHECK (6 / i > 0), n numeric CHECK (6 / n > 0), s text CHECK (length(s) > 0))");
+    postgres("INSERT INTO divisors VALUES (1, 1, 'a')");
+
+    for (String row : List.of("(0, 1, 'a')", "(1, 0, 'a')")) {
+      assertThatThrownBy(() -> postgres("INSERT INTO divisors VALUES " + row))
+          .hasMessageContaining("SQLSTATE 22012");
+    }
+  }
+
+  private String postgresWarnings(String sql) {
+    return String.join(
+        "\n",
+        warehouse
+            .run(TestingQueryRunner.request(sql).withDialect(SqlDialect.POSTGRESQL))
+            .status()
+            .warnings());
   }
 
   private String postgres(String sql) {

@@ -12,6 +12,7 @@ import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.analyzer.resolve.RoundedUnions;
 import dev.weir.engine.analyzer.resolve.StringComparisons;
 import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.DuckSessions;
@@ -77,6 +78,7 @@ final class SelectExecution {
       StringComparisons.inTrino(resolution).forEach(query::warn);
     } else {
       StringComparisons.inDuckDb(statement, resolution).forEach(query::warn);
+      RoundedUnions.warnings(statement, resolution).forEach(query::warn);
     }
     if (!context.request().filters().isEmpty()) {
       query.filterFindings(

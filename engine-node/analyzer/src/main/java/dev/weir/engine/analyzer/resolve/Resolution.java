@@ -10,6 +10,8 @@ import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
+import dev.weir.engine.analyzer.syntax.Node;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,17 @@ public record Resolution(
   /** Creates a resolution whose references are all spelled as in the catalog. */
   public Resolution(Map<RelationKey, ResolvedRelation> relations, Pin general) {
     this(relations, general, Map.of(), List.of(), Set.of(), false);
+  }
+
+  /** Returns the nodes of a type in a statement and in the views that it reads. */
+  <T extends Node> List<T> findAll(ParsedStatement statement, Class<T> type) {
+    List<T> all = new ArrayList<>(statement.root().findAll(type));
+    for (ResolvedRelation relation : relations.values()) {
+      if (relation instanceof ResolvedView view) {
+        all.addAll(view.definition().statement().root().findAll(type));
+      }
+    }
+    return all;
   }
 
   /**

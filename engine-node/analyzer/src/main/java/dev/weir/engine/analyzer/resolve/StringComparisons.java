@@ -2,7 +2,9 @@ package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
+import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.types.LogicalType;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Warns where an engine compares the values of a {@link LogicalType} as strings. Stateless. */
 public final class StringComparisons {
@@ -22,7 +25,7 @@ public final class StringComparisons {
       return List.of();
     }
     Set<String> warnings = new TreeSet<>();
-    for (Expr.Operation operation : listOperations(statement, resolution)) {
+    for (Expr.Operation operation : resolution.findAll(statement, Expr.Operation.class)) {
       if (operation.operands().stream().noneMatch(StringComparisons::isUntyped)) {
         continue;
       }
@@ -42,6 +45,17 @@ public final class StringComparisons {
         }
       }
     }
+    if (columns.containsValue(LogicalType.Kind.JSONB)) {
+      resolution.findAll(statement, Node.class).stream()
+          .flatMap(node -> listKeys(node).stream())
+          .map(key -> key instanceof Expr.Column column ? column.path().getLast() : "")
+          .filter(name -> columns.get(name) == LogicalType.Kind.JSONB)
+          .forEach(
+              name ->
+                  warnings.add(
+                      "The JSONB column %s is sorted, grouped or compared as text, so 10 precedes 9, and 1.0 differs from 1. Extract a member, and cast it to its type."
+                          .formatted(name)));
+    }
     return List.copyOf(warnings);
   }
 
@@ -59,15 +73,55 @@ public final class StringComparisons {
         .toList();
   }
 
-  private static List<Expr.Operation> listOperations(
-      ParsedStatement statement, Resolution resolution) {
-    List<Expr.Operation> all = new ArrayList<>(statement.root().findAll(Expr.Operation.class));
-    for (ResolvedRelation relation : resolution.relations().values()) {
-      if (relation instanceof ResolvedRelation.ResolvedView view) {
-        all.addAll(view.definition().statement().root().findAll(Expr.Operation.class));
-      }
+  /** Returns the expressions that a node sorts, groups or compares with a typed value. */
+  private static List<? extends Node> listKeys(Node node) {
+    return switch (node) {
+      case Query.Select select -> resolvePositions(select.groupBy(), select);
+      case Query.OrderBy order -> resolvePositions(order.keys(), order.parent());
+      case Query.OtherModifier distinct ->
+          distinct.children().isEmpty() && distinct.parent() instanceof Query.Select select
+              ? select.items()
+              : distinct.children();
+      case Expr.Call call when call.name().equals("count") && call.modified() -> call.arguments();
+      case Expr.Call call when call.window() ->
+          call.children().stream()
+              .filter(child -> call.arguments().stream().noneMatch(each -> each == child))
+              .toList();
+      case Expr.Operation test when comparesValues(test) -> test.operands();
+      default -> List.of();
+    };
+  }
+
+  private static List<Expr> resolvePositions(List<Expr> keys, @Nullable Node query) {
+    List<Expr> items = query instanceof Query.Select select ? select.items() : List.of();
+    List<Expr> resolved = new ArrayList<>();
+    for (Expr key : keys) {
+      int position =
+          key instanceof Expr.Literal number && number.text().matches("\\d{1,4}")
+              ? Integer.parseInt(number.text())
+              : 0;
+      resolved.add(position >= 1 && position <= items.size() ? items.get(position - 1) : key);
     }
-    return all;
+    return resolved;
+  }
+
+  private static boolean comparesValues(Expr.Operation test) {
+    Operator operator = test.operator();
+    return operator.isOrdering()
+        || ((operator.isComparison() || operator == Operator.IN)
+            && (test.operands().stream().allMatch(Expr.Column.class::isInstance)
+                || test.operands().stream().anyMatch(StringComparisons::isDocumentWithDigits)));
+  }
+
+  /** PostgreSQL's dialect makes a literal canonical, so that only its numbers can differ. */
+  private static boolean isDocumentWithDigits(Expr operand) {
+    return operand instanceof Expr.Call call
+        && call.name().equals("pg_op_document")
+        && call.arguments().stream()
+            .anyMatch(
+                each ->
+                    each instanceof Expr.Literal literal
+                        && literal.text().chars().anyMatch(Character::isDigit));
   }
 
   private static boolean isUntyped(Expr operand) {

@@ -13,6 +13,7 @@ import dev.weir.engine.analyzer.parse.SourceText;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.analyzer.resolve.RoundedUnions;
 import dev.weir.engine.analyzer.resolve.StringComparisons;
 import dev.weir.engine.execution.memory.MemoryGuard;
 import dev.weir.engine.execution.memory.MemoryWatch;
@@ -118,6 +119,7 @@ public final class DuckSession implements SqlSession {
             Stream.of(
                     plan.resolution().warnings(),
                     StringComparisons.inDuckDb(parsed, plan.resolution()),
+                    RoundedUnions.warnings(parsed, plan.resolution()),
                     SequenceCalls.warnings(parsed))
                 .flatMap(Collection::stream),
             plan.hot().values().stream().flatMap(scan -> scan.warnings().stream()))
