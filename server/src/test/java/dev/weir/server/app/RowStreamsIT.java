@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.arrow.flight.FlightClient;
@@ -196,6 +197,46 @@ class RowStreamsIT {
         .map(AuditRepository.StoredEntry::entry)
         .extracting(entry -> entry.action() + " " + entry.outcome())
         .containsExactlyInAnyOrder("stream OK", "stream PERMISSION_DENIED");
+  }
+
+  @Test
+  void shouldNotResurrectARowAfterATransactionThatInsertsAndTruncates() throws IOException {
+    local.run(
+        "CREATE TABLE emptied (id INT PRIMARY KEY, v INT) WITH (version_column = 'v', commit_interval = '1 second')");
+    String delete = "operation=delete&wait=visible";
+    send(ADMIN, "emptied", delete, "{\"id\": 1, \"v\": 9}");
+    Caller session = ADMIN.withSession(UUID.randomUUID().toString());
+    String begun = TestingQueryRunner.json(local.run(TestingQueryRunner.request(session, "BEGIN")));
+    Caller writer = session.withTransaction(begun.replaceAll("[\\[\\]\"]", ""));
+    for (int id = 0; id < 4; id++) {
+      local.run(TestingQueryRunner.request(writer, "INSERT INTO emptied VALUES (" + id + ", 0)"));
+    }
+    local.run(TestingQueryRunner.request(writer, "TRUNCATE emptied"));
+    local.run(TestingQueryRunner.request(writer, "COMMIT"));
+
+    send(ADMIN, "emptied", delete, "{\"id\": 2, \"v\": 9}");
+    send(ADMIN, "emptied", "wait=visible", "{\"id\": 1, \"v\": 1}\n{\"id\": 2, \"v\": 1}");
+
+    assertThat(local.rows("SELECT id FROM emptied")).isEqualTo("[[1]]");
+  }
+
+  @Test
+  void shouldEnforceTheSizesOfColumns() throws IOException {
+    local.run(
+        "CREATE TABLE sized (k pg_catalog.bpchar(2) PRIMARY KEY, v pg_catalog.varchar(3), t pg_catalog.timestamp(0))");
+    String batch =
+        """
+        {"k": "a", "v": "old"}
+        {"k": "b", "v": "long"}
+        {"k": "a ", "v": "new  ", "t": "2024-01-01T10:00:00.6"}
+        """;
+
+    assertThat(send(ADMIN, "sized", "wait=visible", batch).rejections())
+        .containsExactly(
+            new RowReceipt.RejectedRow(
+                2, "TYPE_MISMATCH: column v: 'long' is not a valid pg_catalog.varchar(3)"));
+    assertThat(local.rows("SELECT k, v, t::VARCHAR FROM sized"))
+        .isEqualTo("[[\"a\",\"new\",\"2024-01-01 10:00:01\"]]");
   }
 
   @Test

@@ -148,6 +148,34 @@ class TransactionIT {
   }
 
   @Test
+  void shouldCombineInsertsWithoutChangingTheRowsOfTheTransaction() {
+    String inserts = "INSERT INTO mixed FROM range(%d, %d); INSERT INTO mixed VALUES (-%1$d)";
+    other.run("CREATE VIEW mixed AS SELECT 1 AS k");
+    begin("DROP VIEW mixed", "CREATE TABLE mixed AS SELECT 0::BIGINT AS k", "COMMIT");
+    int next = 1;
+    for (String change :
+        List.of(
+            "DELETE FROM mixed WHERE k % 100 = 1; DELETE FROM mixed WHERE k % 100 = 2",
+            "UPDATE mixed SET k = 0 WHERE k % 100 = 3; DELETE FROM mixed WHERE k <= 1000",
+            "INSERT INTO mixed FROM range(0); DELETE FROM mixed WHERE k = 1500; TRUNCATE mixed",
+            "ALTER TABLE mixed ADD CHECK (k < 99999); DELETE FROM mixed WHERE k % 100 = 4",
+            "CREATE OR REPLACE TABLE mixed AS FROM mixed WHERE k % 2 = 0",
+            "CREATE OR REPLACE TABLE mixed (k BIGINT)")) {
+      TestingSqlSession session =
+          begin(inserts.formatted(next, next + 1000).split(";"))
+              .run(change.split(";"))
+              .run(inserts.formatted(next + 1000, next + 2000).split(";"));
+      next += 2000;
+      String query = "SELECT count(*), sum(k) FROM mixed";
+      String staged = session.rows(query);
+
+      session.run("COMMIT");
+
+      assertThat(other.rows(query)).as(change).isEqualTo(staged);
+    }
+  }
+
+  @Test
   void shouldRunThePreparedStatementsOfASessionOnAnyGateway() {
     create("planned");
     TestingSqlSession session =
