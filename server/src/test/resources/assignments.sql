@@ -50,6 +50,7 @@ INSERT INTO printed VALUES (3, 7::float8), (4, 1.5::numeric), (5, ARRAY[1, 2]), 
 UPDATE printed SET label = rate WHERE id = 1
 WITH s AS (SELECT 9, 9::float8 UNION ALL SELECT 10, 10) INSERT INTO printed (id, label) SELECT * FROM s ORDER BY 2 LIMIT 1 ON CONFLICT DO NOTHING
 MERGE INTO printed USING (SELECT 11 AS k, 3::float8 AS v) s ON id = k WHEN NOT MATCHED THEN INSERT VALUES (k, v)
+INSERT INTO printed VALUES (2) ON CONFLICT (id) DO UPDATE SET label = excluded.rate
 INSERT INTO printed SELECT 12, wrong, 1
 SELECT * FROM printed ORDER BY id
 -- Unicode escapes
@@ -58,3 +59,27 @@ UPDATE printed SET label = E'\U0001F600' WHERE id = 1
 SELECT label FROM printed WHERE id IN (1, 20, 21) ORDER BY id
 -- The operator ? in a command
 DELETE FROM printed WHERE jsonb_build_object('k' || id, 1) ? 'k20'
+-- Keys are compared after trimming and rounding
+CREATE TABLE rounded (c char(3), t timestamp(0), v varchar(2) UNIQUE, n int, PRIMARY KEY (c, t))
+INSERT INTO rounded VALUES ('a', '2024-01-01 10:00:00', 'ab', 1)
+INSERT INTO rounded VALUES ('a ', '2024-01-01 10:00:00.2', 'x', 2)
+INSERT INTO rounded VALUES ('a ', '2024-01-01 10:00:00.2', 'x', 3) ON CONFLICT DO NOTHING
+INSERT INTO rounded VALUES ('a ', '2024-01-01 10:00:00.2', 'x', 4) ON CONFLICT (c, t) DO UPDATE SET n = rounded.n + excluded.n RETURNING n, v
+INSERT INTO rounded VALUES ('b', '2024-01-01', 'ab ', 5) ON CONFLICT (v) DO UPDATE SET n = length(excluded.v) RETURNING n
+CREATE TABLE ticks (t timestamp(0) PRIMARY KEY, n int, v varchar(2))
+INSERT INTO ticks VALUES ('2024-01-01 10:00:00.1', 1), ('2024-01-01 10:00:00.2', 2) ON CONFLICT DO NOTHING
+INSERT INTO ticks VALUES ('2024-01-01 10:00:00.3', 4) ON CONFLICT DO NOTHING
+INSERT INTO ticks VALUES ('2024-01-01 10:00:00.4', 8) ON CONFLICT (t) DO UPDATE SET n = ticks.n + excluded.n
+INSERT INTO ticks VALUES ('2024-01-01 10:00:00', 1, 'long') ON CONFLICT DO NOTHING
+MERGE INTO ticks USING (SELECT timestamp '2024-01-01 10:00:00.1' AS k) s ON t = k WHEN NOT MATCHED THEN INSERT VALUES (k, 0)
+SELECT t::text, n FROM ticks
+-- Defaults beside constraints, and other forms of assignment
+CREATE TABLE forms (id serial, d date CHECK (d::text > '1') DEFAULT '01/02/03', s text CONSTRAINT filled NOT NULL DEFAULT 'x' CHECK (s <> ''), t time(0))
+INSERT INTO forms DEFAULT VALUES
+INSERT INTO forms (s) VALUES (1.50), (-2), (true), (2.125)
+INSERT INTO forms (s) VALUES (1.5), (2.125)
+INSERT INTO forms (s) VALUES (1e3)
+INSERT INTO forms (s, d) (SELECT 2::float8, '02/03/04')
+UPDATE forms SET (s, t) = (id::float8, '3:04 pm') WHERE id = 1
+UPDATE forms SET t = '23:59:59.7' WHERE id = 2
+SELECT id, d, s, t::text FROM forms ORDER BY id

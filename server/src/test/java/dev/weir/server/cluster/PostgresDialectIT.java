@@ -15,7 +15,10 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.testing.TestingPostgresDatabase;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.EngineNode;
+import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.protocol.postgres.PostgresServer;
+import dev.weir.engine.protocol.postgres.catalog.SystemCatalog;
+import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import io.prometheus.client.CollectorRegistry;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -95,6 +98,7 @@ class PostgresDialectIT {
   @TempDir static Path folder;
   private static TestingCluster cluster;
   private static ComputeNode compute;
+  private static SystemCatalog catalog;
   private static PostgresServer server;
   private static Connection postgres;
   private static Connection weir;
@@ -111,6 +115,12 @@ class PostgresDialectIT {
             .build());
     EngineNode node = cluster.gateway().engine();
     compute = cluster.computeOf("main", "one");
+    catalog =
+        new SystemCatalog(
+            node.gateway(),
+            cluster.meta(),
+            new IcebergMetadataCache(new ObjectStoreFileIO(cluster.store()), 1 << 20),
+            node.allocator());
     server =
         PostgresServer.start(
             PostgresConfig.defaults(0),
@@ -120,7 +130,7 @@ class PostgresDialectIT {
                 cluster.uploads(),
                 node.allocator(),
                 new CollectorRegistry(),
-                hooks -> hooks,
+                catalog::before,
                 List::of));
     postgres = connect("postgres", "admin");
     weir = connect("weir", "admin");
@@ -132,6 +142,7 @@ class PostgresDialectIT {
     postgres.close();
     weir.close();
     server.close();
+    catalog.close();
     compute.close();
     cluster.close();
   }
@@ -206,6 +217,26 @@ class PostgresDialectIT {
     assertThat(run(weir, "SELECT count(*) FROM limited")).endsWith(": 0");
     assertThat(failure(postgres, "CREATE TABLE void (a varchar(0))").getMessage())
         .contains("must be 1 to");
+  }
+
+  @Test
+  void shouldUpsertABatchByTheTrimmedKeyInBothDialects() throws SQLException {
+    run(postgres, "CREATE TABLE trimmed (k varchar(2) PRIMARY KEY, n int, t timestamptz(0))");
+    for (Connection connection : List.of(postgres, weir)) {
+      for (String action : List.of("UPDATE SET n = trimmed.n + 1", "NOTHING")) {
+        try (PreparedStatement upsert =
+            connection.prepareStatement(
+                "INSERT INTO trimmed VALUES (?, 1, now()) ON CONFLICT (k) DO " + action)) {
+          for (String key : List.of("ab", "cd", "ab ")) {
+            upsert.setString(1, key);
+            upsert.addBatch();
+          }
+          upsert.executeBatch();
+        }
+      }
+    }
+
+    assertThat(run(postgres, "SELECT k, n FROM trimmed ORDER BY k")).isEqualTo("k|n: ab|4, cd|2");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.postgres;
 
+import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.sql.TokenSpan;
 import dev.weir.sql.TypeName;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AssignmentCasts {
   private static final Pattern INTEGER = Pattern.compile("-?\\d+");
+  private static final Pattern SCIENTIFIC = Pattern.compile("[\\d.]+[eE]");
   private static final Pattern BOOLEAN = Pattern.compile("(?i)t|f|true|false|0|1");
 
   private static final Pattern ISO =
@@ -48,18 +50,25 @@ final class AssignmentCasts {
     return type != null && SqlType.of(type) == SqlType.VARCHAR;
   }
 
-  /** Returns false for the values that writes recognize by their form, and for constants. */
+  /** Returns false for the values that writes recognize by their form, and for plain constants. */
   static boolean isComputed(SqlSlice value) {
     TokenSpan tokens = FragmentRewriter.unwrap(value.tokens());
     if (tokens.size() == 1) {
       return tokens.getFirst().isName()
-          && !tokens.getFirst().isWordIn(CONSTANTS)
-          && !value.isDefault();
+          ? !tokens.getFirst().isWordIn(CONSTANTS) && !value.isDefault()
+          : SCIENTIFIC.matcher(tokens.text()).lookingAt();
     }
-    boolean copied = tokens.size() == 3 && tokens.is(0, "EXCLUDED", ".");
     boolean text =
         tokens.size() == 4 && (tokens.is(1, ":", ":", "TEXT") || tokens.is(1, ":", ":", "VARCHAR"));
-    return !copied && !text;
+    return !text;
+  }
+
+  /** Returns whether an upsert assigns a column its own new value, which has its type already. */
+  static boolean isCopy(DataCommand.Assignment assignment) {
+    TokenSpan tokens = FragmentRewriter.unwrap(assignment.value().tokens());
+    return tokens.size() == 3
+        && tokens.is(0, "EXCLUDED", ".")
+        && tokens.getLast().isNamed(assignment.column());
   }
 
   /** Returns the type for a cast. It has no length, to which the cast would truncate. */

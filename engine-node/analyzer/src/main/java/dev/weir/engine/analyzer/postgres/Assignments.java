@@ -196,7 +196,9 @@ public final class Assignments {
   }
 
   private void castAssignments(List<DataCommand.Assignment> assignments) {
-    assignments.forEach(each -> castValue(each.value(), () -> byName.get(each.column())));
+    assignments.stream()
+        .filter(each -> !AssignmentCasts.isCopy(each))
+        .forEach(each -> castValue(each.value(), () -> byName.get(each.column())));
   }
 
   private void castValue(SqlSlice value, Supplier<@Nullable TypeName> type) {

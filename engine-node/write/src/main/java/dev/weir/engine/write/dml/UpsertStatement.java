@@ -7,6 +7,7 @@ import dev.weir.engine.analyzer.command.DataCommand.Insert;
 import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
+import dev.weir.types.LogicalType;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -223,6 +224,10 @@ record UpsertStatement(
   private String given(Types.NestedField field) {
     int index = columns.indexOf(field.name());
     String value = index < 0 ? layout.defaultSql(field) : columnAlias(index);
+    if (layout.types().find(field) instanceof LogicalType type && type.sized() != null) {
+      // A key conflicts by the rounded or trimmed value that the row would store.
+      return type.encode(value);
+    }
     return targets.keys().stream().anyMatch(key -> key.contains(field.name()))
             || index < 0
             || rows.isValuesList()
