@@ -310,9 +310,9 @@ class PostgresTransactionsIT {
               "'k7', '2024-02-29', 1", "23505",
               "'new', '2024-01-01', 1", "23505",
               "'x', '2024-01-01', NULL", "23502",
-              "'x', '2023-02-29', 1", "22000",
-              "'x', '2024-01-01', 3000000000", "22000",
-              "'x', '2024-01-01'", "42804")
+              "'x', '2023-02-29', 1", "22008",
+              "'x', '2024-01-01', 3000000000", "22003",
+              "'x', '2024-01-01'", "23502")
           .forEach(
               (bad, state) -> {
                 assertThatThrownBy(
@@ -416,6 +416,20 @@ class PostgresTransactionsIT {
     }
 
     assertThat(results.get(1)).isEqualTo(results.get(0));
+  }
+
+  @Test
+  void shouldReportACommitWhoseReturnedRowsCannotBeSent() throws Exception {
+    try (Connection connection = connect()) {
+      run(connection, "CREATE TABLE unsent (n INT)");
+      String insert = "INSERT INTO unsent VALUES (1) RETURNING '10:00:00+02'::TIMETZ";
+
+      assertFails(connection, "BEGIN; " + insert, "0A000");
+      run(connection, "ROLLBACK");
+      assertFails(connection, insert, "40003");
+
+      assertThat(rows(connection, "SELECT count(*) FROM unsent")).containsExactly("1");
+    }
   }
 
   @Test

@@ -1,6 +1,8 @@
 package dev.weir.engine.gateway;
 
 import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.result.BatchSink;
@@ -23,6 +25,22 @@ record CommandResults(EngineConfig config, ResultSpool spool, BufferAllocator al
    * @param sink receives the rows; null to write them to the spool
    */
   void deliver(TrackedQuery query, Outcome outcome, @Nullable BatchSink sink) {
+    try {
+      storeOrStream(query, outcome, sink);
+    } catch (WeirException failure) {
+      if (outcome.returned() == null || query.context().caller().inTransaction()) {
+        throw failure;
+      }
+      // Every other code tells a client that nothing was written, so that it may retry.
+      throw new WeirException(
+          ErrorCode.COMMIT_STATE_UNKNOWN,
+          "the statement was committed, but its rows were not returned: " + failure.getMessage(),
+          "Do not repeat the statement. Query the table for its rows.",
+          failure);
+    }
+  }
+
+  private void storeOrStream(TrackedQuery query, Outcome outcome, @Nullable BatchSink sink) {
     try {
       if (sink != null) {
         query.columns(write(outcome, sink, query));
