@@ -146,6 +146,18 @@ class ConstraintsIT {
   }
 
   @Test
+  void shouldAddALabelToAUniqueEnum() {
+    admin.run(
+        "CREATE TABLE ranks (u ENUM('b') UNIQUE, c ENUM('b') CHECK (enum_code(c) = 0))",
+        "INSERT INTO ranks VALUES ('b', 'b')",
+        "ALTER TABLE ranks ALTER u TYPE ENUM('a', 'b')",
+        "INSERT INTO ranks VALUES ('a', 'b')");
+
+    admin.fails("INSERT INTO ranks VALUES ('b', 'b')", ErrorCode.UNIQUE_VIOLATION);
+    admin.fails("ALTER TABLE ranks ALTER c TYPE ENUM('a', 'b')", ErrorCode.IN_USE);
+  }
+
+  @Test
   void shouldTellColumnsFromOtherNamesInACondition() {
     admin.run(
         "CREATE TABLE homonyms (day INT, x INT, a INT, n INT, t TEXT, l INT[], s STRUCT(a INT),"

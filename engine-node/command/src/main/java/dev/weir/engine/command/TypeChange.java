@@ -101,7 +101,8 @@ final class TypeChange {
 
   private void changeLogicalType() {
     if (Objects.requireNonNull(before).sized() == null) {
-      ConstraintDefinitions.requireUnconstrained(table, field.name());
+      // A condition can depend on the labels: two different enums are compared as strings.
+      ConstraintDefinitions.requireUnchecked(table, field.name());
     }
     commit(
         () -> {

@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
@@ -90,8 +91,17 @@ public final class ConstraintDefinitions {
 
   /** Rejects a change of a column's values or fields that a constraint may not survive. */
   public static void requireUnconstrained(Table table, String column) {
+    requireNone(table, column, Kind::isEnforced);
+  }
+
+  /** Like {@link #requireUnconstrained}, for a change after which distinct values stay distinct. */
+  public static void requireUnchecked(Table table, String column) {
+    requireNone(table, column, Kind.CHECK::equals);
+  }
+
+  private static void requireNone(Table table, String column, Predicate<Kind> affected) {
     for (TableConstraint each : StoredConstraints.list(table)) {
-      if (each.kind().isEnforced() && each.columns().contains(column)) {
+      if (affected.test(each.kind()) && each.columns().contains(column)) {
         throw new WeirException(
             ErrorCode.IN_USE,
             "the constraint " + each.name() + " depends on the type of the column " + column,
