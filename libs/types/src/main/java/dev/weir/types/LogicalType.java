@@ -110,6 +110,11 @@ public record LogicalType(Kind kind, List<String> labels, @Nullable SizedType si
         : kind.name();
   }
 
+  /** Returns the {@link #name} without the labels of an enum, for a message. */
+  public String shortName() {
+    return kind == Kind.ENUM ? kind.name() : name();
+  }
+
   /** Returns the type that the values have in DuckDB. */
   public String engineName() {
     return isJson() ? "JSON" : displayName();

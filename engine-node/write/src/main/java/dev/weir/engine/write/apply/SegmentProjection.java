@@ -226,7 +226,7 @@ record SegmentProjection(ApplyScope scope, Schema accepted) {
         ErrorCode.TYPE_MISMATCH,
         logical != null
             ? "the value of the column %s is not a valid %s"
-                .formatted(column.name(), logical.kind())
+                .formatted(column.name(), logical.shortName())
             : "the column %s was changed from %s to %s after the row was accepted"
                 .formatted(
                     column.name(), SqlTypeNames.of(sent.type()), SqlTypeNames.of(column.type())));

@@ -163,9 +163,7 @@ public final class SegmentSchema {
     if (!valid) {
       throw new InvalidValueException(
           ErrorCode.TYPE_MISMATCH,
-          InvalidValueException.describe(text)
-              + " is not a valid "
-              + (type.sized() == null ? type.kind() : type.name()));
+          InvalidValueException.describe(text) + " is not a valid " + type.shortName());
     }
   }
 }
