@@ -6,6 +6,7 @@ import dev.weir.sql.SqlText;
 import dev.weir.sql.TokenSpan;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,10 @@ record ColumnPlan(String table, Column column, boolean required) {
   /** Keywords that would end a DEFAULT clause. */
   private static final List<String> OPTIONS =
       List.of("NOT", "NULL", "COMMENT", "PRIMARY", "CONSTRAINT");
+
+  private static final Pattern NEXTVAL =
+      Pattern.compile(
+          "(?i)(?:pg_catalog\\.|\\s)*+nextval\\s*\\(\\s*'(?:default\\.)?(\"?)([^']+)\\1'(?:::regclass)?");
 
   /** Formats a column as in CREATE TABLE. */
   static String definition(Column column, boolean required) {
@@ -45,6 +50,11 @@ record ColumnPlan(String table, Column column, boolean required) {
     }
     boolean ambiguous = tokens.stream().anyMatch(token -> token.is(",") || token.isWordIn(OPTIONS));
     return ambiguous ? "(" + tokens.text() + ")" : tokens.text();
+  }
+
+  /** Removes the parts of a {@code nextval} call that the warehouse adds or drops in a default. */
+  private static @Nullable String comparable(@Nullable String sql) {
+    return sql == null ? null : NEXTVAL.matcher(sql).replaceAll("nextval('$2'");
   }
 
   /** Plans a column that the table does not have. */
@@ -86,7 +96,8 @@ record ColumnPlan(String table, Column column, boolean required) {
     }
     String expression = defaultSql(column);
     if (!Objects.equals(
-        expression, properties.path(DEFAULT_PREFIX + existing.path("id").asText()).asText(null))) {
+        comparable(expression),
+        comparable(properties.path(DEFAULT_PREFIX + existing.path("id").asText()).asText(null)))) {
       statements.add(alter + (expression == null ? "DROP DEFAULT" : "SET DEFAULT " + expression));
     }
     String doc = column.doc();

@@ -273,6 +273,21 @@ class TablePlanTest {
   }
 
   @Test
+  void shouldRecognizeTheStoredFormOfASequenceDefault() throws JsonProcessingException {
+    String stored =
+        STORED
+            .replace("{\"name\":\"id\"", "{\"id\":1,\"name\":\"id\"")
+            .replace(
+                "\"properties\":{", "\"properties\":{\"weir.default.1\":\"nextval('default.s')\",");
+    for (String name : List.of("'s'", "'s'::regclass", "'default.s'", "'other.s'")) {
+      String yaml =
+          BASE.replace("type: BIGINT }", "type: BIGINT, default: \"nextval(" + name + ")\" }");
+      assertThat(TablePlan.of(table(yaml), json(stored)).statements())
+          .hasSize(name.contains("other") ? 1 : 0);
+    }
+  }
+
+  @Test
   void shouldWidenTypesAndChangeDefaultsAndNullability() throws JsonProcessingException {
     // Given
     String changed =
