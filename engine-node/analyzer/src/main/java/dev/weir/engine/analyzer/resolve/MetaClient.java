@@ -48,8 +48,8 @@ public final class MetaClient implements RelationSource {
   }
 
   /** Lists all visible namespaces, and at least the visible relations that a filter selects. */
-  public ListRelationsResponse listRelations(Caller caller, NameFilter filter) {
-    return MacroNames.omit(list(caller, filter.addTo(Scopes.list(caller)).build()));
+  public ListRelationsResponse listWithMacros(Caller caller, NameFilter filter) {
+    return list(caller, filter.addTo(Scopes.list(caller)).build());
   }
 
   private ListRelationsResponse list(Caller caller, ListRelationsRequest request) {

@@ -64,7 +64,8 @@ final class CatalogSource {
       return load(caller, dialect);
     }
     NameFilter filter = new NameFilter(names, selection.patterns());
-    ListRelationsResponse listed = retain(meta.listRelations(caller, filter), filter);
+    NameFilter stored = new NameFilter(withSequenceNames(names), filter.patterns());
+    ListRelationsResponse listed = retain(omitMacros(meta.listWithMacros(caller, stored)), stored);
     CatalogContents contents = contentsOf(listed, dialect, filter);
     return oids.record(contents)
             && selection.oids().stream().allMatch(contents::covers)
@@ -75,7 +76,16 @@ final class CatalogSource {
   }
 
   private ListRelationsResponse listWithSequences(Caller caller) {
-    ListRelationsResponse all = meta.listWithMacros(caller);
+    return omitMacros(meta.listWithMacros(caller));
+  }
+
+  private static Set<String> withSequenceNames(Set<String> names) {
+    Set<String> all = new HashSet<>(names);
+    names.forEach(name -> all.add(MacroNames.storedSequence(name)));
+    return all;
+  }
+
+  private static ListRelationsResponse omitMacros(ListRelationsResponse all) {
     return MacroNames.omit(all).toBuilder()
         .addAllRelations(
             all.getRelationsList().stream()

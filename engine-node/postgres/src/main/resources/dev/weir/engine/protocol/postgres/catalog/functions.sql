@@ -127,7 +127,9 @@ CREATE MACRO pg$array_length(items, dimension) AS CASE WHEN dimension = 1 THEN n
   (items) AS len(items);
 CREATE MACRO pg$array_upper(items, dimension) AS pg$array_length(items, dimension);
 CREATE MACRO pg$array_lower(items, dimension) AS CASE WHEN dimension = 1 AND len(items) > 0 THEN 1 END;
-CREATE MACRO pg$array_remove(items, removed) AS list_filter(items, lambda item: item IS DISTINCT FROM removed);
+CREATE MACRO pg$array_remove(items, removed) AS
+  invoke(lambda _pg_items, _pg_removed: list_filter(_pg_items, lambda item: item IS DISTINCT FROM _pg_removed),
+    items, cast_to_type(removed, [removed, items[1]][1]));
 CREATE MACRO pg$_pg_expandarray(items) AS
   unnest(list_transform(items, lambda item, number: {'x': item, 'n': number::INTEGER}));
 CREATE MACRO pg$pg_get_keywords() AS TABLE

@@ -169,6 +169,7 @@ class SystemCatalogIT {
     for (String sql :
         List.of(
             "CREATE SEQUENCE shop.\"Down\" AS smallint INCREMENT -2 CYCLE",
+            "CREATE TABLE \"Back-Office\".\"Down\" (n INT)",
             "CREATE TABLE shop.bills (a SERIAL, b BIGINT GENERATED ALWAYS AS IDENTITY (START WITH 5), c INT DEFAULT nextval('shop.\"Down\"'))")) {
       node.administer(sql);
       execute(postgres, sql);
@@ -179,7 +180,7 @@ class SystemCatalogIT {
       for (String sql :
           List.of(
               ofColumns,
-              "SELECT relkind, pg_table_is_visible(oid), has_sequence_privilege(oid, 'SELECT') FROM pg_class WHERE relname = 'Down'",
+              "SELECT relkind, pg_table_is_visible(oid), has_sequence_privilege(oid, 'SELECT') FROM pg_class WHERE relname = 'Down' AND relkind = 'S'",
               "SELECT relkind FROM pg_class WHERE relname = 'bills_a_seq'",
               "SELECT seqtypid, seqstart, seqmin, seqmax, seqcycle FROM pg_sequence ORDER BY 1",
               "SELECT column_default FROM information_schema.columns WHERE table_name = 'bills' ORDER BY 1",
@@ -192,10 +193,37 @@ class SystemCatalogIT {
       }
       assertThat(catalog.find(ofColumns).orElseThrow().select(List.of())).isPresent();
     } finally {
-      for (String sql : List.of("DROP TABLE shop.bills", "DROP SEQUENCE shop.\"Down\"")) {
+      for (String sql :
+          List.of(
+              "DROP TABLE shop.bills",
+              "DROP TABLE \"Back-Office\".\"Down\"",
+              "DROP SEQUENCE shop.\"Down\"")) {
         node.administer(sql);
         execute(postgres, sql);
       }
+    }
+  }
+
+  @Test
+  void shouldDescribeSizedColumnsLikePostgres() throws SQLException {
+    String create =
+        "CREATE TABLE shop.sized (a varchar(3), b char, c timestamp(0), d timestamp(3) with time zone, e time(1))";
+    try (Connection dialect =
+        DriverManager.getConnection(
+            "jdbc:postgresql://127.0.0.1:" + server.port() + "/postgres",
+            "ada",
+            TestingPostgresServer.ADA)) {
+      execute(dialect, create);
+      execute(postgres, create);
+      for (String sql :
+          List.of(
+              "SELECT data_type, character_maximum_length, datetime_precision FROM information_schema.columns WHERE table_name = 'sized' ORDER BY ordinal_position",
+              "SELECT format_type(atttypid, atttypmod) FROM pg_attribute WHERE attrelid = 'sized'::regclass AND attnum > 0 ORDER BY attnum")) {
+        assertThat(query(weir, sql)).as(sql).isEqualTo(query(postgres, sql));
+      }
+    } finally {
+      node.administer("DROP TABLE shop.sized");
+      execute(postgres, "DROP TABLE shop.sized");
     }
   }
 

@@ -231,3 +231,7 @@ WHERE t.typtype = 'e' GROUP BY t.oid, t.typname, n.nspname ORDER BY 1
 -- enum types by name, and beside the lookup of a table
 SELECT to_regclass('orders')::text AS t, to_regtype('size')::text AS own, format_type('"Back-Office".mood'::regtype, NULL) AS other,
   (SELECT count(*) FROM pg_enum) AS labels
+
+-- array_remove with a subquery, an untyped literal and NULL
+SELECT array_remove(ARRAY[1, 2], (SELECT 1)) AS a, array_remove(ARRAY[1, 2], '2') AS b, array_remove(ARRAY['a', NULL], NULL) AS c,
+  array_remove(NULL::text[], 'a') AS d
