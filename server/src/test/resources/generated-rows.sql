@@ -88,4 +88,21 @@ SELECT nextval('"Ring"')
 SELECT setval('"Ring"', 6)
 CREATE SEQUENCE ending START 9223372036854775807
 SELECT nextval('ending')
+SELECT nextval('ending')
 DROP SEQUENCE ending, "Ring"
+-- A SERIAL column as pg_dump writes it
+CREATE TABLE public.restored (id integer NOT NULL, code varchar(9), small smallint)
+CREATE SEQUENCE public.restored_id_seq AS integer START WITH 1 INCREMENT BY 1 NO MINVALUE NO MAXVALUE CACHE 1
+ALTER SEQUENCE public.restored_id_seq OWNED BY public.restored.id
+ALTER TABLE ONLY public.restored ALTER COLUMN id SET DEFAULT nextval('public.restored_id_seq'::regclass)
+SELECT pg_catalog.setval('public.restored_id_seq', 7, true)
+ALTER TABLE ONLY public.restored ADD CONSTRAINT restored_pkey PRIMARY KEY (id)
+INSERT INTO restored DEFAULT VALUES RETURNING id
+-- The check of a column's size evaluates nextval once.
+INSERT INTO restored VALUES (0, 'R' || nextval('restored_id_seq'), nextval('restored_id_seq')) RETURNING *
+ALTER TABLE restored ALTER code SET DEFAULT 'R' || nextval('restored_id_seq')
+INSERT INTO restored (id) VALUES (1), (2) RETURNING code
+INSERT INTO restored (id) VALUES (3)
+UPDATE restored SET code = DEFAULT WHERE id = 1
+SELECT id, code FROM restored ORDER BY id
+SELECT nullif(n, 0) FROM (SELECT nextval('restored_id_seq') AS n) s

@@ -450,9 +450,32 @@ class ClusterWriteResultsIT {
     assertThat(same("SHOW SEQUENCE ids")).isEqualTo("[[300012,true]]");
     assertThat(same("INSERT INTO numbered SELECT nextval('gone'), n FROM numbered"))
         .startsWith("TABLE_NOT_FOUND the sequence");
+    assertThat(same("ALTER SEQUENCE ids OWNED BY numbered.gone")).startsWith("COLUMN_NOT_FOUND");
+    assertThat(same("ALTER SEQUENCE ids OWNED BY numbered.id")).contains("has no effect");
+    assertThat(same("SELECT CASE nextval('ids') WHEN 1 THEN 1 WHEN 2 THEN 2 END"))
+        .contains("more than once");
     same("CREATE SEQUENCE ending START 9223372036854775807");
     assertThat(same("INSERT INTO numbered SELECT nextval('ending'), n FROM numbered"))
-        .contains("has no values left");
+        .contains("has no values left", "2200H");
+  }
+
+  @Test
+  void shouldQueueASecondScanThatCallsASequence() throws Exception {
+    cluster.rows("CREATE SEQUENCE alone.scanned");
+    String next = "SELECT nextval('alone.scanned')";
+    QueryRequest slow =
+        request(
+                cluster,
+                ADMIN,
+                "SELECT max(hash(range + (" + next + "))) FROM range(1000000000000)")
+            .withTimeoutMillis(4_000);
+    CompletableFuture<String> first = CompletableFuture.supplyAsync(() -> outcome(cluster, slow));
+    TestingCluster.await(() -> cluster.rows("SHOW SEQUENCE alone.scanned").contains("true"));
+
+    assertThat(outcome(cluster, slow.withSql(next + " FROM range(1)").withTimeoutMillis(300)))
+        .startsWith("DEADLINE_EXCEEDED");
+    assertThat(cluster.rows(next)).isEqualTo("[[2]]");
+    assertThat(first.join()).startsWith("DEADLINE_EXCEEDED");
   }
 
   @Test
@@ -494,6 +517,8 @@ class ClusterWriteResultsIT {
             "ALTER TABLE alone.idlers ADD CHECK (n < " + call + ")",
             "ALTER TABLE alone.idlers ALTER n SET DEFAULT setval('alone.idle', 5)",
             "SELECT count(*) FROM (SELECT setval('alone.idle', 5))",
+            "SELECT nullif(" + call + " + 1, 0)",
+            "ALTER TABLE alone.idlers ALTER n SET DEFAULT nullif(" + call + ", 0)",
             "SELECT system.main." + call)) {
       admin.fails(sql, ErrorCode.FUNCTION_NOT_ALLOWED);
     }
@@ -501,7 +526,7 @@ class ClusterWriteResultsIT {
         List.of(
             "EXPLAIN ANALYZE " + query,
             "CREATE TEMP SEQUENCE brief",
-            "ALTER SEQUENCE alone.idle OWNED BY alone.idlers.n")) {
+            "CREATE SEQUENCE alone.owned OWNED BY alone.idlers.n")) {
       admin.fails(sql, ErrorCode.STATEMENT_NOT_SUPPORTED);
     }
     for (String options :
@@ -527,6 +552,7 @@ class ClusterWriteResultsIT {
         .isEqualTo("[[2]]");
     assertThat(admin.rows("SHOW SEQUENCES IN alone LIKE 'idl%'"))
         .startsWith("[[alone,idle,AS BIGINT START WITH 2 ");
+    assertThat(admin.rows("SHOW MACROS")).doesNotContain("idle");
   }
 
   @Test

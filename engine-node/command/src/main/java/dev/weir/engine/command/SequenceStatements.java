@@ -30,6 +30,7 @@ import dev.weir.engine.write.table.MetaCounters;
 import dev.weir.engine.write.table.SequenceLookup;
 import dev.weir.engine.write.table.StoredSequence;
 import dev.weir.engine.write.table.TableAccess;
+import dev.weir.engine.write.table.TableLayout;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -104,6 +105,7 @@ record SequenceStatements(
     return switch (command) {
       case SequenceCommand.CreateSequence create -> create(create, context);
       case SequenceCommand.RestartSequence restart -> restart(restart, context);
+      case SequenceCommand.OwnSequence own -> own(own, context, progress);
       case SequenceCommand.DropSequence drop -> drop(drop, context, progress);
       case SequenceCommand.ShowSequences show -> list(show, context);
       case SequenceCommand.ShowSequence show -> show(show, context);
@@ -157,6 +159,22 @@ record SequenceStatements(
     sequence.requireContains(next);
     new MetaCounters(access).restart(context.caller(), sequence.key(), next);
     return CommandOutput.status("sequence " + sequence.name() + " continues with " + next);
+  }
+
+  /** pg_dump writes this statement for every SERIAL column. */
+  private CommandOutput own(
+      SequenceCommand.OwnSequence own, QueryContext context, Progress progress) {
+    if (own.ifExists() && lookup(context).find(own.name()).isEmpty()) {
+      return CommandOutput.status(describe(own.name()) + " does not exist");
+    }
+    lookup(context).require(own.name()).requireAny(context.caller(), Privilege.ALTER);
+    Relation table = access.require(own.table(), RelationKind.TABLE, Privilege.ALTER, context);
+    var unused =
+        TableLayout.of(catalogs.loadTable(TableAccess.identifier(table), context.caller()))
+            .column(own.column());
+    progress.warn(
+        "OWNED BY has no effect: the sequence is not dropped or restarted with its table. Use DROP SEQUENCE or ALTER SEQUENCE … RESTART.");
+    return CommandOutput.status(describe(own.name()) + " is unchanged");
   }
 
   private CommandOutput drop(

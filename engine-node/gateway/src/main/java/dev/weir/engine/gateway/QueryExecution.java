@@ -27,6 +27,7 @@ import dev.weir.engine.result.ResultSpool;
 import dev.weir.engine.result.SharedResultCache;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SequenceScope;
+import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.ClusterLimits;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -39,8 +40,15 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe; each statement executes on a single thread.
  */
 final class QueryExecution implements AutoCloseable {
+  private static final int SEQUENCE_SCANS_MAX = 1;
+  private static final int QUEUED_SEQUENCE_SCANS_MAX = 100;
   private final StatementCache statements;
   private final DialectTranslator dialects;
+
+  /** Keeps the scans that call sequences from taking all of the gateway's slots for commands. */
+  private final AdmissionController sequenceScans =
+      new AdmissionController(SEQUENCE_SCANS_MAX, QUEUED_SEQUENCE_SCANS_MAX);
+
   private final ModelExpander models;
   private final TimeTravelExpressions times;
   private final DuckSessions sessions;
@@ -179,13 +187,17 @@ final class QueryExecution implements AutoCloseable {
       SequenceRequests.requireWriter(query.context());
     }
     SequenceCalls.warnings(select).forEach(query::warn);
-    var unused =
-        SequenceScope.run(
-            commands.openSequences(query.context()),
-            () -> {
-              selects.execute(query, select, sink);
-              return query;
-            });
+    boolean scans = clusters.hasRemoteNodes() && SequenceRequests.scans(select);
+    try (AdmissionController.Permit permit =
+        scans ? QueryWaits.admit(query, sequenceScans, null) : null) {
+      var unused =
+          SequenceScope.run(
+              commands.openSequences(query.context()),
+              () -> {
+                selects.execute(query, select, sink);
+                return query;
+              });
+    }
   }
 
   /** Like {@link #execute}, for a query that the gateway answers itself. */

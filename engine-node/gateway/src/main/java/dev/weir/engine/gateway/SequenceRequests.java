@@ -2,7 +2,9 @@ package dev.weir.engine.gateway;
 
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SequenceCalls;
+import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.sql.MainKeyword;
 import java.util.List;
@@ -26,6 +28,12 @@ final class SequenceRequests {
             name ->
                 (stored ? name.qualify(namespace) : name)
                     .mapNamespace(request.dialect()::namespaceOf)));
+  }
+
+  /** Returns whether a query may read many rows. */
+  static boolean scans(ParsedStatement query) {
+    return !query.root().findAll(FromItem.class).stream()
+        .allMatch(FromItem.Empty.class::isInstance);
   }
 
   /** Refuses calls that a model has added, which would run with the privileges of its reader. */

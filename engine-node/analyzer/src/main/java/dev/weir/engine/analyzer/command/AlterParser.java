@@ -18,6 +18,9 @@ final class AlterParser {
   /** Maximum number of names in one DROP. Each costs several calls of the meta service. */
   private static final int DROPPED_NAMES_MAX = 200;
 
+  private static final List<String> ACTIONS =
+      List.of("ADD", "ALTER", "CREATE", "DROP", "RENAME", "SET");
+
   private AlterParser() {}
 
   static Command drop(TokenCursor reader) {
@@ -130,6 +133,10 @@ final class AlterParser {
     reader.expect("ALTER");
     boolean view = reader.expectOneOf("TABLE", "VIEW").equals("VIEW");
     boolean ifExists = reader.accept("IF", "EXISTS");
+    // No table inherits from another, so ONLY has no effect. Before an action, it is a name.
+    if (reader.peek(1).isName() && !reader.peek(1).isWordIn(ACTIONS)) {
+      reader.accept("ONLY");
+    }
     TableIdentifier name = NameParser.table(reader, "the name of a table or view");
     Token first = reader.peek();
     TableCommand change = change(reader, name, view);

@@ -35,6 +35,16 @@ public sealed interface SequenceCommand extends WarehouseCommand {
     }
   }
 
+  /** A parsed {@code ALTER SEQUENCE … OWNED BY} statement, which is checked but not stored. */
+  record OwnSequence(TableIdentifier name, boolean ifExists, TableIdentifier table, String column)
+      implements SequenceCommand {
+    @Override
+    public Descriptor descriptor() {
+      return Descriptor.transactionalDdl(
+          "ALTER SEQUENCE", Target.NONE, Descriptor.Retry.IF_CHANGED);
+    }
+  }
+
   /** A parsed {@code DROP SEQUENCE} statement. */
   record DropSequence(List<TableIdentifier> names, boolean ifExists, boolean cascade)
       implements SequenceCommand {

@@ -58,12 +58,23 @@ final class SequenceParser {
     reader.expect("SEQUENCE");
     boolean ifExists = reader.accept("IF", "EXISTS");
     TableIdentifier name = storedName(reader);
-    refuseOwner(reader);
+    if (reader.accept("OWNED", "BY")) {
+      List<String> levels = new ArrayList<>(reader.levels("a table and its column"));
+      String column = levels.removeLast();
+      if (levels.isEmpty()) {
+        throw reader.error(
+            reader.previous(),
+            "OWNED BY needs a table and a column",
+            "Write OWNED BY table.column.");
+      }
+      return new SequenceCommand.OwnSequence(
+          name, ifExists, TableIdentifier.of(levels.toArray(String[]::new)), column);
+    }
     if (!reader.accept("RESTART")) {
       throw CommandParser.notSupported(
           reader,
           reader.peek(),
-          "ALTER SEQUENCE supports only RESTART",
+          "ALTER SEQUENCE supports only RESTART and OWNED BY",
           "Change other options with CREATE OR REPLACE SEQUENCE … START WITH n.");
     }
     boolean given = reader.accept("WITH") || !reader.atEnd();
@@ -76,7 +87,7 @@ final class SequenceParser {
       throw CommandParser.notSupported(
           reader,
           reader.peek(),
-          "OWNED BY is not supported",
+          "CREATE SEQUENCE does not support OWNED BY",
           "Omit it and drop the sequence after its table, or declare a SERIAL column.");
     }
   }

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlText;
@@ -13,7 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds and edits the calls of the sequence functions in SQL. Stateless. */
 public final class SequenceCalls {
@@ -23,6 +26,14 @@ public final class SequenceCalls {
 
   private static final List<String> FUNCTIONS = List.of(NEXTVAL, CURRVAL, SETVAL);
   private static final String OF_COLUMN = "pg_get_serial_sequence";
+
+  private static final List<String> REPEATING =
+      List.of("nullif", "split_part", "fmod", "round_even");
+
+  /** The operators and functions that evaluate each argument once. Any other may be a macro. */
+  private static final Pattern EVALUATING_ONCE =
+      Pattern.compile(
+          "\\W+|setval|min|max|format|printf|to_char|rtrim|weir_limit_length|(pg_)?(concat|lpad)|pg_op_(add|subtract|multiply|concat|text|integer)(_once)?");
 
   private SequenceCalls() {}
 
@@ -151,12 +162,44 @@ public final class SequenceCalls {
         .toList();
   }
 
-  /** Warns if a query sorts the rows that it numbers, which PostgreSQL does in the other order. */
+  /** Warns where {@code nextval} may be evaluated earlier or more often than in PostgreSQL. */
   public static List<String> warnings(ParsedStatement query) {
-    return list(query).stream().anyMatch(call -> call.name().equals(NEXTVAL) && isSorted(call))
-        ? List.of(
-            "nextval is evaluated before ORDER BY, so its values may not follow that order. Sort in a subquery, or use row_number().")
-        : List.of();
+    List<Expr.Call> calls =
+        list(query).stream().filter(call -> call.name().equals(NEXTVAL)).toList();
+    List<String> warnings = new ArrayList<>();
+    if (calls.stream().anyMatch(SequenceCalls::isSorted)) {
+      warnings.add(
+          "nextval is evaluated before ORDER BY, so its values may not follow that order. Sort in a subquery, or use row_number().");
+    }
+    if (calls.stream().flatMap(SequenceCalls::enclosing).anyMatch(SequenceCalls::mayBeRepeated)) {
+      warnings.add(
+          "This expression may evaluate nextval more than once for a row. Call nextval in a subquery, and use its column.");
+    }
+    return warnings;
+  }
+
+  /** Returns whether a call is inside an argument that a built-in macro evaluates twice. */
+  static boolean isRepeated(Expr.Call call) {
+    return enclosing(call)
+        .anyMatch(
+            node ->
+                node.parent() instanceof Expr.Call outer
+                    && REPEATING.contains(outer.name())
+                    && outer.arguments().indexOf(node) == 0);
+  }
+
+  /** Returns a call and the expressions around it, within its query. */
+  private static Stream<Node> enclosing(Node call) {
+    return Stream.iterate(call, Expr.class::isInstance, Node::parent);
+  }
+
+  private static boolean mayBeRepeated(Node operand) {
+    return switch (operand.parent()) {
+      case Expr.Call call -> !EVALUATING_ONCE.matcher(call.name()).matches();
+      case Expr.Case choice -> choice.conditions().contains(operand);
+      case Expr.Operation operation -> operation.operator() == Operator.IN;
+      case null, default -> false;
+    };
   }
 
   private static boolean isSorted(Node call) {

@@ -189,6 +189,13 @@ final class StatementScan {
           node,
           "Call it in the outermost select list.");
     }
+    if (name.equals(SequenceCalls.NEXTVAL) && SequenceCalls.isRepeated(node)) {
+      throw notAllowed(
+          ErrorCode.FUNCTION_NOT_ALLOWED,
+          "nextval in an argument that is evaluated twice",
+          node,
+          "Call it in a subquery, and use its column.");
+    }
     boolean user = UserFunctions.contains(name);
     if (user) {
       userNames.add(name + "()");
