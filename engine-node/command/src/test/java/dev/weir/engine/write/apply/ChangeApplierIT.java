@@ -173,6 +173,19 @@ class ChangeApplierIT {
   }
 
   @Test
+  void shouldRejectARowWhoseDefaultBecameASequence() throws Exception {
+    db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, n INTEGER DEFAULT 0)");
+    SegmentRef old = changes().upsert(1, OMITTED).upsert(2, 5).put();
+    db.run("CREATE SEQUENCE s");
+    db.run("ALTER TABLE t ALTER COLUMN n SET DEFAULT nextval('s')");
+
+    AppliedChanges applied = TestingChanges.apply(db, List.of(old));
+
+    assertThat(rows()).containsExactly("2,5");
+    assertThat(reasons(applied)).singleElement().asString().contains("cannot use its sequence");
+  }
+
+  @Test
   void shouldRejectValuesOfAColumnThatWasReplacedWithAnotherType() throws Exception {
     db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, v VARCHAR)");
     SegmentRef old = changes().upsert(1, "text").upsert(2, null).put();

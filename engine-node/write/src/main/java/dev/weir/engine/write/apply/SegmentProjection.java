@@ -68,7 +68,9 @@ record SegmentProjection(ApplyScope scope, Schema accepted) {
   }
 
   private String value(NestedField column) {
-    String fallback = layout().types().encode(column, layout().defaultSql(column));
+    String initial =
+        layout().defaults().usesSequence(column) ? "NULL" : layout().defaultSql(column);
+    String fallback = layout().types().encode(column, initial);
     NestedField sent = accepted.asStruct().field(column.fieldId());
     if (sent == null) {
       return "CASE WHEN %s THEN %s END".formatted(UPSERT, fallback);
@@ -195,7 +197,20 @@ record SegmentProjection(ApplyScope scope, Schema accepted) {
     }
     layout().schema().columns().forEach(column -> cases.append(typeCheck(column)));
     layout().schema().columns().forEach(column -> cases.append(nullCheck(column)));
+    layout().schema().columns().stream()
+        .filter(layout().defaults()::usesSequence)
+        .forEach(column -> cases.append(sequenceCheck(column)));
     return cases + " END";
+  }
+
+  /** The default was set after the row was accepted. */
+  private String sequenceCheck(NestedField column) {
+    return when(
+        accepted.findField(column.fieldId()) == null
+            ? UPSERT
+            : "%s AND list_contains(defaults, %s)".formatted(UPSERT, column.fieldId()),
+        ErrorCode.NULL_NOT_ALLOWED,
+        "the column " + column.name() + " is missing, and a stream cannot use its sequence");
   }
 
   /** A new column may have taken over the values of a dropped column, but not this row's value. */
