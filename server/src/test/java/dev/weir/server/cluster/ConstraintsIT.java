@@ -11,6 +11,7 @@ import dev.weir.engine.write.segment.SegmentSchema;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -234,6 +235,29 @@ class ConstraintsIT {
         "DELETE FROM notes WHERE false RETURNING count(*)", ErrorCode.STATEMENT_NOT_SUPPORTED);
     admin.fails("DELETE FROM notes RETURNING unnest([1, 2])", ErrorCode.STATEMENT_NOT_SUPPORTED);
     assertThat(admin.rows("FROM notes")).isEqualTo("[[2,s]]");
+  }
+
+  @Test
+  void shouldGiveAConstantMaskTheTypeOfItsColumn() {
+    admin.run(
+        "CREATE TABLE sealed (Doc JSONB, span INTERVAL, note JSON)",
+        "CREATE VIEW sealed_view AS FROM sealed");
+    Caller reader = warehouse.createUser("sealer");
+    TestingSqlSession session = warehouse.open(reader);
+    Map<String, String> masks = Map.of("doc", "'{}'", "span", "'P1D'", "note", "'***'");
+    String list = "typeof(doc), typeof(span), doc, note";
+    Grant.Builder table = TestingWarehouse.select("sealed").addPrivileges(Privilege.INSERT);
+    warehouse.putRole("sealers", reader, table.clone().putAllColumnMasks(masks));
+
+    assertThat(session.rows("INSERT INTO sealed VALUES ('1', '2 days', '3') RETURNING " + list))
+        .isEqualTo("[[JSON,INTERVAL,{},***]]")
+        .isEqualTo(session.rows("SELECT " + list + " FROM sealed"));
+
+    warehouse.putRole("sealers", reader, table);
+    warehouse.putRole(
+        "view-sealers", reader, TestingWarehouse.select("sealed_view").putAllColumnMasks(masks));
+    assertThat(session.rows("SELECT " + list + " FROM sealed_view"))
+        .isEqualTo("[[JSON,INTERVAL,{},***]]");
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.EnumTypes;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.engine.analyzer.resolve.MaskConstants;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.Resolution;
@@ -202,7 +203,11 @@ final class ViewSetSql implements FilterEdits.Views {
     PlannedTable planned = plan.tables().get(key);
     HotScan hot = plan.hot().get(key);
     StreamedScan streamed = plan.streamed().get(key);
-    Map<String, String> masks = policies.masks(table.name(), table.policy());
+    Map<String, String> masks =
+        MaskConstants.cast(
+            policies.masks(table.name(), table.policy()),
+            table.types(),
+            table.schema()::findColumnName);
     List<String> columns = new ArrayList<>();
     List<NestedField> read = new ArrayList<>();
     for (NestedField field : table.schema().columns()) {
@@ -275,7 +280,11 @@ final class ViewSetSql implements FilterEdits.Views {
 
   private String viewBody(ResolvedView view, String query) {
     ViewDefinition definition = view.definition();
-    Map<String, String> masks = policies.masks(view.name(), view.policy());
+    Map<String, String> masks =
+        MaskConstants.cast(
+            policies.masks(view.name(), view.policy()),
+            definition.types(),
+            id -> id >= 1 && id <= view.columns().size() ? view.columns().get(id - 1) : "");
     String columns =
         definition.columns().isEmpty()
             ? ""

@@ -9,6 +9,7 @@ import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.analyzer.resolve.MaskConstants;
 import dev.weir.engine.execution.duckdb.ArrowExecution;
 import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.SessionDescription;
@@ -79,7 +80,9 @@ public final class ReturningQuery {
     this.columns = loaded.schema().columns();
     this.types = ColumnTypes.of(loaded);
     sessions.requireApplicable(table, relation.getPolicy(), loaded.schema(), types);
-    this.masks = sessions.masks(table, relation.getPolicy());
+    this.masks =
+        MaskConstants.cast(
+            sessions.masks(table, relation.getPolicy()), types, loaded.schema()::findColumnName);
     this.placeholder = select(column -> "NULL") + " WHERE '" + UUID.randomUUID() + "' IS NULL";
   }
 
