@@ -60,12 +60,12 @@ SELECT label FROM printed WHERE id IN (1, 20, 21) ORDER BY id
 -- The operator ? in a command
 DELETE FROM printed WHERE jsonb_build_object('k' || id, 1) ? 'k20'
 -- Keys are compared after trimming and rounding
-CREATE TABLE rounded (c char(3), t timestamp(0), v varchar(2) UNIQUE, n int, PRIMARY KEY (c, t))
-INSERT INTO rounded VALUES ('a', '2024-01-01 10:00:00', 'ab', 1)
-INSERT INTO rounded VALUES ('a ', '2024-01-01 10:00:00.2', 'x', 2)
-INSERT INTO rounded VALUES ('a ', '2024-01-01 10:00:00.2', 'x', 3) ON CONFLICT DO NOTHING
-INSERT INTO rounded VALUES ('a ', '2024-01-01 10:00:00.2', 'x', 4) ON CONFLICT (c, t) DO UPDATE SET n = rounded.n + excluded.n RETURNING n, v
-INSERT INTO rounded VALUES ('b', '2024-01-01', 'ab ', 5) ON CONFLICT (v) DO UPDATE SET n = length(excluded.v) RETURNING n
+CREATE TABLE sized_keys (c char(3), t timestamp(0), v varchar(2) UNIQUE, n int, PRIMARY KEY (c, t))
+INSERT INTO sized_keys VALUES ('a', '2024-01-01 10:00:00', 'ab', 1)
+INSERT INTO sized_keys VALUES ('a ', '2024-01-01 10:00:00.2', 'x', 2)
+INSERT INTO sized_keys VALUES ('a ', '2024-01-01 10:00:00.2', 'x', 3) ON CONFLICT DO NOTHING
+INSERT INTO sized_keys VALUES ('a ', '2024-01-01 10:00:00.2', 'x', 4) ON CONFLICT (c, t) DO UPDATE SET n = sized_keys.n + excluded.n RETURNING n, v
+INSERT INTO sized_keys VALUES ('b', '2024-01-01', 'ab ', 5) ON CONFLICT (v) DO UPDATE SET n = length(excluded.v) RETURNING n
 CREATE TABLE ticks (t timestamp(0) PRIMARY KEY, n int, v varchar(2))
 INSERT INTO ticks VALUES ('2024-01-01 10:00:00.1', 1), ('2024-01-01 10:00:00.2', 2) ON CONFLICT DO NOTHING
 INSERT INTO ticks VALUES ('2024-01-01 10:00:00.3', 4) ON CONFLICT DO NOTHING
@@ -83,3 +83,14 @@ INSERT INTO forms (s, d) (SELECT 2::float8, '02/03/04')
 UPDATE forms SET (s, t) = (id::float8, '3:04 pm') WHERE id = 1
 UPDATE forms SET t = '23:59:59.7' WHERE id = 2
 SELECT id, d, s, t::text FROM forms ORDER BY id
+-- The range of smallint, and the forms that pg_dump writes
+CREATE TABLE dumped (id integer NOT NULL, n smallint DEFAULT 1, k varchar(5), CHECK (((k)::text = ANY ((ARRAY['x'::character varying, 'y'::character varying])::text[]))))
+ALTER TABLE public.dumped ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (SEQUENCE NAME public.dumped_id_seq START WITH 5 INCREMENT BY 1 NO MINVALUE NO MAXVALUE CACHE 1)
+INSERT INTO dumped (n, k) VALUES (32767, 'x'), (-32768, NULL) RETURNING *
+INSERT INTO dumped (k) VALUES ('z')
+INSERT INTO dumped (n) VALUES (2); INSERT INTO dumped (n) VALUES (40000)
+UPDATE dumped SET n = n + 1
+SELECT format_type(atttypid, atttypmod) FROM pg_attribute WHERE attrelid = 'dumped'::regclass AND attname = 'n'
+ALTER TABLE dumped ALTER n TYPE integer
+UPDATE dumped SET n = n + 1 WHERE k = 'x' RETURNING n
+ALTER TABLE dumped ALTER n TYPE smallint

@@ -9,12 +9,13 @@ import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A type of PostgreSQL with a length or a precision, such as {@code varchar(20)}. It limits new
- * values, and queries see its {@link #base} type. DuckDB ignores these sizes, so its dialect
- * declares such a column by PostgreSQL's internal name, as in {@code pg_catalog.varchar(20)}.
- * Immutable.
+ * A type of PostgreSQL with a length or a precision, such as {@code varchar(20)} or {@code
+ * smallint}. It limits new values, and queries see its {@link #base} type. DuckDB ignores these
+ * sizes, so its dialect declares such a column by PostgreSQL's internal name, as in {@code
+ * pg_catalog.varchar(20)}. Immutable.
  *
- * @param size the maximum number of characters, or the decimal places of a second
+ * @param size the maximum number of characters, the decimal places of a second, or the bits of an
+ *     integer
  */
 public record SizedType(PgType type, int size) {
   private static final String SCHEMA = "PG_CATALOG.";
@@ -31,6 +32,9 @@ public record SizedType(PgType type, int size) {
    */
   public static @Nullable SizedType ofPostgres(TypeName name) {
     String kind = name.kind().replace(SCHEMA, "");
+    if (kind.equals("SMALLINT") || kind.equals("INT2")) {
+      return new SizedType(PgType.INT2, Short.SIZE);
+    }
     if (name.numbers().size() != 1) {
       return name.numbers().isEmpty() && (kind.equals("CHAR") || kind.equals("CHARACTER"))
           ? new SizedType(PgType.BPCHAR, 1)
@@ -68,12 +72,18 @@ public record SizedType(PgType type, int size) {
 
   /** Returns the name that declares a column of this type in either dialect. */
   public String name() {
-    return (SCHEMA + type.name()).toLowerCase(Locale.ROOT) + "(" + size + ")";
+    return (SCHEMA + type.name()).toLowerCase(Locale.ROOT)
+        + (type == PgType.INT2 ? "" : "(" + size + ")");
+  }
+
+  public boolean roundsSeconds() {
+    return type != PgType.INT2 && !type.isString();
   }
 
   /** Returns the type without its size. */
   public Type base() {
     return switch (type) {
+      case INT2 -> Types.IntegerType.get();
       case TIME -> Types.TimeType.get();
       case TIMESTAMP -> Types.TimestampType.withoutZone();
       case TIMESTAMPTZ -> Types.TimestampType.withZone();
@@ -92,11 +102,12 @@ public record SizedType(PgType type, int size) {
   }
 
   /**
-   * Returns SQL that rounds a value of the base type, or fails if it is too long. A {@code char(n)}
-   * is stored without its padding, which PostgreSQL's operators and functions ignore.
+   * Returns SQL that rounds a value of the base type, or fails if it is too large. A {@code
+   * char(n)} is stored without its padding, which PostgreSQL's operators and functions ignore.
    */
   String limit(String value) {
     return switch (type) {
+      case INT2 -> "CAST(" + value + " AS SMALLINT)";
       case VARCHAR -> "weir_limit_length(" + value + ", " + size + ")";
       case BPCHAR -> "weir_limit_length(rtrim(" + value + ", ' '), " + size + ")";
       default -> "pg_op_round_seconds(" + value + ", 1" + "0".repeat(SECOND_DIGITS - size) + ")";

@@ -223,18 +223,21 @@ class RowStreamsIT {
   @Test
   void shouldEnforceTheSizesOfColumns() throws IOException {
     local.run(
-        "CREATE TABLE sized (k pg_catalog.bpchar(2) PRIMARY KEY, v pg_catalog.varchar(3), t pg_catalog.timestamp(0))");
+        "CREATE TABLE sized (k pg_catalog.bpchar(2) PRIMARY KEY, v pg_catalog.varchar(3), t pg_catalog.timestamp(0), n pg_catalog.int2)");
     String batch =
         """
         {"k": "a", "v": "old"}
         {"k": "b", "v": "long"}
         {"k": "a ", "v": "new  ", "t": "2024-01-01T10:00:00.6"}
+        {"k": "c", "n": 40000}
         """;
 
     assertThat(send(ADMIN, "sized", "wait=visible", batch).rejections())
         .containsExactly(
             new RowReceipt.RejectedRow(
-                2, "TYPE_MISMATCH: column v: 'long' is not a valid pg_catalog.varchar(3)"));
+                2, "TYPE_MISMATCH: column v: 'long' is too long for pg_catalog.varchar(3)"),
+            new RowReceipt.RejectedRow(
+                4, "TYPE_MISMATCH: column n: 40000 is out of range for smallint"));
     assertThat(local.rows("SELECT k, v, t::VARCHAR FROM sized"))
         .isEqualTo("[[\"a\",\"new\",\"2024-01-01 10:00:01\"]]");
   }

@@ -268,8 +268,14 @@ class PostgresDialectIT {
       assertThat(statement.getWarnings().getMessage()).contains("without padding");
       assertThat(statement.getWarnings().getNextWarning().getMessage()).contains("has no effect");
     }
-    assertThat(failure(postgres, "DELETE FROM padded USING n RETURNING *").getSQLState())
-        .isEqualTo("0A000");
+    assertThat(
+            List.of(
+                "DELETE FROM padded USING n RETURNING *",
+                "TRUNCATE padded RESTART IDENTITY",
+                "ALTER TYPE size ADD VALUE 'xl'",
+                "ALTER TABLE padded ALTER a ADD GENERATED ALWAYS AS IDENTITY"))
+        .map(sql -> failure(postgres, sql).getSQLState())
+        .containsOnly("0A000");
   }
 
   @Test

@@ -25,12 +25,14 @@ import dev.weir.engine.write.table.MetaCounters;
 import dev.weir.engine.write.table.NearestName;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableDefinition;
+import dev.weir.sql.Identity;
 import dev.weir.sql.TableConstraint;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.StreamOptions;
 import dev.weir.types.ColumnTypes;
 import dev.weir.types.IcebergTypeMapping;
 import dev.weir.types.LogicalType;
+import dev.weir.types.SqlType;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -261,7 +263,9 @@ final class ColumnStatements {
     Table table = load(set.table(), context);
     Types.NestedField field = requireColumn(table.schema(), set.column());
     String expression = set.expression();
-    if (expression != null) {
+    if (expression != null && Identity.find(expression).isPresent()) {
+      requireNumberable(table, field);
+    } else if (expression != null) {
       DefaultExpressions.require(
           field.name(), field.type(), ColumnTypes.of(table).find(field), expression);
     }
@@ -280,6 +284,17 @@ final class ColumnStatements {
         });
     return CommandOutput.status(
         "default of column " + field.name() + (expression == null ? " dropped" : " set"));
+  }
+
+  private static void requireNumberable(Table table, Types.NestedField field) {
+    if (field.isOptional()
+        || SqlType.of(field.type()).family() != SqlType.Family.INTEGER
+        || ColumnDefaults.of(table.schema(), table.properties()).describe(field) != null) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "the column " + field.name() + " cannot become an identity column",
+          "It needs an integer type, NOT NULL and no default.");
+    }
   }
 
   private CommandOutput restartIdentity(

@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.command;
 
 import dev.weir.engine.analyzer.command.TableCommand.Dependents;
+import dev.weir.sql.Identity;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenCursor;
 import dev.weir.sql.TypeName;
@@ -131,6 +132,13 @@ final class AlterParser {
 
   static Command alter(TokenCursor reader) {
     reader.expect("ALTER");
+    if (reader.peek().isWord("TYPE")) {
+      throw CommandParser.notSupported(
+          reader,
+          reader.peek(),
+          "ALTER TYPE is not supported",
+          "Run CREATE OR REPLACE TYPE, and then ALTER TABLE … ALTER COLUMN … TYPE for each column.");
+    }
     boolean view = reader.expectOneOf("TABLE", "VIEW").equals("VIEW");
     boolean ifExists = reader.accept("IF", "EXISTS");
     // No table inherits from another, so ONLY has no effect. Before an action, it is a name.
@@ -253,6 +261,12 @@ final class AlterParser {
     }
     if (reader.accept("DROP", "DEFAULT")) {
       return new ColumnCommand.SetDefault(table, column, null);
+    }
+    if (reader.peek(1).isWord("GENERATED") && reader.accept("ADD")) {
+      return new ColumnCommand.SetDefault(
+          table,
+          column,
+          IdentityParser.generated(reader, Identity.sequenceName(table.name(), column)).sql());
     }
     if (reader.accept("RESTART")) {
       reader.accept("WITH");

@@ -217,7 +217,7 @@ final class CreateParser {
       } else if (defaultSql == null && reader.accept("DEFAULT")) {
         defaultSql = DefaultParser.read(reader);
       } else if (defaultSql == null && option.isWord("GENERATED")) {
-        defaultSql = IdentityParser.generated(reader).sql();
+        defaultSql = IdentityParser.generated(reader, null).sql();
       } else if (clauses != null && ConstraintParser.isColumnOption(option)) {
         clauses.constraints.add(ConstraintParser.ofColumn(reader, constraint, name));
       } else if (clauses != null && reader.accept("PRIMARY", "KEY")) {

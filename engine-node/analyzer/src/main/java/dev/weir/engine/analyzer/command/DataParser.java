@@ -219,6 +219,15 @@ final class DataParser {
   static Command truncate(TokenCursor reader) {
     reader.expect("TRUNCATE");
     reader.accept("TABLE");
-    return new DataCommand.Truncate(NameParser.table(reader, "the name of the table"));
+    TableIdentifier table = NameParser.table(reader, "the name of the table");
+    Token option = reader.peek();
+    if (reader.accept("RESTART", "IDENTITY")) {
+      throw CommandParser.notSupported(
+          reader,
+          option,
+          "TRUNCATE … RESTART IDENTITY is not supported",
+          "Run TRUNCATE, and then ALTER TABLE … ALTER COLUMN … RESTART WITH 1.");
+    }
+    return new DataCommand.Truncate(table);
   }
 }

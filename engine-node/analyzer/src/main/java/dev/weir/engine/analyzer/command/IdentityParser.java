@@ -35,8 +35,13 @@ final class IdentityParser {
         : null;
   }
 
-  /** Parses {@code GENERATED {ALWAYS | BY DEFAULT} AS IDENTITY [(options)]}. */
-  static Identity generated(TokenCursor reader) {
+  /**
+   * Parses {@code GENERATED {ALWAYS | BY DEFAULT} AS IDENTITY [(options)]}.
+   *
+   * @param sequence the name of the column's sequence, which an option may repeat; null if it may
+   *     not
+   */
+  static Identity generated(TokenCursor reader, @Nullable String sequence) {
     Token first = reader.next();
     boolean always = reader.accept("ALWAYS", "AS", "IDENTITY");
     if (!always && !reader.accept("BY", "DEFAULT", "AS", "IDENTITY")) {
@@ -50,7 +55,13 @@ final class IdentityParser {
     long increment = 1;
     if (reader.accept('(')) {
       do {
-        if (reader.expectOneOf("START", "INCREMENT").equals("START")) {
+        if (reader.accept("NO")) {
+          var unused = reader.expectOneOf("MINVALUE", "MAXVALUE", "CYCLE");
+        } else if (reader.accept("CACHE")) {
+          long unused = integer(reader);
+        } else if (sequence != null && reader.accept("SEQUENCE", "NAME")) {
+          requireName(reader, sequence);
+        } else if (reader.expectOneOf("START", "INCREMENT").equals("START")) {
           reader.accept("WITH");
           start = integer(reader);
         } else {
@@ -64,6 +75,17 @@ final class IdentityParser {
           first, "the increment of an identity column cannot be 0", "Write INCREMENT BY 1.");
     }
     return new Identity(always, start == null ? Long.signum(increment) : start, increment, false);
+  }
+
+  private static void requireName(TokenCursor reader, String sequence) {
+    Token at = reader.peek();
+    if (!NameParser.table(reader, "the name of the sequence").name().equalsIgnoreCase(sequence)) {
+      throw CommandParser.notSupported(
+          reader,
+          at,
+          "the sequence of this identity column must be named " + sequence,
+          "Omit SEQUENCE NAME.");
+    }
   }
 
   static long integer(TokenCursor reader) {

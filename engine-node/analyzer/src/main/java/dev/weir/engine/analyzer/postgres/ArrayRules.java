@@ -117,6 +117,16 @@ final class ArrayRules {
     } else if (array instanceof Expr.Operation constructor
         && constructor.operator() == Operator.ARRAY) {
       operands.addAll(Operand.sql(translation.get(constructor.operands())));
+    } else if (array instanceof Expr.Cast cast
+        && !cast.tryCast()
+        && Types.isArray(cast.type())
+        && cast.operand() instanceof Expr.Operation constructor
+        && constructor.operator() == Operator.ARRAY) {
+      // pg_dump writes the IN of a CHECK constraint this way, where a subquery is not allowed.
+      Casts casts = new Casts(translation);
+      constructor
+          .operands()
+          .forEach(each -> operands.add(casts.cast(each, Types.element(cast.type())).sql()));
     }
     return operands.size() == 1 ? rebuilt : Fragment.operation(Operator.IN, operands);
   }

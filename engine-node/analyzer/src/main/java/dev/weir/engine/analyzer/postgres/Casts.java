@@ -44,7 +44,7 @@ final class Casts {
     return value.with(digits.cast(type), Kind.NUMERIC);
   }
 
-  private Operand cast(Expr operand, Expr.TypeName type) {
+  Operand cast(Expr operand, Expr.TypeName type) {
     Operand value = translation.get(operand);
     if (!Types.isArray(type)) {
       return scalar(value, type, !Translation.isWritten(operand));

@@ -39,7 +39,7 @@ final class ColumnSizes {
     if (sized == null) {
       if (hasSizedMember(type)) {
         warnings.add(
-            "The length or precision in "
+            "The length, precision or range in "
                 + written
                 + " has no effect: only a whole column can have one.");
       }

@@ -65,7 +65,7 @@ public final class CastFailures {
             .formatted(place, field.name(), shortened(value), typeName(field, logical));
     return new WeirException(
         ErrorCode.VALUE_ERROR,
-        logical == null
+        logical == null || logical.sized() != null
             ? EngineError.of(failure).withSqlState(message)
             : new FunctionException(sqlState(logical), message).toString(),
         "Nothing was written. Fix the value, or use TRY_CAST to make it NULL.",
@@ -80,8 +80,8 @@ public final class CastFailures {
     return switch (type.kind()) {
       case JSON, JSONB, ENUM -> FunctionException.INVALID_TEXT;
       case INTERVAL -> FunctionException.INVALID_DATETIME_FORMAT;
-      case SIZED -> FunctionException.INVALID_DATETIME_FORMAT;
-      case HUGEINT -> FunctionException.OUT_OF_RANGE;
+
+      case HUGEINT, SIZED -> FunctionException.OUT_OF_RANGE;
     };
   }
 

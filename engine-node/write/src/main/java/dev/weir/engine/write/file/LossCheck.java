@@ -112,7 +112,7 @@ record LossCheck(
   /** Finds the values that a column such as {@code timestamp(0)} rounds. */
   private Optional<Probe> findSecondsProbe(Types.NestedField column, TableLayout layout) {
     LogicalType type = layout.types().find(column);
-    if (type == null || type.sized() == null || type.sized().type().isString()) {
+    if (type == null || type.sized() == null || !type.sized().roundsSeconds()) {
       return Optional.empty();
     }
     String value = "TRY_CAST(" + values.get(column.name()) + " AS " + type.engineName() + ")";

@@ -10,6 +10,7 @@ import dev.weir.types.ColumnTypes;
 import dev.weir.types.InvalidValueException;
 import dev.weir.types.JsonValues;
 import dev.weir.types.LogicalType;
+import dev.weir.types.PgType;
 import dev.weir.types.ValueConverter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -50,6 +51,14 @@ public final class SegmentSchema {
       Object converted = ValueConverter.convert(value, field.type());
       if (logical != null && converted instanceof byte[] utf8) {
         requireValid(new String(utf8, StandardCharsets.UTF_8), logical);
+      }
+      if (logical != null
+          && logical.sized() != null
+          && converted instanceof Number number
+          && logical.sized().type() == PgType.INT2
+          && number.shortValue() != number.longValue()) {
+        throw new InvalidValueException(
+            ErrorCode.TYPE_MISMATCH, number + " is out of range for smallint");
       }
       return converted;
     }
@@ -163,7 +172,9 @@ public final class SegmentSchema {
     if (!valid) {
       throw new InvalidValueException(
           ErrorCode.TYPE_MISMATCH,
-          InvalidValueException.describe(text) + " is not a valid " + type.shortName());
+          InvalidValueException.describe(text)
+              + (type.sized() == null ? " is not a valid " : " is too long for ")
+              + type.shortName());
     }
   }
 }

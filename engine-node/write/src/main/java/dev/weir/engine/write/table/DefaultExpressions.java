@@ -92,7 +92,7 @@ public final class DefaultExpressions {
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "the identity column "
               + column
-              + " can only be declared in CREATE TABLE, with an integer type, and cannot be converted",
+              + " needs an integer type, and cannot be added to a table or converted",
           "Create a table with such a column, and copy the rows with INSERT … SELECT.");
     }
     var unused = sql(column, type, logical, expression);

@@ -30,12 +30,16 @@ final class CatalogTypes {
   /** Returns the type of a table's column, with its length or precision. */
   static PgColumn column(RelationShape.Column column) {
     SizedType sized = column.sized();
-    return sized == null
-        ? column(column.name(), column.type())
-        : new PgColumn(
-            column.name(),
-            sized.type(),
-            sized.size() + (sized.type().isString() ? PgColumn.MODIFIER_OFFSET : 0));
+    if (sized == null) {
+      return column(column.name(), column.type());
+    }
+    int modifier =
+        switch (sized.type()) {
+          case INT2 -> -1;
+          case VARCHAR, BPCHAR -> sized.size() + PgColumn.MODIFIER_OFFSET;
+          default -> sized.size();
+        };
+    return new PgColumn(column.name(), sized.type(), modifier);
   }
 
   /** Implements {@code format_type}. */

@@ -55,6 +55,9 @@ public final class InsertLayout {
 
   private @Nullable ExactType typeOf(Column column) {
     SizedType sized = column.sized();
+    if (sized != null && sized.type() == PgType.INT2) {
+      return new ExactType(PgType.INT2, List.of());
+    }
     if (sized != null
         && sized.type() != PgType.VARCHAR
         && (target.key().contains(column)
