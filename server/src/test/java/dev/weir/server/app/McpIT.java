@@ -146,6 +146,7 @@ class McpIT {
           .startsWith("PERMISSION_DENIED")
           .contains("spec.web.mcp.allowWrites");
     }
+    assertThat(fail(admin, "run_sql", sql("SELECT nextval('ids')"))).contains("MCP query");
     for (String disguised :
         List.of(
             "SELECT 1; DELETE FROM #",

@@ -8,6 +8,7 @@ import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.report.ReportFormat;
@@ -135,7 +136,7 @@ final class DashboardTools {
   /** Prevents a draft's queries from counting as the cost of a stored dashboard of its name. */
   private static ReportCharts withMcpOrigin(ReportCharts charts) {
     Map<String, QueryRequest> queries = new LinkedHashMap<>(charts.queries());
-    queries.replaceAll((chart, query) -> query.withOrigin(QueryTools.ORIGIN));
+    queries.replaceAll((chart, query) -> query.withOrigin(Origin.MCP));
     return new ReportCharts(
         charts.title(), charts.note(), charts.link(), charts.spec(), charts.flow(), queries);
   }

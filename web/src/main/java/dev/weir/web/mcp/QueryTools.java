@@ -25,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The tools that run statements through the gateway, as the caller. Thread-safe. */
 final class QueryTools {
-  /** It has no kind of its own, because gateways of earlier releases reject an unknown kind. */
-  static final Origin ORIGIN = new Origin(Origin.Kind.REST, null, "mcp");
 
   private static final String ENABLE_WRITES =
       "An administrator can allow writes with spec.web.mcp.allowWrites of the Warehouse.";
@@ -91,11 +89,11 @@ final class QueryTools {
             call.findText("cluster"),
             call.integer("limit"));
     return structuredQueries.run(
-        call.caller(), request, query -> run(call, query.withOrigin(ORIGIN), query.sql()));
+        call.caller(), request, query -> run(call, query.withOrigin(Origin.MCP), query.sql()));
   }
 
   private static QueryRequest request(ToolCall call) {
-    return QueryRequest.of(call.caller(), call.text("sql"), ORIGIN)
+    return QueryRequest.of(call.caller(), call.text("sql"), Origin.MCP)
         .withDefaultNamespace(call.findText("namespace"))
         .withCluster(call.findText("cluster"))
         .withRowsMax(call.integer("limit"));

@@ -51,9 +51,9 @@ final class SequenceRequests {
     Origin origin = context.origin();
     if (origin.kind() == Origin.Kind.DASHBOARD
         || origin.kind() == Origin.Kind.REPORT
-        || List.of(Origin.EXPORT, Origin.PREVIEW, Origin.WEB).contains(origin)
+        || List.of(Origin.EXPORT, Origin.PREVIEW, Origin.WEB, Origin.MCP).contains(origin)
         || context.caller().hasGuestName()) {
-      throw SequenceCalls.refusedIn("a chart, report, preview or export");
+      throw SequenceCalls.refusedIn("a chart, report, preview, export or MCP query");
     }
   }
 }

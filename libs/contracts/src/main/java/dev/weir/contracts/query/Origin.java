@@ -26,6 +26,12 @@ public record Origin(Kind kind, @Nullable String name, @Nullable String part) {
   /** The origin of the statements that Weir generates for a page for which a user waits. */
   public static final Origin WEB = new Origin(Kind.SYSTEM, null, "web");
 
+  /**
+   * The origin of the statements that MCP tools run. It has no kind of its own, because gateways of
+   * earlier releases reject an unknown kind.
+   */
+  public static final Origin MCP = new Origin(Kind.REST, null, "mcp");
+
   /** The origin with which an export asks for {@link StatementDescription#resultKey}. */
   public static final Origin EXPORT = new Origin(Kind.REST, null, "export");
 
