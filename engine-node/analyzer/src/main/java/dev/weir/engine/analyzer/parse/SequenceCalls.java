@@ -71,7 +71,9 @@ public final class SequenceCalls {
   }
 
   private static boolean mayOccurIn(String sql) {
-    return FUNCTIONS.stream().anyMatch(name -> Dialect.mentions(sql, name));
+    // Every request passes here, so one scan for the common suffix comes first.
+    return Dialect.mentions(sql, "val")
+        && FUNCTIONS.stream().anyMatch(name -> Dialect.mentions(sql, name));
   }
 
   private static List<Integer> positions(TokenSpan tokens) {

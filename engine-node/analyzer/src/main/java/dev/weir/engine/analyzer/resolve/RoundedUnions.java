@@ -24,8 +24,9 @@ public final class RoundedUnions {
   private RoundedUnions() {}
 
   public static List<String> warnings(ParsedStatement statement, Resolution resolution) {
-    if (resolution.findAll(statement, Expr.Star.class).stream()
-        .noneMatch(RoundedUnions::isOperand)) {
+    if (resolution.relations().values().stream().noneMatch(RoundedUnions::hasWideDecimal)
+        || resolution.findAll(statement, Expr.Star.class).stream()
+            .noneMatch(RoundedUnions::isOperand)) {
       return List.of();
     }
     boolean divides = calls(statement, QUOTIENT_MACROS);
