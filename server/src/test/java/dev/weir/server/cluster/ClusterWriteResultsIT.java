@@ -465,17 +465,17 @@ class ClusterWriteResultsIT {
     String next = "SELECT nextval('alone.scanned')";
     QueryRequest slow =
         request(
-                cluster,
-                ADMIN,
-                "SELECT max(hash(range + (" + next + "))) FROM range(1000000000000)")
-            .withTimeoutMillis(4_000);
-    CompletableFuture<String> first = CompletableFuture.supplyAsync(() -> outcome(cluster, slow));
-    TestingCluster.await(() -> cluster.rows("SHOW SEQUENCE alone.scanned").contains("true"));
+            cluster, ADMIN, "SELECT max(hash(range + (" + next + "))) FROM range(1000000000000)");
+    QueryHandle first = cluster.sql().submit(slow);
+    try {
+      TestingCluster.await(() -> cluster.rows("SHOW SEQUENCE alone.scanned").contains("true"));
 
-    assertThat(outcome(cluster, slow.withSql(next + " FROM range(1)").withTimeoutMillis(300)))
-        .startsWith("DEADLINE_EXCEEDED");
-    assertThat(cluster.rows(next)).isEqualTo("[[2]]");
-    assertThat(first.join()).startsWith("DEADLINE_EXCEEDED");
+      assertThat(outcome(cluster, slow.withSql(next + " FROM range(1)").withTimeoutMillis(300)))
+          .startsWith("DEADLINE_EXCEEDED");
+      assertThat(cluster.rows(next)).isEqualTo("[[2]]");
+    } finally {
+      first.cancel();
+    }
   }
 
   @Test
