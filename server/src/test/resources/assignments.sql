@@ -94,3 +94,6 @@ SELECT format_type(atttypid, atttypmod) FROM pg_attribute WHERE attrelid = 'dump
 ALTER TABLE dumped ALTER n TYPE integer
 UPDATE dumped SET n = n + 1 WHERE k = 'x' RETURNING n
 ALTER TABLE dumped ALTER n TYPE smallint
+CREATE TABLE small_keys (id smallint PRIMARY KEY)
+ALTER TABLE small_keys ALTER id TYPE bigint
+INSERT INTO small_keys VALUES (5000000000) RETURNING id

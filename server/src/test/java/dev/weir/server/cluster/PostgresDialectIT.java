@@ -261,6 +261,17 @@ class PostgresDialectIT {
   }
 
   @Test
+  void shouldWarnThatAnIdentityContinuesIfItIsAddedAgain() throws SQLException {
+    run(postgres, "CREATE TABLE renumbered (id serial); INSERT INTO renumbered DEFAULT VALUES");
+    run(postgres, "ALTER TABLE renumbered ALTER id DROP DEFAULT");
+    try (Statement statement = postgres.createStatement()) {
+      statement.execute("ALTER TABLE renumbered ALTER id ADD GENERATED ALWAYS AS IDENTITY");
+
+      assertThat(statement.getWarnings().getMessage()).contains("earlier numbering");
+    }
+  }
+
+  @Test
   void shouldReportTheDifferencesThatRemainInCommands() throws SQLException {
     try (Statement statement = postgres.createStatement()) {
       statement.execute("CREATE TABLE padded (a char(3), b varchar(3)[])");

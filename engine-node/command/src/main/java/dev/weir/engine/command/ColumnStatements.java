@@ -18,6 +18,7 @@ import dev.weir.engine.write.ddl.NotNullChange;
 import dev.weir.engine.write.file.TableWriter;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.ConstraintDefinitions;
+import dev.weir.engine.write.table.CounterState;
 import dev.weir.engine.write.table.DefaultExpressions;
 import dev.weir.engine.write.table.IcebergCatalogCalls;
 import dev.weir.engine.write.table.IdentityCounters;
@@ -72,7 +73,7 @@ final class ColumnStatements {
       case ColumnCommand.DropColumn drop -> dropColumn(drop, context);
       case ColumnCommand.AlterColumns alter -> alterColumns(alter, context);
       case ColumnCommand.RenameColumn rename -> renameColumn(rename, context);
-      case ColumnCommand.SetDefault set -> setDefault(set, context);
+      case ColumnCommand.SetDefault set -> setDefault(set, context, progress);
       case ColumnCommand.ChangeField change -> changeField(change, context);
       case ColumnCommand.SetType set -> setType(set, context, progress);
       case ColumnCommand.RestartIdentity restart -> restartIdentity(restart, context);
@@ -259,11 +260,13 @@ final class ColumnStatements {
     return CommandOutput.status("column " + old + " renamed to " + rename.newName());
   }
 
-  private CommandOutput setDefault(ColumnCommand.SetDefault set, QueryContext context) {
+  private CommandOutput setDefault(
+      ColumnCommand.SetDefault set, QueryContext context, Progress progress) {
     Table table = load(set.table(), context);
     Types.NestedField field = requireColumn(table.schema(), set.column());
     String expression = set.expression();
-    if (expression != null && Identity.find(expression).isPresent()) {
+    boolean identity = expression != null && Identity.find(expression).isPresent();
+    if (identity) {
       requireNumberable(table, field);
     } else if (expression != null) {
       DefaultExpressions.require(
@@ -282,8 +285,24 @@ final class ColumnStatements {
               .commit();
           change.commitTransaction();
         });
+    if (identity) {
+      warnIfResumed(load(set.table(), context), field, context, progress);
+    }
     return CommandOutput.status(
         "default of column " + field.name() + (expression == null ? " dropped" : " set"));
+  }
+
+  /** A restart could not be rolled back with the statement's transaction. */
+  private void warnIfResumed(
+      Table table, Types.NestedField field, QueryContext context, Progress progress) {
+    MetaCounters.Key key = MetaCounters.Key.of(IdentityCounters.Counter.of(table, field));
+    CounterState state = new MetaCounters(access).load(context.caller(), key);
+    if (state.called() || state.last() != key.start()) {
+      progress.warn(
+          "The column "
+              + field.name()
+              + " continues its earlier numbering. To start again, run ALTER COLUMN … RESTART WITH.");
+    }
   }
 
   private static void requireNumberable(Table table, Types.NestedField field) {

@@ -58,7 +58,7 @@ final class TypeChange {
   CommandOutput run(TableWriter writer, QueryContext context, Progress progress)
       throws InterruptedException {
     if (statement.using() != null
-        || !Objects.equals(before, after)
+        || !(Objects.equals(before, after) || promotesSmallint())
         || TypeWidening.needsCast(field, statement.type())) {
       convert(writer, context, progress);
     } else if (after == null) {
@@ -69,6 +69,13 @@ final class TypeChange {
             + field.name()
             + " is "
             + (after == null ? SqlTypeNames.of(stored) : after.name()));
+  }
+
+  /** A logical type lapses with its stored type, so the promotion alone lifts the range. */
+  private boolean promotesSmallint() {
+    return before != null
+        && before.storage().typeId() == Type.TypeID.INTEGER
+        && stored.typeId() == Type.TypeID.LONG;
   }
 
   private void convert(TableWriter writer, QueryContext context, Progress progress)
