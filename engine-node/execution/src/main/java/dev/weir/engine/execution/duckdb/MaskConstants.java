@@ -1,4 +1,4 @@
-package dev.weir.engine.analyzer.resolve;
+package dev.weir.engine.execution.duckdb;
 
 import dev.weir.engine.analyzer.postgres.IntervalLiteral;
 import dev.weir.sql.SqlLexer;
