@@ -165,8 +165,8 @@ def use_adbc() -> None:
     import pyarrow
     from adbc_driver_postgresql import dbapi
 
-    with dbapi.connect(f"postgresql://token:{TOKEN}@127.0.0.1:{PORT}/weir") as connection, connection.cursor() as cursor:
-        catalogs = connection.adbc_get_objects(catalog_filter="weir", db_schema_filter="shop").read_all().to_pylist()
+    with dbapi.connect(f"postgresql://token:{TOKEN}@127.0.0.1:{PORT}/postgres") as connection, connection.cursor() as cursor:
+        catalogs = connection.adbc_get_objects(catalog_filter="postgres", db_schema_filter="shop").read_all().to_pylist()
         tables = {table["table_name"]: table for table in catalogs[0]["catalog_db_schemas"][0]["db_schema_tables"]}
         expect({name: table["table_type"] for name, table in tables.items()}, {"orders": "table", "totals": "view"})
         expect(sorted(column["column_name"] for column in tables["orders"]["table_columns"]), sorted(COLUMNS))
@@ -194,7 +194,7 @@ def use_adbc() -> None:
 def use_ibis() -> None:
     import ibis
 
-    connection = ibis.postgres.connect(host="127.0.0.1", port=PORT, database="weir", user="token", password=TOKEN)
+    connection = ibis.postgres.connect(host="127.0.0.1", port=PORT, database="postgres", user="token", password=TOKEN)
     expect(connection.list_tables(database="shop"), ["orders", "totals"])
     orders = connection.table("orders", database="shop")
     expect(list(orders.columns), COLUMNS)

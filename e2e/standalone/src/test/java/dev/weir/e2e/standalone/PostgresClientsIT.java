@@ -183,9 +183,10 @@ class PostgresClientsIT {
                   "SELECT customer, amount, sizes FROM orders WHERE id = 1 AND customer LIKE 'A%'",
                   "SELECT total FROM totals JOIN orders USING (customer) WHERE id = 2",
                   "SELECT (SELECT customer FROM orders WHERE id = n) FROM generate_series(1, 2) n",
+                  "SELECT customer AS halved FROM orders WHERE id / 2 = 0",
                   "SELECT count(*) AS fetched FROM (SELECT id FROM flights LIMIT 250) AS some_rows"))
           .contains("ORD|166341", "Ada|12.50|{38,40}", "total\n99.00", "customer\nAda\nGrace")
-          .contains("fetched\n250");
+          .contains("halved\nAda", "fetched\n250");
     }
   }
 
