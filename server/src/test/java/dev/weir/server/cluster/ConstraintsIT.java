@@ -4,17 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.write.segment.SegmentSchema;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.IntStream;
+import java.util.concurrent.Future;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -51,13 +53,18 @@ class ConstraintsIT {
   @Test
   void shouldAcceptOneOfSeveralConcurrentInsertsOfAValue() throws Exception {
     admin.run("CREATE TABLE raced (id INT PRIMARY KEY, code VARCHAR UNIQUE) PARTITION BY (code)");
+    List<Future<?>> inserts = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      IntStream.range(0, 4)
-          .forEach(
-              id ->
-                  threads.execute(
-                      () -> admin.submit("INSERT INTO raced VALUES (" + id + ", 'a')")));
+      for (int id = 0; id < 4; id++) {
+        String insert = "INSERT INTO raced VALUES (" + id + ", 'a')";
+        inserts.add(threads.submit(() -> warehouse.admin().submit(insert)));
+      }
     }
+    assertThat(inserts)
+        .filteredOn(insert -> insert.state() == Future.State.FAILED)
+        .map(insert -> ((WeirException) insert.exceptionNow()).code())
+        .hasSize(3)
+        .containsOnly(ErrorCode.UNIQUE_VIOLATION);
     TestingSqlSession late = warehouse.admin().run("BEGIN", "INSERT INTO raced VALUES (5, 'b')");
     TestingSqlSession other =
         warehouse
