@@ -97,9 +97,10 @@ public final class WeirBench implements Callable<Integer> {
       split = ",",
       paramLabel = "BENCHMARK",
       description = {
-        "Benchmarks to run. Default: charts, page, load, stream, restart, tpch, lookup, postgres.",
-        "On request: writes, ingest, ingest-sustained, tpcds, planning, catalog, peers, outside, bucket, "
-            + "small-cache, fairness, trino, idle, clone, clone-empty."
+        "Benchmarks to run. Default: charts, page, load, stream, restart, tpch, lookup, postgres, "
+            + "executemany.",
+        "On request: writes, ingest, ingest-sustained, tpcds, planning, catalog, dialect, peers, outside, "
+            + "bucket, small-cache, fairness, trino, idle, clone, clone-empty."
       })
   List<String> only = List.of();
 
