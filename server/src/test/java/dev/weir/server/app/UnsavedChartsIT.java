@@ -129,6 +129,14 @@ class UnsavedChartsIT {
   }
 
   @Test
+  void shouldShowTheWarningsOfAQuery() throws IOException, InterruptedException {
+    setUp("warned");
+    String sql = "{`sourceSql`: `SELECT TIMETZ '12:00:00+02' AS noon`}";
+
+    assertThat(ok(post(admin, "data", sql)).at("/notices/0").asText()).contains("UTC offset");
+  }
+
+  @Test
   void shouldExplainComparisonsInResultsAndFiles() throws IOException, InterruptedException {
     setUp("compared");
     String query =

@@ -38,7 +38,9 @@ public record ChartRemarks(
         chart.structured() == null ? List.of() : chart.structured().compiled().notices();
     return new ChartRemarks(
         IgnoredFilters.of(chart, status),
-        Stream.concat(findings.noticesFor(guest).stream(), compiled.stream()).toList(),
+        Stream.of(findings.noticesFor(guest), compiled, status.warningsFor(guest))
+            .flatMap(List::stream)
+            .toList(),
         findings.all().stream()
             .filter(finding -> !guest && finding.notice().isPresent())
             .map(FilterFinding::table)

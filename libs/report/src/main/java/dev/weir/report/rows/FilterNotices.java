@@ -63,6 +63,7 @@ public final class FilterNotices {
             notices.add(pending.path("text").asText());
           }
         }
+        notices.addAll(status.warningsFor(guest));
         json.remove(PENDING);
         add(json, notices);
       }
