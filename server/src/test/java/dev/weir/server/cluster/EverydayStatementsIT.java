@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.SqlDialect;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.sql.FilterLiterals;
@@ -538,6 +540,10 @@ class EverydayStatementsIT {
     String query = "FROM sparkling";
     for (String sql : new String[] {query, query, query, "INSERT INTO logs " + query}) {
       assertThat(admin.submit(sql).status().warnings()).anyMatch(text -> text.contains("spark,"));
+      QueryRequest request = TestingQueryRunner.request(sql);
+      assertThat(warehouse.run(request.withOrigin(Origin.POSTGRES)).status().warnings()).hasSize(1);
+      assertThatThrownBy(() -> warehouse.run(request.withOrigin(Origin.of(Origin.Kind.FLIGHT_SQL))))
+          .hasMessageContaining("dialect spark");
     }
   }
 

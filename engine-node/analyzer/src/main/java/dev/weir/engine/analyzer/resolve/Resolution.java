@@ -1,5 +1,7 @@
 package dev.weir.engine.analyzer.resolve;
 
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
@@ -141,8 +143,7 @@ public record Resolution(
 
   /** Returns a warning for each view that DuckDB runs although it is in another dialect. */
   public List<String> warnings() {
-    return views().stream()
-        .filter(view -> view.definition().foreignDialect() != null)
+    return foreignViews()
         .map(
             view ->
                 ("The view %s is written in the dialect %s, but was run as DuckDB's SQL, so its values may differ."
@@ -150,6 +151,22 @@ public record Resolution(
                     .formatted(view.name(), view.definition().foreignDialect()))
         .distinct()
         .toList();
+  }
+
+  /** Refuses a view in another dialect, for a client that cannot show {@link #warnings}. */
+  public void requireNoForeignView() {
+    ResolvedView view = foreignViews().findFirst().orElse(null);
+    if (view != null) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "the view %s is written in the dialect %s, so DuckDB may compute other values for it"
+              .formatted(view.name(), view.definition().foreignDialect()),
+          "Check its query, and recreate it with CREATE OR REPLACE VIEW.");
+    }
+  }
+
+  private Stream<ResolvedView> foreignViews() {
+    return views().stream().filter(view -> view.definition().foreignDialect() != null);
   }
 
   /** Returns the views that store macros. */

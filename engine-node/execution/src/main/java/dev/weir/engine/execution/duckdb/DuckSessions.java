@@ -3,6 +3,7 @@ package dev.weir.engine.execution.duckdb;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.Policy;
+import dev.weir.contracts.query.Origin;
 import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.Pin;
@@ -215,6 +216,10 @@ public final class DuckSessions implements SessionOpener {
     Resolution resolution =
         resolver.resolve(
             source, context.caller(), statement, namespace, Pin.at(context.request().asOf()));
+    // Flight SQL has no warnings.
+    if (context.origin().equals(Origin.of(Origin.Kind.FLIGHT_SQL))) {
+      resolution.requireNoForeignView();
+    }
     return UnreadableColumns.remove(
         resolution,
         () -> StatementColumns.of(statement, namespace, resolution, Map.of(), policies::find));

@@ -113,12 +113,12 @@ public final class TaskMessages {
 
   /** Rebuilds the query context on the node, with the deadline computed from the node's clock. */
   public static QueryContext context(Task task) {
-    return context(task, Origin.Kind.SYSTEM);
+    return context(task, Origin.of(Origin.Kind.SYSTEM));
   }
 
-  static QueryContext context(Task task, Origin.Kind origin) {
+  static QueryContext context(Task task, Origin origin) {
     QueryRequest request =
-        QueryRequest.of(caller(task.getCaller()), task.getSql(), Origin.of(origin))
+        QueryRequest.of(caller(task.getCaller()), task.getSql(), origin)
             .withParameters(TaskValues.values(task.getParametersList()))
             .withFilters(task.getFiltersList().stream().map(TaskMessages::filter).toList())
             .withDefaultNamespace(task.getDefaultNamespace())

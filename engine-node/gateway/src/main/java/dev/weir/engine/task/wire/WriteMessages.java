@@ -42,6 +42,7 @@ public final class WriteMessages {
         WriteStart.newBuilder()
             .setTask(TaskMessages.builder(task.context(), cluster, peer))
             .setOrigin(request.origin().kind().name())
+            .setPostgresClient(request.origin().equals(Origin.POSTGRES))
             .setReplace(task.replace());
     if (request.writeId() != null) {
       start.setWriteId(request.writeId());
@@ -64,11 +65,12 @@ public final class WriteMessages {
 
   /** Rebuilds the write's context on the node. */
   public static QueryContext context(WriteStart start) {
-    Origin.Kind origin =
+    Origin.Kind kind =
         Stream.of(Origin.Kind.values())
-            .filter(kind -> kind.name().equals(start.getOrigin()))
+            .filter(each -> each.name().equals(start.getOrigin()))
             .findAny()
             .orElse(Origin.Kind.SYSTEM);
+    Origin origin = start.getPostgresClient() ? Origin.POSTGRES : Origin.of(kind);
     QueryContext plain = TaskMessages.context(start.getTask(), origin);
     QueryRequest request =
         plain.request().withWriteId(start.hasWriteId() ? start.getWriteId() : null);
