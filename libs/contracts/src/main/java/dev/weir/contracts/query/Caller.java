@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Principal;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param unattended whether the caller runs a refresh, a scheduled notebook, a report or a guest
  *     link. The authors of a view or model then limit what is read through it
  * @param historyDenied whether the caller is a guest whose token does not allow time travel
+ * @param transactionStart when a PostgreSQL client sent BEGIN, which precedes the warehouse's
+ *     transaction; null otherwise. Never stored
  */
 public record Caller(
     String tenant,
@@ -47,7 +50,8 @@ public record Caller(
     @JsonIgnore @Nullable String transaction,
     @JsonIgnore @Nullable String viewer,
     @JsonIgnore boolean unattended,
-    @JsonIgnore boolean historyDenied) {
+    @JsonIgnore boolean historyDenied,
+    @JsonIgnore @Nullable Instant transactionStart) {
   /** The prefix of a guest principal, which has the permissions of one role: {@code role/sales}. */
   public static final String ROLE_PREFIX = "role/";
 
@@ -76,7 +80,8 @@ public record Caller(
         null,
         null,
         false,
-        false);
+        false,
+        null);
   }
 
   /**
@@ -129,6 +134,11 @@ public record Caller(
   /** Returns a copy in the given transaction, or in none if {@code transactionId} is null. */
   public Caller withTransaction(@Nullable String transactionId) {
     return with(copy -> copy.transaction = transactionId);
+  }
+
+  /** Returns a copy whose statements have this value of {@code now()}, unless it is null. */
+  public Caller withTransactionStart(@Nullable Instant start) {
+    return with(copy -> copy.transactionStart = start);
   }
 
   /** Returns a read-only copy for the administrator with this ID. */
@@ -262,7 +272,8 @@ public record Caller(
         copy.transaction,
         copy.viewer,
         copy.unattended,
-        copy.historyDenied);
+        copy.historyDenied,
+        copy.transactionStart);
   }
 
   /** The components that a copy can change. */
@@ -274,5 +285,6 @@ public record Caller(
     @Nullable String viewer = viewer();
     boolean unattended = unattended();
     boolean historyDenied = historyDenied();
+    @Nullable Instant transactionStart = transactionStart();
   }
 }

@@ -3,6 +3,7 @@ package dev.weir.engine.execution.duckdb;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.TransactionIds;
+import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -130,7 +131,7 @@ final class SessionFactory {
         engine.define(Set.of(FilterLiterals.MACRO));
       }
       session = connect(statement, leased, text, template, namespace, files, hot);
-      return configure(session, context);
+      return configure(session, context, statement.repeatable() && resolution.repeatable());
     } catch (WeirException e) {
       if (files != null && e.code() == ErrorCode.CORRUPT_DATA_FILE) {
         boolean ignored = files.markSuspect();
@@ -146,13 +147,18 @@ final class SessionFactory {
     }
   }
 
-  private static DuckSession configure(DuckSession session, QueryContext context) {
+  private static DuckSession configure(
+      DuckSession session, QueryContext context, boolean repeatable) {
     try {
       session.useTimeZone(context.request().timeZone());
       session.useUser(context.caller().principal());
       session.useSequences();
-      if (context.caller().inTransaction()) {
-        TransactionIds.findStart(context.caller().transaction()).ifPresent(session::useTime);
+      Caller caller = context.caller();
+      // Most drivers wrap every query in a transaction, and few queries read the time.
+      if (caller.transactionStart() != null && (caller.inTransaction() || !repeatable)) {
+        session.useTime(caller.transactionStart());
+      } else if (caller.inTransaction()) {
+        TransactionIds.findStart(caller.transaction()).ifPresent(session::useTime);
       }
       return session;
     } catch (WeirException e) {

@@ -85,7 +85,8 @@ final class QueryRequestDecoder {
             name.hasTransaction() ? name.getTransaction() : null,
             name.hasViewer() ? name.getViewer() : null,
             name.getUnattended(),
-            name.getHistoryDenied());
+            name.getHistoryDenied(),
+            null);
   }
 
   private static Origin origin(Source source) {

@@ -90,6 +90,9 @@ public final class TaskMessages {
     if (caller.transaction() != null) {
       message.setTransaction(caller.transaction());
     }
+    if (caller.transactionStart() != null) {
+      message.setTransactionStartEpochMillis(caller.transactionStart().toEpochMilli());
+    }
     return message.build();
   }
 
@@ -145,7 +148,11 @@ public final class TaskMessages {
                 List.copyOf(message.getRolesList()),
                 message.getAdmin())
             .withSession(message.hasSession() ? message.getSession() : null)
-            .withTransaction(message.hasTransaction() ? message.getTransaction() : null);
+            .withTransaction(message.hasTransaction() ? message.getTransaction() : null)
+            .withTransactionStart(
+                message.hasTransactionStartEpochMillis()
+                    ? Instant.ofEpochMilli(message.getTransactionStartEpochMillis())
+                    : null);
     return message.getUnattended() ? caller.asUnattended() : caller;
   }
 

@@ -81,7 +81,9 @@ public final class SessionState implements PgSession {
 
   /** Returns the caller without checking the token, which suffices for a rollback. */
   Caller lastCaller() {
-    return user.withSession(id).withTransaction(transaction.id());
+    return user.withSession(id)
+        .withTransaction(transaction.id())
+        .withTransactionStart(transaction.start());
   }
 
   /** Makes the next statement check the token, so that revocations apply to open connections. */

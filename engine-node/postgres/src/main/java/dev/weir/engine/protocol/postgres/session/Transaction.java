@@ -6,6 +6,8 @@ import dev.weir.engine.protocol.driver.DriverTransaction;
 import dev.weir.engine.protocol.driver.SessionStatements;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,7 @@ final class Transaction {
   private final Settings settings;
   private final List<Savepoint> savepoints = new ArrayList<>();
   private boolean block;
+  private @Nullable Instant start;
   private boolean failed;
   private boolean moreFollow;
   private long writes;
@@ -43,6 +46,11 @@ final class Transaction {
   /** Returns the ID of the warehouse's transaction; null if it has not begun. */
   @Nullable String id() {
     return warehouse.id();
+  }
+
+  /** Returns when the client sent BEGIN; null outside a transaction block. */
+  @Nullable Instant start() {
+    return start;
   }
 
   /** Returns whether the client has sent BEGIN and not ended the transaction. */
@@ -119,6 +127,10 @@ final class Transaction {
   }
 
   void begin() {
+    // Statements before BEGIN in the same message may have begun the warehouse's transaction.
+    if (!block && id() == null) {
+      start = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    }
     block = true;
   }
 
@@ -126,6 +138,7 @@ final class Transaction {
   void end(Caller caller, boolean commit) {
     boolean publish = commit && !failed;
     block = false;
+    start = null;
     failed = false;
     writes = 0;
     savepoints.clear();
