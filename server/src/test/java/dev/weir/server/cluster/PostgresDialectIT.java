@@ -459,6 +459,42 @@ class PostgresDialectIT {
   }
 
   @Test
+  void shouldNameTheSessionAlikeWithAndWithoutATable() throws SQLException {
+    String names =
+        "SELECT current_database(), current_catalog, current_schema, current_schemas(true)";
+
+    assertThat(run(postgres, names + " FROM n"))
+        .isEqualTo(run(postgres, names))
+        .endsWith(": postgres|postgres|public|{pg_catalog,public}");
+  }
+
+  @Test
+  void shouldRewriteAQueryWithoutATableThatQuotesAName() throws SQLException {
+    assertThat(run(postgres, "SELECT concat(true), substr('abc', -1), quote_ident('user')"))
+        .endsWith(": t|abc|\"user\"");
+  }
+
+  @Test
+  void shouldRetainTheTimeOfBeginBeforeAndAfterTheFirstWrite() throws SQLException {
+    run(postgres, "CREATE TABLE stamped (id int, seen timestamptz DEFAULT now())");
+    for (String database : List.of("postgres", "weir")) {
+      try (Connection session = connect(database, "admin")) {
+        String now = "SELECT now()::text AS t";
+        run(session, "BEGIN");
+        String start = run(session, now);
+        assertThat(run(session, now + " FROM n")).isEqualTo(start);
+        run(session, "INSERT INTO stamped (id) VALUES (1)");
+        run(session, "INSERT INTO stamped SELECT 2, now()");
+        assertThat(run(session, "SELECT count(*) AS n FROM stamped WHERE seen = now()"))
+            .isEqualTo("n: 2");
+        assertThat(run(session, now)).isEqualTo(start);
+        run(session, "COMMIT");
+        assertThat(run(session, now)).isNotEqualTo(start);
+      }
+    }
+  }
+
+  @Test
   void shouldLocateAnErrorInTheUsersText() throws SQLException {
     for (String sql :
         List.of(

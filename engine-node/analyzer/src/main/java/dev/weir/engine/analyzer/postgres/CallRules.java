@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.postgres;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.analyzer.function.FunctionLibrary;
 import dev.weir.engine.analyzer.postgres.Operand.Kind;
 import dev.weir.engine.analyzer.syntax.Expr;
@@ -40,6 +41,18 @@ final class CallRules {
         .orElseGet(() -> call.path().size() == 1 ? rebuilt : rebuilt.withName(call.name()));
   }
 
+  /** Returns the session's database or schema by its name in this dialect; null for other calls. */
+  static @Nullable Fragment findSessionName(String function, List<Fragment> arguments) {
+    return switch (function + "/" + arguments.size()) {
+      case "current_database/0", "current_catalog/0" ->
+          Fragment.string(SqlDialect.POSTGRES_DATABASE).cast(Fragment.type("VARCHAR"));
+      case "current_schema/0" -> Fragment.call("pg_op_schema", Fragment.call("current_schema"));
+      case "current_schemas/1" ->
+          Fragment.call("pg_op_schemas", Fragment.call("current_schema"), arguments.getFirst());
+      default -> null;
+    };
+  }
+
   Operand rewrite(Expr.Call call, Fragment rebuilt) {
     if (!isBuiltIn(call)
         || (call.parent() instanceof FromItem.TableFunction item && item.call() == call)) {
@@ -66,6 +79,10 @@ final class CallRules {
   }
 
   private @Nullable Operand scalar(Expr.Call call, List<Operand> arguments, Fragment rebuilt) {
+    Fragment name = findSessionName(call.name(), Operand.sql(arguments));
+    if (name != null) {
+      return Operand.of(name);
+    }
     if (ArrayRules.isSeries(call)) {
       Fragment list =
           Fragment.call("pg_op_series", Operand.sql(ArrayRules.seriesArguments(arguments)));

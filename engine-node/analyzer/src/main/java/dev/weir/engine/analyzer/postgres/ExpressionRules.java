@@ -132,7 +132,8 @@ final class ExpressionRules {
   private Fragment column(Expr.Column column, Fragment rebuilt) {
     List<String> path = new ArrayList<>(column.path());
     if (isValueFunction(column, translation)) {
-      return Fragment.call(VALUE_FUNCTIONS.get(path.getFirst()));
+      Fragment name = CallRules.findSessionName(path.getFirst(), List.of());
+      return name == null ? Fragment.call(VALUE_FUNCTIONS.get(path.getFirst())) : name;
     }
     path.add(conflicts.rename(path.removeLast()));
     return path.equals(column.path()) ? rebuilt : Fragment.column(path);

@@ -332,6 +332,11 @@ CREATE MACRO pg_op_length(x) AS invoke(lambda _pg_x: pg_op_length_as(pg_op_tag_i
 
 CREATE MACRO pg_op_padded(x, n) AS rpad(x, n, ' ');
 
+CREATE MACRO pg_op_schema(x) AS CASE x WHEN 'default' THEN 'public' ELSE x END;
+
+CREATE MACRO pg_op_schemas(x, implicit) AS
+  CASE WHEN implicit::BOOLEAN THEN ['pg_catalog', pg_op_schema(x)] ELSE [pg_op_schema(x)] END;
+
 CREATE MACRO pg_op_unpadded(x, n) AS
   invoke(lambda _pg_x:
     CASE WHEN length(_pg_x) < n

@@ -2,6 +2,7 @@ package dev.weir.engine.protocol.postgres.catalog;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SequenceCalls;
@@ -42,7 +43,7 @@ record CatalogQuery(String sql, boolean readsRelations, @Nullable List<RelationK
   }
 
   /** Scans a statement's tokens, which costs far less than parsing it. */
-  static Evidence scan(String sql) {
+  static Evidence scan(String sql, SqlDialect dialect) {
     Token keyword = MainKeyword.of(sql);
     if (!keyword.isWord("SELECT") && !keyword.isWord("VALUES") && !keyword.isWord("TABLE")) {
       return Evidence.NONE;
@@ -58,7 +59,7 @@ record CatalogQuery(String sql, boolean readsRelations, @Nullable List<RelationK
           || SystemRelations.contains(SystemRelations.PG_CATALOG, name)) {
         return Evidence.RELATION;
       }
-      if (SystemFunctions.marksCatalogQuery(name)) {
+      if (SystemFunctions.marksCatalogQuery(name, dialect)) {
         evidence = Evidence.FUNCTION;
       }
     }

@@ -6,6 +6,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.analyzer.command.Descriptor;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
@@ -94,12 +95,12 @@ public final class SystemCatalog implements AutoCloseable {
   }
 
   private Optional<CatalogQuery> find(PgRequest request) {
-    return find(request.sql());
+    return find(request.sql(), request.session().dialect());
   }
 
   /** Translates a statement; returns empty if it is not a catalog query. */
-  Optional<CatalogQuery> find(String statement) {
-    CatalogQuery.Evidence evidence = CatalogQuery.scan(statement);
+  Optional<CatalogQuery> find(String statement, SqlDialect dialect) {
+    CatalogQuery.Evidence evidence = CatalogQuery.scan(statement, dialect);
     return evidence == CatalogQuery.Evidence.NONE
         ? Optional.empty()
         : queries.get(

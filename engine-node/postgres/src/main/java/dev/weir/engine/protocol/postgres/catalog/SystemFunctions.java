@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
@@ -21,6 +22,10 @@ final class SystemFunctions {
   private static final Set<String> SHARED =
       Set.of("array_length", "array_lower", "array_upper", "format");
 
+  /** Functions that the engine also has. Only the engine rewrites PostgreSQL's dialect in full. */
+  private static final Set<String> IN_LIBRARY =
+      Set.of("array_remove", "quote_ident", "quote_literal");
+
   /** For each function, whether it is a table function. */
   private static final Map<String, Boolean> FUNCTIONS =
       Pattern.compile("CREATE MACRO pg\\$(\\w+)\\([^)]*\\) AS( TABLE)?")
@@ -41,6 +46,11 @@ final class SystemFunctions {
 
   static boolean marksCatalogQuery(String name) {
     return exists(name) && !SHARED.contains(name);
+  }
+
+  static boolean marksCatalogQuery(String name, SqlDialect dialect) {
+    return marksCatalogQuery(name)
+        && !(dialect == SqlDialect.POSTGRESQL && IN_LIBRARY.contains(name));
   }
 
   static boolean returnsTable(String name) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.sql.SqlSyntaxException;
 import java.util.List;
 import java.util.Random;
@@ -64,6 +65,6 @@ class QueryTranslatorTest {
           /* tool */ WITH c AS (FROM pg_class) SELECT 1 | RELATION
           """)
   void shouldParseOnlyQueriesThatMentionTheCatalog(String sql, CatalogQuery.Evidence expected) {
-    assertThat(CatalogQuery.scan(sql)).isEqualTo(expected);
+    assertThat(CatalogQuery.scan(sql, SqlDialect.DUCKDB)).isEqualTo(expected);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.PostgresConfig;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.protocol.postgres.TestingPostgresServer;
 import dev.weir.engine.testing.TestingNode;
@@ -112,7 +113,7 @@ class SystemCatalogIT {
   void shouldLoadOnlyTheRelationsThatAQuerySelects(String sql) throws SQLException {
     String selected =
         catalog
-            .find(sql)
+            .find(sql, SqlDialect.DUCKDB)
             .orElseThrow()
             .select(List.of())
             .map(
@@ -191,7 +192,8 @@ class SystemCatalogIT {
               "SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'bills'::regclass ORDER BY adnum")) {
         assertThat(query(weir, sql)).as(sql).hasSizeGreaterThan(1).isEqualTo(query(postgres, sql));
       }
-      assertThat(catalog.find(ofColumns).orElseThrow().select(List.of())).isPresent();
+      assertThat(catalog.find(ofColumns, SqlDialect.DUCKDB).orElseThrow().select(List.of()))
+          .isPresent();
     } finally {
       for (String sql :
           List.of(
