@@ -5,7 +5,9 @@ import dev.weir.contracts.query.FilterReach.ModelRole;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,11 +29,13 @@ public record ColumnRole(ModelRole own, List<ModelRole> others) {
 
   /** Returns the role of an entry of a FROM clause; empty if no other has the same rows. */
   static Optional<ColumnRole> of(Relation relation, Select select) {
-    String origin = origin(relation, 0);
+    // Many entries can read one CTE. The keys are identities, because a query's hash has its scope.
+    Map<Select.Subquery, String> origins = new IdentityHashMap<>();
+    String origin = origin(relation, origins, 0);
     List<Relation> siblings =
         Relation.list(select).stream()
             .filter(other -> !other.name().equalsIgnoreCase(relation.name()))
-            .filter(other -> origin(other, 0).equalsIgnoreCase(origin))
+            .filter(other -> origin(other, origins, 0).equalsIgnoreCase(origin))
             .toList();
     if (siblings.isEmpty() || comparesGroups(relation, siblings, select)) {
       return Optional.empty();
@@ -60,18 +64,23 @@ public record ColumnRole(ModelRole own, List<ModelRole> others) {
   }
 
   /** Returns the name of the table whose rows an entry passes on, or else its query. */
-  private static String origin(Relation relation, int depth) {
+  private static String origin(Relation relation, Map<Select.Subquery, String> known, int depth) {
     if (relation.table() != null) {
       return relation.table().substring(relation.table().indexOf('.') + 1);
     }
-    return relation
-        .subquery()
-        .parse()
-        .filter(inner -> depth < DEPTH_MAX && inner.clause("GROUP").isEmpty())
-        .filter(inner -> inner.selectsAll() || selectsColumn(inner))
-        .flatMap(Relation::only)
-        .map(inner -> origin(inner, depth + 1))
-        .orElseGet(() -> relation.subquery().tokens().compact());
+    Select.Subquery query = relation.subquery();
+    if (!known.containsKey(query)) {
+      known.put(
+          query,
+          query
+              .parse()
+              .filter(inner -> depth < DEPTH_MAX && inner.clause("GROUP").isEmpty())
+              .filter(inner -> inner.selectsAll() || selectsColumn(inner))
+              .flatMap(Relation::only)
+              .map(inner -> origin(inner, known, depth + 1))
+              .orElseGet(() -> query.tokens().compact()));
+    }
+    return known.get(query);
   }
 
   /** Without GROUP BY, a SELECT with a plain column is no aggregate. */

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.crds.query.StructuredQuery;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -114,6 +116,19 @@ class SqlChartQueryTest {
         .map(m -> join(" ", m.aggregate(), m.field(), m.name()))
         .containsExactly("P90 delay p90_delay", "COUNT_DISTINCT destination distinct_destination");
     assertThat(SqlChartQuery.of(sql.replace("flights GROUP", "other GROUP")).noRows()).isNotNull();
+  }
+
+  @Test
+  @Timeout(60)
+  void shouldTraceRolesAmongManyUsesOfOneCte() {
+    String sql =
+        "WITH c AS (SELECT %s1 AS y, x FROM t) SELECT %sa.x AS named FROM c a%s"
+            .formatted(
+                "1 + ".repeat(900),
+                "a.x, ".repeat(400),
+                IntStream.range(0, 400).mapToObj(i -> ", c b" + i).collect(Collectors.joining()));
+
+    assertThat(SqlChartQuery.of(sql).roles().get("named").others()).hasSize(400);
   }
 
   private static String join(String separator, Object... parts) {
