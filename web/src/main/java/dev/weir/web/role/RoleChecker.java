@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
@@ -128,7 +129,9 @@ public final class RoleChecker {
       }
       if (isRestricted(grant)) {
         warnIfOverridden(all);
-        checkPolicies(tables);
+        // The views that store macros, types and sequences have no rows.
+        checkPolicies(
+            tables.stream().filter(table -> !MacroNames.isStored(table.getName())).toList());
       }
       return new GrantCheck(problems, warnings, visibleRows, totalRows);
     }
