@@ -32,8 +32,10 @@ CREATE MACRO weir_stride(stride) AS
       THEN weir_error('0A000', 'timestamps cannot be binned into intervals containing months or years')
     WHEN epoch_us(stride) <= 0 THEN weir_error('22008', 'stride must be greater than zero') ELSE epoch_us(stride) END;
 CREATE MACRO weir_bin(micros, source, origin) AS
-  CASE WHEN isinf(source) THEN source
-    ELSE source - to_microseconds(((epoch_us(source) - epoch_us(origin)) % micros + micros) % micros) END;
+  invoke(lambda _pg_micros, _pg_source, _pg_origin:
+    CASE WHEN isinf(_pg_source) THEN _pg_source
+      ELSE _pg_source - to_microseconds(((epoch_us(_pg_source) - epoch_us(_pg_origin)) % _pg_micros + _pg_micros) % _pg_micros) END,
+    micros, source, origin);
 CREATE MACRO date_bin(stride, source, origin) AS
   weir_bin(weir_stride(stride::INTERVAL), weir_instant(source, origin), weir_instant(origin, source));
 

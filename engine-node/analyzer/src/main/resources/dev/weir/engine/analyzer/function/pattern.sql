@@ -26,9 +26,16 @@ CREATE MACRO pg_regexp_matches(string, pattern, flags := '') AS TABLE SELECT pg_
 
 -- RE2's match can include the rest of the string, so Java replaces \& with the whole match.
 CREATE MACRO weir_replace(string, pattern, replacement, flags, start) AS
-  CASE WHEN start = 1 AND NOT contains(replacement, '\&') AND weir_regex(pattern, flags, 'REPLACE') IS NOT NULL
-    THEN regexp_replace(string, weir_regex(pattern, flags, 'REPLACE'), weir_regex_replacement(replacement, pattern, flags), 'g')
-    ELSE weir_regex_replace(string, pattern, flags, start, replacement, NOT contains(flags, 'g')) END;
+  weir_replace_with(string, pattern, replacement, flags, start,
+    CASE WHEN start = 1 AND NOT contains(replacement, '\&') THEN weir_regex(pattern, flags, 'REPLACE') END);
+-- Mentions the string once, because calls are often nested. RE2 compiles a pattern only once if it is outside of the lambda
+-- function, so RE2 always runs, and replaces nothing after Java.
+CREATE MACRO weir_replace_with(string, pattern, replacement, flags, start, re2) AS
+  regexp_replace(
+    invoke(lambda _pg_subject, _pg_pattern, _pg_new, _pg_flags, _pg_start, _pg_in_java:
+      CASE WHEN _pg_in_java THEN weir_regex_replace(_pg_subject, _pg_pattern, _pg_flags, _pg_start, _pg_new, NOT contains(_pg_flags, 'g'))
+        ELSE _pg_subject END, string::VARCHAR, pattern::VARCHAR, replacement::VARCHAR, flags, start, re2 IS NULL),
+    coalesce(re2, '^'), CASE WHEN re2 IS NULL THEN '' ELSE weir_regex_replacement(replacement, pattern, flags) END, 'g');
 CREATE MACRO pg_regexp_replace(string, pattern, replacement) AS weir_replace(string, pattern, replacement, '', 1),
   (string, pattern, replacement, flags_or_start) AS weir_replace(string, pattern, replacement,
     CASE WHEN weir_is_integer(flags_or_start) THEN '' ELSE flags_or_start::VARCHAR END,

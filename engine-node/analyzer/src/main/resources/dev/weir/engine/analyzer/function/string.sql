@@ -58,9 +58,10 @@ CREATE MACRO pg_substring(string, selector) AS
     ELSE pg_substr(string, weir_unless_strings(first, length), weir_unless_strings(length, first)) END;
 
 CREATE MACRO pg_split_part(string, delimiter, field) AS
-  CASE WHEN field = 0 AND string || delimiter IS NOT NULL THEN weir_error('22023', 'field position must not be zero')
-    WHEN delimiter = '' THEN CASE WHEN field IN (1, -1) THEN string ELSE left(string, 0 * field::BIGINT) END
-    ELSE split_part(string, delimiter, field) END;
+  invoke(lambda _pg_text, _pg_delimiter, _pg_field:
+    CASE WHEN _pg_field = 0 AND _pg_text || _pg_delimiter IS NOT NULL THEN weir_error('22023', 'field position must not be zero')
+      WHEN _pg_delimiter = '' THEN CASE WHEN _pg_field IN (1, -1) THEN _pg_text ELSE left(_pg_text, 0 * _pg_field) END
+      ELSE split_part(_pg_text, _pg_delimiter, _pg_field) END, string::VARCHAR, delimiter::VARCHAR, field::BIGINT);
 
 CREATE MACRO pg_to_hex(number) AS
   lower(CASE WHEN typeof(number) IN ('TINYINT', 'SMALLINT', 'INTEGER') THEN right(to_hex(number::BIGINT), 8)

@@ -203,6 +203,18 @@ class PostgresFunctionsIT {
   }
 
   @Test
+  void shouldBindNestedCallsInLinearTime() {
+    for (String call : List.of("regexp_replace(%s, 'a', 'b')", "split_part(%s, ',', 1)")) {
+      String nested = "s";
+      for (int level = 0; level < 16; level++) {
+        nested = call.formatted(nested);
+      }
+      String sql = "SELECT " + nested + " FROM (VALUES ('aa,b')) t(s)";
+      compare(call, reference(sql), weir(sql));
+    }
+  }
+
+  @Test
   void shouldReadFlagsFromAParameterAsText() throws SQLException {
     String sql = "SELECT pg_regexp_replace($1, $2, $3, $4)";
     installer.installFor(sql);
