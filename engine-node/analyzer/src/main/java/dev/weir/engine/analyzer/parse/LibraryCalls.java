@@ -96,7 +96,14 @@ final class LibraryCalls {
     if (!tokens.at(name).isNamed(call.name()) || close < 0) {
       return;
     }
-    if (node instanceof FromItem.TableFunction) {
+    if (node instanceof FromItem.TableFunction function) {
+      // DuckDB ignores the clause after a table macro.
+      if (function.withOrdinality()) {
+        throw new WeirException(
+            ErrorCode.STATEMENT_NOT_SUPPORTED,
+            "WITH ORDINALITY is not supported for " + call.name().replaceFirst("^pg_", ""),
+            "Use unnest of an array WITH ORDINALITY, or generate_series for the positions.");
+      }
       nameColumn(call, node.alias(), close);
       return;
     }
@@ -138,8 +145,7 @@ final class LibraryCalls {
    */
   private void nameColumn(Expr.Call call, String alias, int close) {
     String folded = alias.toLowerCase(Locale.ROOT);
-    int index = tokens.is(close + 1, "WITH", "ORDINALITY") ? close + 3 : close + 1;
-    index += tokens.is(index, "AS") ? 1 : 0;
+    int index = tokens.is(close + 1, "AS") ? close + 2 : close + 1;
     if (!bareNames.contains(folded) || tokens.is(index + 1, "(") || call.name().contains("_each")) {
       return;
     }

@@ -215,6 +215,12 @@ class PostgresFunctionsIT {
   }
 
   @Test
+  void shouldRefuseOrdinalityThatDuckDbWouldIgnore() {
+    assertThat(weir("SELECT * FROM jsonb_array_elements('[1]') WITH ORDINALITY e"))
+        .contains("WITH ORDINALITY is not supported for jsonb_array_elements");
+  }
+
+  @Test
   void shouldReadFlagsFromAParameterAsText() throws SQLException {
     String sql = "SELECT pg_regexp_replace($1, $2, $3, $4)";
     installer.installFor(sql);
