@@ -158,6 +158,22 @@ public record Token(Kind kind, String source, int start, int end) {
     return kind + " " + shortened(text());
   }
 
+  /**
+   * Whether this is a string with a Unicode escape. PostgreSQL decodes it, but DuckDB and {@link
+   * #value} do not.
+   */
+  public boolean hasUnicodeEscape() {
+    if (kind != Kind.STRING || !isEscapeString()) {
+      return false;
+    }
+    for (int i = start; i < end - 1; i++) {
+      if (source.charAt(i) == '\\' && "uU".indexOf(source.charAt(++i)) >= 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private boolean isEscapeString() {
     return source.charAt(start) == 'e' || source.charAt(start) == 'E';
   }

@@ -242,6 +242,22 @@ class PostgresTransactionsIT {
   }
 
   @Test
+  void shouldDecodeUnicodeEscapesInMergedInsertsAndArguments() throws Exception {
+    try (Connection connection = connect()) {
+      run(connection, "SET dialect = 'postgresql'");
+      run(connection, "CREATE TABLE escaped (s text); PREPARE echo (text) AS SELECT $1");
+      String insert = "INSERT INTO escaped VALUES ";
+      run(connection, insert + "(E'\\u00e9'); " + insert + "(E'\\\\u00e9')");
+
+      assertThat(rows(connection, "SELECT s FROM escaped"))
+          .containsExactlyInAnyOrder("é", "\\u00e9");
+      assertThat(rows(connection, "EXECUTE echo (E'\\U000000e9')")).containsExactly("é");
+      assertThat(rows(connection, "SELECT E'{\\u00e9}'::text[], E'\\u00e9'::bytea"))
+          .containsExactly("{é}|\\xc3a9");
+    }
+  }
+
+  @Test
   void shouldStoreTheSameParametersWithAndWithoutMerging() throws Exception {
     List<List<Object>> rows =
         List.of(

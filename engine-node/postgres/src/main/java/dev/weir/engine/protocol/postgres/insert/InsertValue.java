@@ -97,7 +97,7 @@ final class InsertValue {
       literal = number(span.compact());
       return literal != null;
     }
-    if (span.size() > 1) {
+    if (span.size() > 1 || last.hasUnicodeEscape()) {
       return false;
     }
     if (last.kind() == Token.Kind.PARAMETER) {

@@ -75,7 +75,7 @@ record Arguments(SessionState session, ClientChannel client) {
   private static @Nullable String findLiteral(TokenSpan argument, PgType type) {
     Token last = argument.getLast();
     if (argument.size() == 1 && last.kind() == Token.Kind.STRING) {
-      return last.value();
+      return last.hasUnicodeEscape() ? null : last.value();
     }
     String pattern =
         switch (type) {

@@ -98,7 +98,11 @@ final class DriverValues {
             .filter(named -> named.element() == null)
             .orElse(PgType.TEXT);
     Token value = use.value();
-    boolean literal = value != null && use.direct() && value.kind() == Token.Kind.STRING;
+    boolean literal =
+        value != null
+            && use.direct()
+            && value.kind() == Token.Kind.STRING
+            && (narrowTypes || !value.hasUnicodeEscape());
     if (literal && use.array() && value.value().stripLeading().startsWith("{")) {
       array(use, value, type);
     } else if (literal && !use.array() && type == PgType.BYTEA) {
