@@ -504,6 +504,22 @@ class PostgresTransactionsIT {
   }
 
   @Test
+  void shouldNotLoseAnAcknowledgedInsertToAnAutomaticSavepoint() throws Exception {
+    try (Connection connection = connect("&autosave=always")) {
+      run(connection, "CREATE SEQUENCE spent START 2 MAXVALUE 2");
+      run(connection, "CREATE TABLE late (k INT, n INT DEFAULT nextval('spent'))");
+      run(connection, "SELECT nextval('spent')");
+      connection.setAutoCommit(false);
+      run(connection, "INSERT INTO late (k) VALUES (1)");
+
+      // The driver's SAVEPOINT writes the row.
+      assertFails(connection, "SELECT 1", "2200H");
+
+      assertFails(connection, "SELECT 1", "25P02");
+    }
+  }
+
+  @Test
   void shouldCreateAndDropTemporaryTablesAsTableauDoes() throws Exception {
     try (Connection connection = connect()) {
       run(connection, "CREATE LOCAL TEMPORARY TABLE \"#a\" (id BIGINT) ON COMMIT PRESERVE ROWS");

@@ -328,6 +328,7 @@ public final class MessageHandler {
         inserts.respond();
         inserts.discard();
       }
+      case ClientStatement.Savepoint savepoint -> writeBeforeSavepoint(savepoint.name());
       default -> inserts.write();
     }
     runner.execute(portal, rowsMax, describe);
@@ -341,6 +342,23 @@ public final class MessageHandler {
     } catch (RuntimeException | OutOfMemoryError failure) {
       if (acknowledged) {
         rollBack();
+      }
+      throw failure;
+    }
+  }
+
+  /**
+   * Some drivers set a savepoint of one name before every statement, and roll back to it after an
+   * error. If an acknowledged execution fails here, that rollback must fail too: the previous
+   * savepoint of the name precedes the execution, so the client would commit without its rows.
+   */
+  private void writeBeforeSavepoint(String name) throws IOException {
+    boolean acknowledged = !inserts.withholdsOutput();
+    try {
+      inserts.write();
+    } catch (RuntimeException | OutOfMemoryError failure) {
+      if (acknowledged) {
+        transaction.removeSavepoints(name);
       }
       throw failure;
     }

@@ -177,6 +177,10 @@ final class Transaction {
     return savepointsSet;
   }
 
+  void removeSavepoints(String name) {
+    savepoints.removeIf(savepoint -> savepoint.name.equals(name));
+  }
+
   void release(String name) {
     requireBlock("RELEASE SAVEPOINT");
     savepoints.subList(indexOf(name), savepoints.size()).clear();
