@@ -136,6 +136,29 @@ class PostgresTransactionsIT {
   }
 
   @Test
+  void shouldRefuseADateThatDuckDbReadsDifferently() throws Exception {
+    try (Connection connection = connect()) {
+      run(connection, "CREATE TABLE days (d DATE); PREPARE echo (timestamptz) AS SELECT $1 AS t");
+      run(connection, "EXECUTE echo ('01/02/03')");
+      run(connection, "SET dialect = 'postgresql'");
+
+      for (String value : List.of("01/02/03", "2024-07-01 10:00:00 PST", "2024-07-01 1:00 UTC+3")) {
+        assertFails(connection, "EXECUTE echo ('" + value + "')", "22007");
+      }
+      for (String value : List.of("2024-07-01 10:00:00 UTC", "2024/07/01", "infinity")) {
+        run(connection, "EXECUTE echo ('" + value + "')");
+      }
+      assertThatThrownBy(
+              () ->
+                  connection
+                      .unwrap(PGConnection.class)
+                      .getCopyAPI()
+                      .copyIn("COPY days FROM STDIN", new StringReader("12/11/10\n")))
+          .hasMessageContaining("ISO format");
+    }
+  }
+
+  @Test
   void shouldUndoUseWithItsTransaction() throws Exception {
     try (Connection connection = connect()) {
       run(

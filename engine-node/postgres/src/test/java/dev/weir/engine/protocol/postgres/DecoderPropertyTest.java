@@ -2,6 +2,7 @@ package dev.weir.engine.protocol.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.protocol.postgres.type.ValueDecoder;
 import dev.weir.engine.protocol.postgres.wire.Frame;
 import dev.weir.engine.protocol.postgres.wire.FrameDecoder;
@@ -118,7 +119,7 @@ class DecoderPropertyTest {
   @Property(seed = SEED, tries = 500)
   void shouldRefuseDamagedValuesOfEveryType(@ForAll long seed) {
     Random random = new Random(seed);
-    ValueDecoder decoder = new ValueDecoder(ZoneId.of("Europe/Oslo"));
+    ValueDecoder decoder = new ValueDecoder(ZoneId.of("Europe/Oslo"), SqlDialect.POSTGRESQL);
     byte[] value = damage(VALUES.get(random.nextInt(VALUES.size())), random);
 
     for (PgType type : PgType.values()) {

@@ -54,7 +54,7 @@ final class CopyBatches extends ArrowReader {
     this.columns = content.columns();
     this.reader = new CopyReader(data, content.options(), columns);
     this.binary = content.options().format() == CopyOptions.Format.BINARY;
-    this.decoder = new ValueDecoder(content.zone());
+    this.decoder = content.decoder();
     this.cancellation = cancellation;
   }
 

@@ -7,12 +7,12 @@ import dev.weir.engine.execution.duckdb.ArrowParquetWriter;
 import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
+import dev.weir.engine.protocol.postgres.type.ValueDecoder;
 import dev.weir.engine.protocol.postgres.wire.Cancellation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -32,12 +32,8 @@ public final class CopyStager implements AutoCloseable {
 
   private static final long CANCEL_CHECK_MILLIS = 100;
 
-  /**
-   * The layout of COPY data.
-   *
-   * @param zone the time zone of a {@code timestamptz} that has no offset
-   */
-  public record Content(CopyOptions options, List<PgColumn> columns, ZoneId zone) {}
+  /** The layout of COPY data, and the decoder of its fields. */
+  public record Content(CopyOptions options, List<PgColumn> columns, ValueDecoder decoder) {}
 
   private final Semaphore conversions = new Semaphore(CONVERSIONS_MAX, true);
   private final UploadDirectory uploads;

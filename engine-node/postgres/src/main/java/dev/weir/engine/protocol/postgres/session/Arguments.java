@@ -60,7 +60,7 @@ record Arguments(SessionState session, ClientChannel client) {
         texts.set(index, length < 0 ? null : text);
       }
     }
-    ValueDecoder decoder = new ValueDecoder(session.timeZone());
+    ValueDecoder decoder = session.decoder();
     List<PgValue> values = new ArrayList<>();
     for (int i = 0; i < texts.size(); i++) {
       values.add(decoder.decode(texts.get(i), typeOf(statement, i), false));

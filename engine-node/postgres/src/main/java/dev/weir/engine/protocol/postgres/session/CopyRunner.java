@@ -95,7 +95,7 @@ final class CopyRunner {
         stager.stage(
             session.caller(),
             new CopyInput(client),
-            new CopyStager.Content(copy.options(), columns, session.timeZone()),
+            new CopyStager.Content(copy.options(), columns, session.decoder()),
             client.cancellation());
     try {
       // The transfer may have outlasted the token.

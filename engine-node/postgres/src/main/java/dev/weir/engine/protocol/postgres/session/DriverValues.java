@@ -64,7 +64,7 @@ final class DriverValues {
     this.narrowTypes = dialect == SqlDialect.DUCKDB;
     this.sql = sql;
     this.parameters = parameters;
-    this.decoder = new ValueDecoder(zone);
+    this.decoder = new ValueDecoder(zone, dialect);
   }
 
   /**

@@ -225,7 +225,7 @@ public final class MessageHandler {
     if (statement.hasUnknownTypes()) {
       List<PgColumn> unused = describe(statement);
     }
-    List<PgValue> values = statement.decode(bind, session.timeZone());
+    List<PgValue> values = statement.decode(bind, session.decoder());
     prepared.add(bind.portal(), portalOf(statement, values, bind.resultFormats()), length);
     out.message('2');
   }

@@ -10,7 +10,6 @@ import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
 import dev.weir.types.PgType;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -116,8 +115,7 @@ final class Prepared {
   }
 
   /** Decodes the values of a Bind message. All parameter types must be known. */
-  List<PgValue> decode(FrontendMessage.Bind bind, ZoneId zone) {
-    ValueDecoder decoder = new ValueDecoder(zone);
+  List<PgValue> decode(FrontendMessage.Bind bind, ValueDecoder decoder) {
     List<PgValue> values = new ArrayList<>();
     for (int i = 0; i < used; i++) {
       byte[] bytes = bind.values().get(i);

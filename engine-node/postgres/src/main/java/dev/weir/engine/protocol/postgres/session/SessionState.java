@@ -5,6 +5,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.SqlDialect;
+import dev.weir.engine.protocol.postgres.type.ValueDecoder;
 import dev.weir.engine.protocol.postgres.wire.ErrorReport;
 import dev.weir.engine.protocol.postgres.wire.MessageBuffer;
 import dev.weir.engine.protocol.postgres.wire.PgException;
@@ -217,6 +218,11 @@ public final class SessionState implements PgSession {
     boolean first = !failure.equals(recorded);
     recorded = failure;
     return first;
+  }
+
+  /** Returns a decoder for the current time zone and dialect. */
+  ValueDecoder decoder() {
+    return new ValueDecoder(timeZone(), dialect());
   }
 
   void mayHaveTemporaryTables() {

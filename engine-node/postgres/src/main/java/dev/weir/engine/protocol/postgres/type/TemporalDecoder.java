@@ -1,5 +1,8 @@
 package dev.weir.engine.protocol.postgres.type;
 
+import dev.weir.contracts.query.SqlDialect;
+import dev.weir.engine.protocol.postgres.wire.PgException;
+import dev.weir.engine.protocol.postgres.wire.SqlState;
 import dev.weir.types.PgType;
 import dev.weir.types.TemporalText;
 import dev.weir.types.TemporalText.DateTime;
@@ -15,14 +18,22 @@ import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.Temporal;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Decodes dates, times, timestamps and intervals to query parameters.
  *
  * @param zone the time zone of a {@code timestamptz} that has no offset
  */
-record TemporalDecoder(ZoneId zone) {
+record TemporalDecoder(ZoneId zone, SqlDialect dialect) {
   private static final int YEAR_MAX = 9999;
+
+  /** PostgreSQL reads the first field as the month, and DuckDB as the year. */
+  private static final Pattern SHORT_FIRST_FIELD = Pattern.compile("\\d\\d?\\D");
+
+  /** DuckDB applies daylight saving time to PST, and gives UTC+3 the opposite sign. */
+  private static final Pattern ZONE_ABBREVIATION =
+      Pattern.compile("(?i)\\d\\s++(?!(UTC|GMT)$)[a-z]{3,5}([+-][\\d:]++)?$");
 
   private static final LocalDateTime EPOCH =
       LocalDate.ofEpochDay(TemporalEncoders.EPOCH_DAYS).atStartOfDay();
@@ -31,6 +42,7 @@ record TemporalDecoder(ZoneId zone) {
   Object text(String text, PgType type) {
     DateTime parsed = TemporalText.find(text).orElse(null);
     if (parsed == null) {
+      requireSameMeaning(text, type);
       return text;
     }
     if (type == PgType.DATE) {
@@ -40,6 +52,18 @@ record TemporalDecoder(ZoneId zone) {
     LocalDateTime local = parsed.local().plusNanos(500).truncatedTo(ChronoUnit.MICROS);
     return parameter(
         type == PgType.TIMESTAMP ? local : new DateTime(local, parsed.offset()).toInstant(zone));
+  }
+
+  /** In PostgreSQL's dialect, refuses a notation for which DuckDB would return another value. */
+  private void requireSameMeaning(String text, PgType type) {
+    if (dialect == SqlDialect.POSTGRESQL
+        && (SHORT_FIRST_FIELD.matcher(text).lookingAt()
+            || (type == PgType.TIMESTAMPTZ && ZONE_ABBREVIATION.matcher(text).find()))) {
+      throw new PgException(
+          SqlState.INVALID_DATETIME_FORMAT,
+          "a value of type " + type.displayName() + " is not in the ISO format",
+          "Write the date as YYYY-MM-DD, and the time zone as an offset such as -08:00.");
+    }
   }
 
   Object binary(ByteBuffer in, PgType type) {

@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.type;
 
+import dev.weir.contracts.query.SqlDialect;
 import dev.weir.engine.protocol.postgres.wire.MessageParser;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
@@ -41,8 +42,8 @@ public final class ValueDecoder {
    *
    * @param zone the time zone of a {@code timestamptz} that has no offset
    */
-  public ValueDecoder(ZoneId zone) {
-    this.temporals = new TemporalDecoder(zone);
+  public ValueDecoder(ZoneId zone, SqlDialect dialect) {
+    this.temporals = new TemporalDecoder(zone, dialect);
   }
 
   /**
