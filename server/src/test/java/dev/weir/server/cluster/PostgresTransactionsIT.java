@@ -12,6 +12,8 @@ import dev.weir.engine.EngineNode;
 import dev.weir.engine.protocol.postgres.PostgresServer;
 import dev.weir.server.testing.TestingQueryRunner;
 import io.prometheus.client.CollectorRegistry;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.StringReader;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -43,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyManager;
 
 /**
  * Tests transactions, merged inserts and temporary tables through pgjdbc, with a real meta node and
@@ -169,6 +172,20 @@ class PostgresTransactionsIT {
 
       run(connection, "FROM here");
       assertFails(connection, "FROM t", "42P01");
+    }
+  }
+
+  @Test
+  void shouldCopyJsonbOutAndInInTheBinaryFormat() throws Exception {
+    try (Connection connection = connect()) {
+      run(connection, "CREATE TABLE copied (b JSONB); INSERT INTO copied VALUES ('[1]')");
+      CopyManager copies = connection.unwrap(PGConnection.class).getCopyAPI();
+      ByteArrayOutputStream data = new ByteArrayOutputStream();
+
+      copies.copyOut("COPY copied TO STDOUT BINARY", data);
+      copies.copyIn("COPY copied FROM STDIN BINARY", new ByteArrayInputStream(data.toByteArray()));
+
+      assertThat(rows(connection, "FROM copied")).containsExactly("[1]", "[1]");
     }
   }
 

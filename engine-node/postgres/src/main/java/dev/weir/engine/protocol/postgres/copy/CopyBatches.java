@@ -96,7 +96,7 @@ final class CopyBatches extends ArrowReader {
       ended = fields == null;
       for (int i = 0; fields != null && i < fields.size(); i++) {
         column = columns.get(i).name();
-        String text = decoder.decode(fields.get(i), columns.get(i).type(), binary).text();
+        String text = decoder.decode(fields.get(i), typeOf(i, fields.get(i)), binary).text();
         if (text != null) {
           byte[] value = (isNested(i) ? jsonString(text) : text).getBytes(StandardCharsets.UTF_8);
           ((VarCharVector) root.getVector(i)).setSafe(row, value);
@@ -108,6 +108,16 @@ final class CopyBatches extends ArrowReader {
       String place = "COPY row " + rowsRead + (column.isEmpty() ? "" : ", column " + column);
       throw new PgException(e.state(), place + ": " + e.getMessage(), e.hint(), e);
     }
+  }
+
+  /**
+   * Results describe a JSONB column as {@code json}, so COPY TO and drivers omit the version byte
+   * of {@code jsonb}. No document starts with that byte.
+   */
+  private PgType typeOf(int column, byte @Nullable [] field) {
+    PgType type = columns.get(column).type();
+    boolean versioned = field != null && field.length > 0 && field[0] == 1;
+    return type == PgType.JSONB && !versioned ? PgType.JSON : type;
   }
 
   /** Nested values are staged as JSON, because a cast from a string misreads JSON's escapes. */
