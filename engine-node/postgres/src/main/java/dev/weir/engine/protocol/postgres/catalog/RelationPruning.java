@@ -165,11 +165,12 @@ final class RelationPruning {
     return scopes
         .resolve(expression, scope)
         .filter(column -> identifier(column) != Identifier.NONE)
-        // The row of a foreign key belongs to another table than its target.
+        // The row of a foreign key or dependency belongs to another table than its target.
         .filter(
             column ->
                 !(column.relation().startsWith("constraint_") && column.name().equals("table_name"))
-                    && !column.name().equals("conindid"))
+                    && !column.name().equals("conindid")
+                    && !column.name().equals("refobjid"))
         .filter(column -> QueryScopes.leaves(filtered).contains(column.table()));
   }
 

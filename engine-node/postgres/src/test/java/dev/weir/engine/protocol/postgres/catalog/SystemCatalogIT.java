@@ -186,6 +186,7 @@ class SystemCatalogIT {
               "SELECT seqtypid, seqstart, seqmin, seqmax, seqcycle FROM pg_sequence ORDER BY 1",
               "SELECT column_default FROM information_schema.columns WHERE table_name = 'bills' ORDER BY 1",
               "SELECT adnum, refobjid::regclass::text AS used FROM pg_depend JOIN pg_attrdef d ON d.oid = objid WHERE deptype = 'n' ORDER BY 1",
+              "SELECT deptype FROM pg_depend WHERE refobjid = 'shop.\"Down\"'::regclass",
               "SELECT sequencename, increment_by FROM pg_sequences ORDER BY 1",
               "SELECT sequence_name, data_type, maximum_value FROM information_schema.sequences ORDER BY 1",
               "SELECT relname, refobjsubid, deptype FROM pg_depend JOIN pg_class c ON c.oid = objid WHERE refobjid = 'bills'::regclass ORDER BY 1",
