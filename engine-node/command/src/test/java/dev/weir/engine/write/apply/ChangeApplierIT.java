@@ -186,6 +186,24 @@ class ChangeApplierIT {
   }
 
   @Test
+  void shouldRejectValuesThatOnlyTheEngineFindsInvalid() throws Exception {
+    db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, j JSON, b JSONB)");
+    String loneSurrogate = "\"\\ud800\"";
+    SegmentRef segment =
+        changes()
+            .upsert(1, loneSurrogate, null)
+            .upsert(2, null, loneSurrogate)
+            .upsert(3, "[NaN]", null)
+            .upsert(4, "1", "2")
+            .put();
+
+    AppliedChanges applied = TestingChanges.apply(db, List.of(segment));
+
+    assertThat(rows()).containsExactly("4,1,2");
+    assertThat(reasons(applied)).hasSize(3).allMatch(each -> each.contains("not a valid JSON"));
+  }
+
+  @Test
   void shouldRejectValuesOfAColumnThatWasReplacedWithAnotherType() throws Exception {
     db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, v VARCHAR)");
     SegmentRef old = changes().upsert(1, "text").upsert(2, null).put();

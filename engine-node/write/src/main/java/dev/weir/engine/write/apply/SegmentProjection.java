@@ -80,7 +80,10 @@ record SegmentProjection(ApplyScope scope, Schema accepted) {
             ? convert(SegmentFormat.columnName(sent.fieldId()), sent.type(), column.type())
             : castExactly(sent, column.type());
     if (layout().types().find(column) != null) {
-      value = "TRY(" + layout().types().encode(column, value) + ")";
+      // Outside a branch of CASE, DuckDB moves a repeated subexpression out of TRY, where it fails.
+      value =
+          "CASE WHEN %s IS NOT NULL THEN TRY(%s) END"
+              .formatted(value, layout().types().encode(column, value));
     }
     return layout().defaults().describe(column) == null
         ? value
