@@ -217,6 +217,16 @@ class ConstraintsIT {
   }
 
   @Test
+  void shouldNotGenerateAValueBeyondSmallint() {
+    admin.run(
+        "CREATE TABLE few (id pg_catalog.int2 GENERATED ALWAYS AS IDENTITY (START WITH 32767))",
+        "INSERT INTO few DEFAULT VALUES");
+
+    admin.fails("INSERT INTO few DEFAULT VALUES", ErrorCode.VALUE_ERROR);
+    assertThat(admin.rows("FROM few")).isEqualTo("[[32767]]");
+  }
+
+  @Test
   void shouldApplyPoliciesAndLimitsToReturnedRows() {
     admin.run(
         "CREATE TABLE notes (id INT, secret VARCHAR DEFAULT 's')",

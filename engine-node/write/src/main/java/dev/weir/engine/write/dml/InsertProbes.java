@@ -72,7 +72,9 @@ record InsertProbes(
         new MetaCounters(access).load(context.caller(), MetaCounters.Key.of(counter));
     long next = state.called() ? state.last() + counter.increment() : state.last();
     double max = field.type().typeId() == Type.TypeID.LONG ? Long.MAX_VALUE : Integer.MAX_VALUE;
+    // A smallint, the only integer with a logical type, never has enough spare values.
     return counter.increment() > 0
+        && layout.types().find(field) == null
         && Math.abs((double) next) + SPARE_NUMBERS * counter.increment() < max
         && (table.currentSnapshot() == null
             || writer.listFiles(table, Expressions.greaterThanOrEqual(column, next)).isEmpty());

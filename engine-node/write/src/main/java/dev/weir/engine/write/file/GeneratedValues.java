@@ -3,7 +3,6 @@ package dev.weir.engine.write.file;
 import dev.weir.engine.write.table.IdentityCounters;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
-import dev.weir.types.SqlTypeNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,10 +44,12 @@ public final class GeneratedValues {
           count == 0
               ? 0
               : scope.writer().counters().reserve(scope.context().caller(), counter, count);
+      String number =
+          "%s + %s * (count(CASE WHEN %s THEN 1 END) OVER (ROWS UNBOUNDED PRECEDING) - 1)"
+              .formatted(first, counter.increment(), lacksValue);
       replaced.add(
-          "CASE WHEN %1$s THEN CAST(%2$s + %3$s * (count(CASE WHEN %1$s THEN 1 END) OVER (ROWS UNBOUNDED PRECEDING) - 1) AS %4$s) ELSE %5$s END AS %5$s"
-              .formatted(
-                  lacksValue, first, counter.increment(), SqlTypeNames.of(column.type()), name));
+          "CASE WHEN %1$s THEN %2$s ELSE %3$s END AS %3$s"
+              .formatted(lacksValue, layout.types().encode(column, number), name));
     }
     return "SELECT * REPLACE (" + String.join(", ", replaced) + ") FROM " + rows;
   }
