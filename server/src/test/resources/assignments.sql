@@ -97,3 +97,12 @@ ALTER TABLE dumped ALTER n TYPE smallint
 CREATE TABLE small_keys (id smallint PRIMARY KEY)
 ALTER TABLE small_keys ALTER id TYPE bigint
 INSERT INTO small_keys VALUES (5000000000) RETURNING id
+-- A change of type converts the stored values by the same rules
+CREATE TABLE retyped (rate float8, amount numeric, span interval, bytes bytea)
+INSERT INTO retyped VALUES (7, 1.5, '2 months', '\x01ff')
+ALTER TABLE retyped ALTER rate TYPE varchar(1)
+ALTER TABLE retyped ALTER COLUMN Amount SET DATA TYPE text;
+ALTER TABLE IF EXISTS retyped ALTER span TYPE character varying
+ALTER TABLE IF EXISTS missing ALTER span TYPE text
+ALTER TABLE retyped ALTER bytes TYPE text -- hexadecimal
+SELECT * FROM retyped

@@ -188,6 +188,15 @@ class PostgresDialectIT {
   }
 
   @Test
+  void shouldNotConvertAColumnOfStringsByDuckDbsRules() throws SQLException {
+    run(postgres, "CREATE TABLE strings AS SELECT '1.5' AS n, '01/02/03' AS d, '12' AS whole");
+    assertThat(outcome(postgres, "ALTER TABLE strings ALTER n TYPE int")).startsWith("22P02");
+    assertThat(outcome(postgres, "ALTER TABLE strings ALTER d TYPE date")).contains("ISO format");
+    run(postgres, "ALTER TABLE strings ALTER whole TYPE smallint");
+    assertThat(run(postgres, "SELECT whole + 1 AS n FROM strings")).isEqualTo("n: 13");
+  }
+
+  @Test
   void shouldInsertOnceIfThePreparedResultColumnsHaveChanged() throws SQLException {
     run(postgres, "CREATE TABLE keyed (id serial, n int)");
     try (PreparedStatement insert =

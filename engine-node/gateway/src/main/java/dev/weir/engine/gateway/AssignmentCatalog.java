@@ -8,6 +8,7 @@ import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.command.ColumnCommand;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.postgres.Assignments;
 import dev.weir.engine.session.QueryContext;
 import java.util.List;
@@ -37,6 +38,7 @@ record AssignmentCatalog(
         switch (commands.parse(request.sql()).orElseThrow()) {
           case DataCommand change -> change.table();
           case ColumnCommand change -> change.table();
+          case TableCommand.AlterIfExists alter -> alter.name();
           default -> throw new IllegalArgumentException("the statement assigns no columns");
         };
     try (CommandRunner.Activity activity = commands.enter(context.caller())) {

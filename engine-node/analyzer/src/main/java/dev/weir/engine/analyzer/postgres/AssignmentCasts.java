@@ -46,6 +46,17 @@ final class AssignmentCasts {
     };
   }
 
+  /** Returns whether both dialects convert every value of a column alike. */
+  static boolean convertsAlike(TypeName from, TypeName to) {
+    if (isText(to)) {
+      return printsAlike(from.name());
+    }
+    return switch (SqlType.of(to).family()) {
+      case INTEGER, BOOLEAN, DATE, TIME, TIMESTAMP, BINARY -> !isText(from);
+      default -> true;
+    };
+  }
+
   static boolean isText(@Nullable TypeName type) {
     return type != null && SqlType.of(type) == SqlType.VARCHAR;
   }

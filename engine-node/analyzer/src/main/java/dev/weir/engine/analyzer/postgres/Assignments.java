@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.postgres;
 
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.ColumnCommand;
+import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.MergeClause;
@@ -10,6 +11,7 @@ import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.command.ValuesList;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.EditedText.Edit;
+import dev.weir.sql.SqlText;
 import dev.weir.sql.StatementPart;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenSpan;
@@ -54,8 +56,11 @@ public final class Assignments {
   public static EditedText cast(String sql, Catalog catalog) {
     Assignments assignments = new Assignments(catalog);
     List<StatementPart> parts = new ArrayList<>();
-    switch (CommandParser.parse(sql, parts::add).orElse(null)) {
+    Command command = CommandParser.parse(sql, parts::add).orElse(null);
+    switch (command instanceof TableCommand.AlterIfExists alter ? alter.change() : command) {
       case DataCommand change -> assignments.castValues(change);
+      case ColumnCommand.SetType change when change.using() == null ->
+          assignments.castStoredValues(change, parts.getLast());
       case TableCommand.CreateTable _, ColumnCommand _ -> assignments.castDefaults(sql, parts);
       case null, default -> {}
     }
@@ -217,6 +222,16 @@ public final class Assignments {
     int end = slice.offset() + slice.text().length();
     edits.add(new Edit(slice.offset(), slice.offset(), before));
     edits.add(new Edit(end, end, after));
+  }
+
+  /** Adds a USING clause only where a cast differs, because the clause forces a rewrite. */
+  private void castStoredValues(ColumnCommand.SetType change, StatementPart type) {
+    loadColumns();
+    TypeName before = byName.get(change.column());
+    if (before != null && !AssignmentCasts.convertsAlike(before, change.type())) {
+      String cast = SqlText.name(change.column()) + "::" + AssignmentCasts.nameOf(change.type());
+      edits.add(new Edit(type.end(), type.end(), " USING " + cast + " "));
+    }
   }
 
   private void castDefaults(String sql, List<StatementPart> parts) {
