@@ -2,7 +2,9 @@ package dev.weir.sql;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -40,12 +42,20 @@ public final class EditedText {
 
   /**
    * Applies {@code edits} to {@code original}. The edits may be in any order but must not overlap.
+   * Equal replacements count once, because a syntax tree repeats some expressions, such as the
+   * operand of a simple CASE.
    */
   public static EditedText of(String original, List<Edit> edits) {
     if (edits.isEmpty()) {
       return new EditedText(original, List.of(), null);
     }
-    List<Edit> ordered = new ArrayList<>(edits);
+    List<Edit> ordered = new ArrayList<>(edits.size());
+    Set<Edit> replacements = new HashSet<>();
+    for (Edit edit : edits) {
+      if (edit.start() == edit.end() || replacements.add(edit)) {
+        ordered.add(edit);
+      }
+    }
     ordered.sort(Comparator.comparingInt(Edit::start).thenComparingInt(Edit::end));
     StringBuilder edited = new StringBuilder(original.length() + 64);
     int copied = 0;

@@ -135,6 +135,19 @@ class EverydayStatementsIT {
   }
 
   @Test
+  void shouldResolveNamesInExpressionsThatTheSyntaxTreeRepeats() {
+    admin.run(
+        "CREATE MACRO following(x) AS x + 1",
+        "CREATE MACRO label(x) AS CASE (SELECT following(id) FROM items WHERE id = x) WHEN 1 THEN 'a' WHEN 2 THEN 'b' END",
+        "CREATE VIEW ranked AS SELECT rank() OVER w AS r, count(*) OVER w AS n FROM items WINDOW w AS (ORDER BY following(id))",
+        "CREATE TYPE side AS ENUM ('l', 'r')");
+
+    assertThat(admin.rows("SELECT label(1), CASE 'r'::side WHEN 'l' THEN 1 WHEN 'r' THEN 2 END"))
+        .isEqualTo("[[b,2]]");
+    assertThat(admin.rows("FROM ranked ORDER BY r")).isEqualTo("[[1,1],[2,2]]");
+  }
+
+  @Test
   void shouldKeepATemporaryViewInItsSession() {
     TestingSqlSession session = warehouse.admin();
     session.run(

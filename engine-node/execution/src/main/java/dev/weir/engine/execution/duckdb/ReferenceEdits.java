@@ -96,7 +96,8 @@ final class ReferenceEdits {
                 edits.add(new Edit(end, end, " AS " + SqlText.name(written)));
               }
             });
-    return edits;
+    // The tree repeats some expressions, such as the operand of a simple CASE.
+    return edits.stream().distinct().toList();
   }
 
   private static WeirException tooLong() {
