@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MacroNames;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.MacroSignature;
@@ -7,6 +8,7 @@ import dev.weir.sql.Token;
 import dev.weir.sql.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.apache.iceberg.catalog.TableIdentifier;
 
 /** Parses CREATE MACRO and the names of macros. Stateless. */
@@ -32,12 +34,7 @@ final class MacroParser {
     TableIdentifier name = storedName(reader);
     String shown = MacroNames.shown(name.name());
     if (!FunctionPolicy.standard().isFreeForMacro(shown)) {
-      throw CommandParser.notSupported(
-          reader,
-          first,
-          "a macro cannot be named " + shown,
-          "Use up to 200 ASCII letters, digits and underscores, starting with a letter."
-              + " The names of built-in functions and the prefixes weir_ and pg_ are reserved.");
+      throw reserved(reader, first, shown);
     }
     MacroSignature signature = MacroSignature.read(reader);
     if (reader.previous().isSymbol(')')) {
@@ -58,7 +55,22 @@ final class MacroParser {
 
   static List<String> storedLevels(TokenCursor reader) {
     List<String> levels = new ArrayList<>(reader.levels("the name of a macro"));
-    levels.add(MacroNames.stored(levels.removeLast()));
+    String name = levels.removeLast();
+    String stored = MacroNames.stored(name);
+    // Such a name would denote a type or a sequence.
+    if (!MacroNames.shown(stored).equals(name.toLowerCase(Locale.ROOT))) {
+      throw reserved(reader, reader.previous(), name);
+    }
+    levels.add(stored);
     return List.copyOf(levels);
+  }
+
+  private static WeirException reserved(TokenCursor reader, Token at, String name) {
+    return CommandParser.notSupported(
+        reader,
+        at,
+        "a macro cannot be named " + name,
+        "Use up to 200 ASCII letters, digits and underscores, starting with a letter."
+            + " The names of built-in functions and the prefixes weir_ and pg_ are reserved.");
   }
 }

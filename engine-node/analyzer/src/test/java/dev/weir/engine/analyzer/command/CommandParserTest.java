@@ -217,6 +217,8 @@ class CommandParserTest {
         "COPY t TO 'x.csv'",
         "COPY (SELECT 1) TO 'x.csv'",
         "CREATE MACRO lower(a) AS a",
+        "CREATE MACRO weir_sequence_s() AS 1",
+        "DROP MACRO Weir_Type_size",
         "CREATE INDEX i ON t (lower(a))",
         "ALTER TABLE t ADD a INT UNIQUE",
         "ALTER TABLE t DROP a, ADD b INT DEFAULT 1",
