@@ -148,6 +148,42 @@ class EverydayStatementsIT {
   }
 
   @Test
+  void shouldNotLetAMacroReadHiddenColumnsOfItsCallerInUnattendedWork() {
+    admin.run(
+        "CREATE NAMESPACE tools",
+        "CREATE TABLE tools.rates AS SELECT 2 AS rate",
+        "CREATE VIEW prices AS FROM items");
+    var author = warehouse.createUser("toolmaker");
+    Grant.Builder tools =
+        Grant.newBuilder()
+            .setObject("tools")
+            .addAllPrivileges(List.of(Privilege.SELECT, Privilege.CREATE, Privilege.DROP));
+    warehouse.putRole("toolmakers", author, tools);
+    String define = "CREATE OR REPLACE MACRO tools.tidy(x) AS ";
+    TestingSqlSession session =
+        warehouse.open(author).run(define + "list_transform([x], lambda y: y)[1]");
+    admin.run("CREATE VIEW tidied AS SELECT tools.tidy(id) AS n FROM prices");
+    TestingSqlSession job = warehouse.open(TestingQueryRunner.ADMIN.asUnattended());
+    String query = "SELECT tools.tidy(id) FROM items WHERE id = 1";
+    assertThat(job.rows(query)).isEqualTo("[[1]]");
+
+    for (String body : List.of("abs(x) * 0 + price.abs()", "(SELECT max(price) FROM range(x))")) {
+      session.run(define + body);
+      assertThat(job.fails(query, ErrorCode.PERMISSION_DENIED)).contains("tools.tidy");
+      job.fails("FROM tidied", ErrorCode.PERMISSION_DENIED);
+    }
+    Grant.Builder masked = TestingWarehouse.select("items").putColumnMasks("price", "0");
+    warehouse.putRole("toolmakers", author, tools, masked);
+    job.fails(query, ErrorCode.PERMISSION_DENIED);
+
+    session.run(define + "(SELECT x * rate FROM tools.rates)");
+    assertThat(job.rows("SELECT tools.tidy(3)")).isEqualTo("[[6]]");
+    assertThat(warehouse.open(author.asUnattended()).rows(query)).isEqualTo("[[2]]");
+    warehouse.putRole("toolmakers", author, tools, TestingWarehouse.select("items"));
+    assertThat(job.rows(query)).isEqualTo("[[2]]");
+  }
+
+  @Test
   void shouldKeepATemporaryViewInItsSession() {
     TestingSqlSession session = warehouse.admin();
     session.run(

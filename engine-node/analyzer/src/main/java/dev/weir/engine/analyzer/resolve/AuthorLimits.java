@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.ViewAuthors;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
@@ -66,6 +67,32 @@ final class AuthorLimits {
           "Try again.");
     }
     return relation.toBuilder().setPolicy(common.getPolicy()).build();
+  }
+
+  /**
+   * Checks that the authors of a macro see the same values of a relation as the calling query.
+   *
+   * @param owner the view that has the query; null for the statement
+   * @throws WeirException PERMISSION_DENIED
+   */
+  void requireSameRows(RelationName name, @Nullable ResolvedView owner, ResolvedView macro) {
+    Relation own =
+        fetched.stream()
+            .filter(relation -> RelationName.of(relation.getName()).equals(name))
+            .findFirst()
+            .orElseThrow();
+    Policy read = (owner == null ? own : apply(own, owner)).getPolicy();
+    Relation common = limited.computeIfAbsent(macro.authors(), authors -> fetch(macro)).get(name);
+    if (common == null
+        || !common.getPolicy().getPrivilegesList().contains(Privilege.SELECT)
+        || !common.getPolicy().getRowFiltersList().equals(read.getRowFiltersList())
+        || !common.getPolicy().getColumnMasksMap().equals(read.getColumnMasksMap())) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "unattended work cannot call the macro %s in a query of %s: its body could read values that are hidden from its authors"
+              .formatted(MacroNames.shown(macro.name().toString()), name),
+          "Review the macro, then run CREATE OR REPLACE MACRO to become its author.");
+    }
   }
 
   private Map<RelationName, Relation> fetch(ResolvedView view) {

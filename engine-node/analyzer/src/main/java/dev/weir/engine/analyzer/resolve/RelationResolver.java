@@ -137,6 +137,14 @@ public final class RelationResolver {
                 expansion.scoped);
         ViewCycles.check(resolution, limits.viewDepthMax());
         MacroAccess.requireKinds(statement, defaultNamespace, resolution);
+        // Pinned relations have passed this check, and lack the policies that it compares.
+        if (caller.unattended() && !(source instanceof PinnedRelations)) {
+          new MacroCallers(resolution, expansion.authors)
+              .check(
+                  statement.references().stream()
+                      .map(reference -> resolution.key(reference, defaultNamespace, defaultPin))
+                      .toList());
+        }
         return resolution;
       }
       // Request all names again, not only the new names, so that the response is a consistent view
