@@ -22,6 +22,11 @@ final class AssignmentCasts {
   private static final Pattern ISO =
       Pattern.compile(
           "(\\d{4}-\\d\\d-\\d\\d[ T]?)?(\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,6})?(Z|[+-]\\d\\d(:\\d\\d)?)?)?");
+
+  /** Numbers that DuckDB converts to a decimal exactly, and values that are decimals already. */
+  private static final Pattern EXACT =
+      Pattern.compile("(?i)[-+]?\\s*[\\d.]+(e-\\d+)?|'?-?[$\\w.]+'?::(numeric|decimal)[(\\d, )]*");
+
   private static final List<String> CONSTANTS = List.of("NULL", "TRUE", "FALSE");
 
   private AssignmentCasts() {}
@@ -72,6 +77,25 @@ final class AssignmentCasts {
     boolean text =
         tokens.size() == 4 && (tokens.is(1, ":", ":", "TEXT") || tokens.is(1, ":", ":", "VARCHAR"));
     return !text;
+  }
+
+  static boolean isDecimal(@Nullable TypeName type) {
+    return type != null && SqlType.of(type).family() == SqlType.Family.DECIMAL;
+  }
+
+  /**
+   * Returns whether a computed value needs a cast to a decimal. DuckDB would store the float
+   * 1234567.1 as 1234567.10000000007929856.
+   */
+  static boolean mayBeFloat(SqlSlice value) {
+    return !EXACT.matcher(FragmentRewriter.unwrap(value.tokens()).text()).matches();
+  }
+
+  /** Returns whether a column of a query needs a cast to the type of its target. */
+  static boolean needsCast(String selected, TypeName target) {
+    return isText(target)
+        ? !printsAlike(selected)
+        : isDecimal(target) && SqlType.of(selected).family() == SqlType.Family.FLOATING;
   }
 
   /** Returns whether an upsert assigns a column its own new value, which has its type already. */

@@ -97,7 +97,7 @@ public final class Assignments {
     if (values == null) {
       loadColumns();
       castSelectedStrings(insert.columns(), listSelected(insert.query()));
-      castSelectedToText(insert);
+      castSelected(insert);
     } else if (values.rows().stream().map(List::size).distinct().count() == 1) {
       values.rows().forEach(row -> castRow(insert.columns(), row));
     }
@@ -117,10 +117,11 @@ public final class Assignments {
   }
 
   /** The casts follow the query, because they would change its order and its groups. */
-  private void castSelectedToText(DataCommand.Insert insert) {
+  private void castSelected(DataCommand.Insert insert) {
     List<String> names = insert.columns();
     if (IntStream.range(0, byPosition.size())
-        .noneMatch(i -> AssignmentCasts.isText(findType(names, i)))) {
+        .mapToObj(i -> findType(names, i))
+        .noneMatch(type -> AssignmentCasts.isText(type) || AssignmentCasts.isDecimal(type))) {
       return;
     }
     String query = insert.query().text();
@@ -135,11 +136,13 @@ public final class Assignments {
     List<String> aliases = new ArrayList<>();
     List<String> items = new ArrayList<>();
     for (int i = 0; i < selected.size(); i++) {
-      boolean cast =
-          AssignmentCasts.isText(findType(names, i))
-              && !AssignmentCasts.printsAlike(selected.get(i).type());
+      TypeName target = findType(names, i);
+      String cast =
+          target != null && AssignmentCasts.needsCast(selected.get(i).type(), target)
+              ? "::" + AssignmentCasts.nameOf(target)
+              : "";
       aliases.add("c" + i);
-      items.add("c" + i + (cast ? "::text" : ""));
+      items.add("c" + i + cast);
     }
     if (!items.equals(aliases)) {
       enclose(
@@ -212,8 +215,11 @@ public final class Assignments {
       castString(value.text(), value.offset(), type.get());
     } else if (AssignmentCasts.isComputed(value)) {
       loadColumns();
-      if (AssignmentCasts.isText(type.get())) {
-        enclose(value, "(", ")::text ");
+      TypeName target = type.get();
+      if (target != null
+          && (AssignmentCasts.isText(target)
+              || (AssignmentCasts.isDecimal(target) && AssignmentCasts.mayBeFloat(value)))) {
+        enclose(value, "(", ")::" + AssignmentCasts.nameOf(target) + " ");
       }
     }
   }

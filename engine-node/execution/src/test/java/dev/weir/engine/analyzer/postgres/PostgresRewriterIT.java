@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.files.BundledResources;
+import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.postgres.TestingEngines.Result;
 import dev.weir.engine.execution.duckdb.ParameterTypes;
 import java.sql.ResultSet;
@@ -160,6 +161,29 @@ class PostgresRewriterIT {
     assertThat(List.of("numeric", "float[]", "FLOAT(24)", "numeric(5, 2)", "real"))
         .map(PostgresRewriter::rewriteType)
         .containsExactly("DECIMAL(38,18)", "DOUBLE[]", "FLOAT", "numeric(5, 2)", "real");
+  }
+
+  @Test
+  void shouldCastFloatsThatAreAssignedToDecimals() {
+    Assignments.Catalog catalog =
+        new Assignments.Catalog() {
+          @Override
+          public List<ResultColumn> listTargets() {
+            return List.of(new ResultColumn("share", "DECIMAL(38,18)", true));
+          }
+
+          @Override
+          public List<ResultColumn> describe(String query) {
+            return List.of(new ResultColumn("score", "DOUBLE", true));
+          }
+        };
+    String exact = "INSERT INTO items VALUES (-1.5), (1e-7), ('1.5'::numeric), ($1::NUMERIC(9, 2))";
+
+    assertThat(Assignments.cast(exact, catalog).text()).isEqualTo(exact);
+    assertThat(Assignments.cast("UPDATE items SET share = score * 3", catalog).text())
+        .contains("(score * 3)::DECIMAL(38,18)");
+    assertThat(Assignments.cast("INSERT INTO items SELECT score FROM t", catalog).text())
+        .contains("SELECT c0::DECIMAL(38,18) FROM (SELECT score");
   }
 
   /** Skips a query that PostgreSQL fails on, because the engines evaluate in different orders. */
