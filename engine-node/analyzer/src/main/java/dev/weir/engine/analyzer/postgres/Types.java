@@ -44,7 +44,8 @@ final class Types {
   static String rewriteDefinition(String type) {
     TokenSpan tokens = TokenSpan.of(type);
     boolean sized = tokens.is(1, "(");
-    if (!sized && (tokens.is(0, "NUMERIC") || tokens.is(0, "DECIMAL") || tokens.is(0, "DEC"))) {
+    if (!sized
+        && (tokens.at(0).isNamed("numeric") || tokens.is(0, "DECIMAL") || tokens.is(0, "DEC"))) {
       return "DECIMAL("
           + DIGITS_MAX
           + ","
@@ -101,8 +102,10 @@ final class Types {
               || parameter(scalar, 0, REAL_BITS + 1) <= REAL_BITS;
       return real ? "float4" : "float8";
     }
-    if (name.equals("varchar") && !translation.isWrittenAs(scalar, "varchar")) {
-      return translation.written(scalar).matches("(?s)[a-z\\s]*varying.*") ? "varchar" : "bpchar";
+    if (name.equals("varchar")) {
+      // The tree has the same name for char.
+      boolean varying = translation.written(scalar).matches("(?s)[^(]*var(char|ying).*");
+      return varying || translation.isWrittenAs(scalar, "varchar") ? "varchar" : "bpchar";
     }
     return INTERNAL_NAMES.getOrDefault(name, name);
   }

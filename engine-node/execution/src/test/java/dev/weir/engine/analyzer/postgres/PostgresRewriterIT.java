@@ -161,6 +161,7 @@ class PostgresRewriterIT {
     assertThat(List.of("numeric", "float[]", "FLOAT(24)", "numeric(5, 2)", "real"))
         .map(PostgresRewriter::rewriteType)
         .containsExactly("DECIMAL(38,18)", "DOUBLE[]", "FLOAT", "numeric(5, 2)", "real");
+    assertThat(PostgresRewriter.rewriteType("\"numeric\"")).isEqualTo("DECIMAL(38,18)");
   }
 
   @Test

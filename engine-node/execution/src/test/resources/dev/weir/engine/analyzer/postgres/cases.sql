@@ -28,6 +28,7 @@ FAILS 'maybe'::boolean
 
 -- Text
 label::varchar(4), label::char(6), code::char(3), label::char, code::char(3) || '|', label::character varying, qty::varchar(1), char 'abc'
+label::pg_catalog.varchar, label::"varchar", label::pg_catalog."varchar"(4), CAST(label AS character /* c */ varying), label::char AS varying
 score::text, (qty * 1.0)::float8::text, weight::text, 1e15::float8::text, 1e-5::float8::text, 'inf'::float8::text, .5::text
 tags::text, ARRAY[[1, 2], [3, NULL]]::text, ARRAY[true]::text, ARRAY['', 'null', 'a"b']::text, (gone - seen)::text, sent::text, paid::text
 label || qty, score || code, code || paid, 'x' || day1, tags || code, code || tags, tags || '{z}', tags || NULL, code || '{z}', md5(score::text)
