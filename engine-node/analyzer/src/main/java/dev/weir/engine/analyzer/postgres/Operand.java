@@ -115,6 +115,11 @@ record Operand(Fragment sql, Kind kind, @Nullable String literal, int repeats) {
     return new Operand(replacement, result, null, repeats);
   }
 
+  /** Gives a decimal the type of a numeric without a precision. */
+  Operand unbounded() {
+    return kind.mayBeDecimal() ? in("pg_op_unbounded", kind) : this;
+  }
+
   /** Limits a decimal to 20 integer digits, so that a common type with another one is exact. */
   Operand narrowed() {
     return kind.mayBeDecimal() && literal == null ? guarded("pg_op_narrow", kind, this) : this;

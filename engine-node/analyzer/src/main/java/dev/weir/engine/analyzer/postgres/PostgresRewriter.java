@@ -127,7 +127,8 @@ public final class PostgresRewriter {
             case Expr expression -> expressions.rewrite(expression, rebuilt);
             case Query.Select select -> Operand.of(selects.rewrite(select));
             case Query.SetOperation operation -> Operand.of(sets.rewrite(operation));
-            case FromItem.Values values when namesResult -> Operand.of(sets.rewrite(values));
+            case FromItem.Values values when namesResult || values.parent() != parsed.query() ->
+                Operand.of(sets.rewrite(values));
             case Query.OrderBy order -> Operand.of(rewriteOrder(translation, order));
             case FromItem item -> Operand.of(from.rewrite(item, rebuilt));
             case Query _, Query.Cte _, Query.Modifier _ -> Operand.of(rebuilt);

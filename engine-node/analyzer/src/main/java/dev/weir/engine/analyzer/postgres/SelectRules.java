@@ -57,6 +57,15 @@ final class SelectRules {
     return outer;
   }
 
+  /**
+   * Returns whether a SELECT yields first rows of a recursion, to whose types DuckDB casts the rows
+   * of each step.
+   */
+  static boolean isAnchor(Query.Select select) {
+    Query outer = outermost(select);
+    return outer.parent() instanceof Query.Recursive recursive && recursive.anchor() == outer;
+  }
+
   /** Returns the SELECTs that yield the rows of a query, in order. */
   static List<Query.Select> operands(Query query) {
     List<Query.Select> selects = new ArrayList<>();
@@ -94,7 +103,10 @@ final class SelectRules {
             .collect(Collectors.groupingBy(Expr.Literal::text));
     for (int i = 0; i < select.items().size(); i++) {
       Expr item = select.items().get(i);
-      if (item instanceof Expr.Star star && outer != select) {
+      if (item instanceof Expr.Star star && star.isPlain() && startsFromComputedRows(select)) {
+        Fragment columns = translation.get(star).sql().asColumns();
+        translation.set(star, Operand.of(columns).unbounded());
+      } else if (item instanceof Expr.Star star && outer != select) {
         sets.narrow(star);
       } else if (!expands(item)) {
         Operand original = translation.get(item);
@@ -140,6 +152,13 @@ final class SelectRules {
     return found[0];
   }
 
+  /** A stored column needs no conversion: PostgreSQL requires each step to have its scale. */
+  private static boolean startsFromComputedRows(Query.Select select) {
+    return isAnchor(select)
+        && (select.from() instanceof FromItem.Subquery
+            || (select.from() instanceof FromItem.Table table && table.findCte() != null));
+  }
+
   private boolean isSelfNamed(Expr item, String name) {
     return item instanceof Expr.Column column
         && !ExpressionRules.isValueFunction(column, translation)
@@ -173,9 +192,8 @@ final class SelectRules {
     if (padding.length(item) > 0) {
       return select == root ? padding.pad(item) : padding.requireFull(item);
     }
-    if (outer.parent() instanceof Query.Recursive recursive && recursive.anchor() == outer) {
-      // DuckDB casts the rows of each step to the types of the first.
-      return value.kind().mayBeDecimal() ? value.in("pg_op_unbounded", value.kind()) : value;
+    if (isAnchor(select)) {
+      return value.unbounded();
     }
     return outer == select && !sets.mayWidenStar(select, item) ? value : value.narrowed();
   }

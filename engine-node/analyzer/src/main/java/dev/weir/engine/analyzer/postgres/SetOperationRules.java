@@ -54,7 +54,8 @@ final class SetOperationRules {
         // DuckDB would convert the other operands to strings.
         if (isString(item)
             && item instanceof Expr.Literal literal
-            && literal.text().matches("[-+.]?\\d.*|-?infinity|true|false|\\{.*")) {
+            && (literal.text().matches("[-+.]?\\d.*|-?infinity|NaN|t|true|f|false|\\{.*")
+                || DateTimeLiteral.needsRewrite(literal.text()))) {
           types
               .computeIfAbsent(i, index -> findType(selects, index))
               .ifPresent(type -> convert(literal, type, operation.parent() == null));
@@ -69,6 +70,16 @@ final class SetOperationRules {
   }
 
   Fragment rewrite(FromItem.Values values) {
+    int width = values.rows().stream().mapToInt(List::size).min().orElse(0);
+    for (int i = 0; i < width; i++) {
+      int index = i;
+      readStrings(values.rows().stream().map(row -> row.get(index)).toList());
+    }
+    if (values.parent() instanceof Query.Select select && SelectRules.isAnchor(select)) {
+      values.rows().stream()
+          .flatMap(List::stream)
+          .forEach(each -> translation.set(each, translation.get(each).unbounded()));
+    }
     if (castsToWideDecimal && values.rows().size() > 1) {
       values.rows().stream()
           .flatMap(List::stream)
@@ -76,6 +87,21 @@ final class SetOperationRules {
           .forEach(each -> translation.set(each, translation.get(each).narrowed()));
     }
     return translation.rebuild(values);
+  }
+
+  /** DuckDB would round the {@code '2.25'} of {@code VALUES (1.5), ('2.25')} to one place. */
+  private void readStrings(List<Expr> column) {
+    List<Operand> typed =
+        translation.get(column).stream().filter(each -> !each.kind().isUntyped()).toList();
+    Kind kind = Arithmetic.common(typed);
+    Operand sample = typed.stream().filter(each -> each.kind() == kind).findFirst().orElse(null);
+    for (Expr each : column) {
+      if (sample != null && isString(each)) {
+        Operand value = translation.get(each);
+        translation.set(
+            each, kind == Kind.NUMERIC ? value.asNumber() : UntypedLiterals.read(value, sample));
+      }
+    }
   }
 
   /** Narrows the decimals of a star in an operand, as {@link Operand#narrowed} does. */

@@ -91,6 +91,9 @@ SELECT qty / 10 * 10, (qty / 10)::text, count(*) FROM t GROUP BY qty / 10 ORDER 
 SELECT DISTINCT price / 2 FROM t ORDER BY price / 2
 SELECT 1, sum(views) FROM t UNION ALL SELECT 2, avg(rate) FROM t UNION ALL SELECT 3, max(price)::numeric(38,2) FROM t ORDER BY 1
 WITH RECURSIVE r(n, amount) AS (SELECT 1, 1.0 UNION ALL SELECT n + 1, amount * 1.05 FROM r WHERE n < 4) SELECT * FROM r
+WITH RECURSIVE r(n, amount) AS (VALUES (1, 1.0) UNION ALL SELECT n + 1, amount * 1.05 FROM r WHERE n < 4) SELECT * FROM r
+WITH RECURSIVE b AS (SELECT 1 AS n, 1.0 AS amount, 'a' AS s, ARRAY[1] AS p), r AS (SELECT * FROM b UNION ALL SELECT n + 1, amount * 1.05, s, p FROM r WHERE n < 4) SELECT * FROM r
+WITH RECURSIVE r(n, amount) AS (SELECT v.* FROM (VALUES (1, 1.0)) v UNION ALL SELECT n + 1, amount / 3 FROM r WHERE n < 3) SELECT * FROM r
 
 -- Functions that return rows
 SELECT generate_series(1, 3), unnest(ARRAY['a', 'b'])
@@ -147,6 +150,8 @@ WITH a AS (SELECT DISTINCT qty * 2 AS qty, sum(price) AS price, sum(gone - seen)
 SELECT * FROM (SELECT id, x FROM t, LATERAL (SELECT price * qty AS x) l) q UNION SELECT 9, 1 / 3.0 ORDER BY 1
 VALUES (1.5::numeric(38,2)), (1 / 3.0)
 SELECT qty, day1, price, code, tags FROM t UNION SELECT '7', '2020-01-01', '1.234', '1', '{z}' ORDER BY 1
+SELECT paid, day1, score, code FROM t UNION SELECT 't', 'Jan 5, 2020', 'NaN', 'f' ORDER BY 1, 2
+SELECT * FROM (VALUES (1.5, DATE '2020-01-01', INTERVAL '1 day', 'a'), ('2.25', '01/02/03', '1-2', '1.5'), (NULL, NULL, NULL, NULL)) v ORDER BY 1
 SELECT '7' AS n UNION SELECT count(*) + 9 FROM t GROUP BY paid UNION SELECT '8' ORDER BY n
 SELECT id, (SELECT max(x) FROM (SELECT qty AS x UNION SELECT step UNION SELECT '3') q) FROM t ORDER BY 1
 SELECT paid, qty / 2, sum(qty), rank() OVER (ORDER BY paid) FROM t GROUP BY paid, qty / 2 UNION SELECT NULL, unnest(ARRAY[1]), 1, 1 ORDER BY 1, 2
