@@ -495,6 +495,12 @@ CREATE MACRO pg_op_not_row(x) AS
   CASE WHEN pg_op_type(x) LIKE 'STRUCT%)'
     THEN weir_error('0A000', 'a whole row cannot be counted or tested for NULL: write table.column') ELSE x END;
 
+-- A row of only NULLs may be one that an outer join added, which is NULL itself in PostgreSQL.
+CREATE MACRO pg_op_present_row(x) AS
+  CASE WHEN pg_op_type(x) LIKE 'STRUCT%)' AND regexp_full_match(to_json(x)::VARCHAR, '\{("([^"\\]|\\.)*":null,?)*\}')
+    THEN weir_error('0A000', 'a whole row of an outer join has only NULLs in ' || to_json(x)::VARCHAR
+      || ': skip missing rows with FILTER (WHERE t.id IS NOT NULL) or CASE') ELSE x END;
+
 -- A column of USING, whose name the rows of the tables that are joined later must not have.
 CREATE MACRO pg_op_join_column(x, name, later) AS
   CASE WHEN regexp_matches(typeof(later), '(?i)(STRUCT\(|, )"?' || regexp_escape(name) || '"? ')

@@ -137,6 +137,11 @@ REFUSED SELECT * FROM t NATURAL JOIN items
 REFUSED SELECT count(b) FROM t LEFT JOIN t b ON false
 REFUSED SELECT t.id FROM t LEFT JOIN t b ON false WHERE b IS NULL
 REFUSED SELECT t.id FROM t LEFT JOIN t b ON b.id = t.id + 1 WHERE b IS NOT NULL
+REFUSED SELECT json_agg(b) FROM t LEFT JOIN (SELECT 1 AS x) b ON t.id = 1
+REFUSED SELECT to_jsonb(b) FROM (SELECT 1 AS x, 'a' AS y) b RIGHT JOIN t ON t.id = 1
+SELECT json_agg(b) FILTER (WHERE b.x IS NOT NULL), jsonb_agg(to_jsonb(b)) FILTER (WHERE b.x IS NOT NULL) FROM t LEFT JOIN (SELECT 1 AS x) b ON t.id = 1
+SELECT CASE WHEN b.x IS NOT NULL THEN row_to_json(b) END FROM t LEFT JOIN (SELECT 1 AS x, NULL::text AS y) b ON t.id = 1 ORDER BY id
+SELECT id, array_agg(tag ORDER BY tag) FROM t LEFT JOIN unnest(tags) tag ON true GROUP BY id ORDER BY id
 SELECT count(g) FROM generate_series(1, 3) g WHERE g IS NOT NULL
 
 -- Common types
