@@ -227,6 +227,24 @@ class ConstraintsIT {
   }
 
   @Test
+  void shouldAllowNullOnlyInAColumnThatIsNoLongerNumbered() {
+    String nullable = "ALTER TABLE numbered ALTER id DROP NOT NULL";
+    admin.run("CREATE TABLE numbered (id SERIAL, n INT)");
+
+    assertThat(admin.fails(nullable, ErrorCode.STATEMENT_NOT_SUPPORTED)).contains("identity");
+    admin.run("ALTER TABLE numbered ALTER id DROP DEFAULT", nullable);
+  }
+
+  @Test
+  void shouldNotAdvanceASequenceInReturning() {
+    admin.run("CREATE SEQUENCE tickets", "CREATE TABLE drawn (n BIGINT)");
+    String insert = "INSERT INTO drawn VALUES (nextval('tickets')) RETURNING ";
+
+    admin.fails(insert + "nextval('tickets')", ErrorCode.STATEMENT_NOT_SUPPORTED);
+    assertThat(admin.rows(insert + "n, currval('tickets')")).isEqualTo("[[1,1]]");
+  }
+
+  @Test
   void shouldApplyPoliciesAndLimitsToReturnedRows() {
     admin.run(
         "CREATE TABLE notes (id INT, secret VARCHAR DEFAULT 's')",

@@ -357,6 +357,11 @@ final class ColumnStatements {
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "column " + field.name() + " cannot allow NULL: it is part of the primary key",
           "Copy the table with a different key: CREATE TABLE … PRIMARY KEY (…) AS SELECT.");
+    } else if (isIdentity(table, field)) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "column " + field.name() + " cannot allow NULL: it is an identity column",
+          "End its numbering first: ALTER COLUMN … DROP DEFAULT.");
     } else {
       IcebergCatalogCalls.run(
           "allow NULL in the column " + field.name(),
@@ -364,6 +369,11 @@ final class ColumnStatements {
     }
     return CommandOutput.status(
         "column " + field.name() + (set.required() ? " is NOT NULL" : " allows NULL"));
+  }
+
+  private static boolean isIdentity(Table table, Types.NestedField field) {
+    String expression = ColumnDefaults.of(table.schema(), table.properties()).describe(field);
+    return expression != null && Identity.find(expression).isPresent();
   }
 
   private static boolean expiresRows(Table table, String column) {

@@ -66,6 +66,11 @@ public final class SequenceCalls {
     return count(sql) > 0;
   }
 
+  /** Returns whether any statement or expression has a call that changes a sequence. */
+  public static boolean changeOccursIn(TokenSpan tokens) {
+    return positions(tokens).stream().anyMatch(call -> !tokens.get(call).isNamed(CURRVAL));
+  }
+
   public static int count(String sql) {
     return mayOccurIn(sql) ? positions(TokenSpan.of(sql)).size() : 0;
   }

@@ -9,6 +9,7 @@ import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.execution.duckdb.ArrowExecution;
 import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.MaskConstants;
@@ -69,6 +70,13 @@ public final class ReturningQuery {
       TableAccess access,
       SessionOpener sessions,
       QueryContext context) {
+    // The list is evaluated twice: once to verify it, and once for its result.
+    if (SequenceCalls.changeOccursIn(statement.list().tokens())) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "RETURNING cannot call nextval or setval",
+          "Store the value in a column and return that, or call the function in a separate query.");
+    }
     Relation relation =
         access.require(statement.table(), RelationKind.TABLE, Privilege.SELECT, context);
     this.table = TableAccess.identifier(relation);
