@@ -89,6 +89,52 @@ class EverydayStatementsIT {
   }
 
   @Test
+  void shouldNotLetTheBodyOfAMacroCaptureAColumnOfItsCaller() {
+    admin.run(
+        "CREATE TABLE emp (id INT, boss INT, name VARCHAR)",
+        "INSERT INTO emp VALUES (1, NULL, 'Ann'), (2, 1, 'Bob'), (3, 2, 'Cy')",
+        "CREATE MACRO name_of(x, n INT := 1) AS (SELECT name FROM emp WHERE id = x LIMIT n)",
+        "CREATE MACRO boss_of(x) AS (SELECT e.boss FROM emp e WHERE e.id = x)",
+        "CREATE MACRO relayed(x) AS trim(name_of(x))",
+        "CREATE MACRO staff(x) AS TABLE SELECT name AS member, x FROM emp WHERE boss = x",
+        "CREATE MACRO total_of(c) AS (SELECT sum(c)::INT FROM emp)",
+        "CREATE MACRO column_of(c) AS TABLE SELECT c FROM emp",
+        "CREATE MACRO last_name(x) AS max((SELECT name FROM emp WHERE id = x))",
+        "CREATE VIEW bosses AS SELECT id, name_of(boss) AS chief FROM emp");
+    postgres("CREATE MACRO chief_of(x) AS (SELECT name FROM emp WHERE id = x + 0)");
+
+    for (String query :
+        List.of(
+            "SELECT name_of(boss) FROM emp",
+            "SELECT name_of(x := emp.boss) FROM emp",
+            "SELECT name_of((SELECT boss)) FROM (SELECT * FROM emp) s",
+            "SELECT name_of(boss_of(e.id)) FROM emp e",
+            "SELECT name_of(max(boss)) FROM emp GROUP BY id",
+            "SELECT relayed(boss) FROM emp",
+            "SELECT chief_of(boss) FROM emp",
+            "SELECT last_name(e.boss) FROM emp e GROUP BY id",
+            "SELECT chief FROM bosses")) {
+      assertThat(admin.rows(query + " ORDER BY id")).as(query).isEqualTo("[[null],[Ann],[Bob]]");
+    }
+    assertThat(postgres("SELECT chief_of(boss) || name_of(boss) FROM emp WHERE id = 2"))
+        .contains("AnnAnn");
+    assertThat(admin.rows("SELECT id FROM emp e WHERE name_of(boss) = 'Ann'")).isEqualTo("[[2]]");
+    assertThat(admin.rows("SELECT boss_of(boss_of(id)) FROM emp WHERE id = 3")).isEqualTo("[[1]]");
+    for (String column : List.of("id", "emp.id")) {
+      assertThat(admin.rows("SELECT x, member FROM emp, staff(" + column + ") ORDER BY id"))
+          .isEqualTo("[[1,Bob],[2,Cy]]");
+    }
+    admin.run("UPDATE emp SET name = name_of(boss) WHERE id = 3");
+    assertThat(admin.rows("SELECT name_of(3)")).isEqualTo("[[Bob]]");
+
+    assertThat(admin.rows("SELECT total_of(id) FROM emp")).isEqualTo("[[6],[6],[6]]");
+    assertThat(admin.rows("SELECT count(*) FROM items, column_of(boss)")).isEqualTo("[[6]]");
+    assertThat(admin.rows("FROM column_of(id) ORDER BY 1")).isEqualTo("[[1],[2],[3]]");
+    admin.fails("SELECT last_name(boss) FROM emp", ErrorCode.STATEMENT_NOT_SUPPORTED);
+    admin.fails("SELECT name_of(lag(id) OVER ()) FROM emp", ErrorCode.STATEMENT_NOT_SUPPORTED);
+  }
+
+  @Test
   void shouldRefuseInvalidMacros() {
     admin.run("CREATE MACRO f0(x) AS x", "CREATE MACRO f1(x) AS f0(x)");
     admin.fails("CREATE OR REPLACE MACRO f0(x) AS f1(x)", ErrorCode.CYCLIC_VIEW);

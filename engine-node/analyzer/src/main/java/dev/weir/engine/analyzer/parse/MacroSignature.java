@@ -10,6 +10,7 @@ import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The parameters and the kind of a macro. Its body is a query: {@code SELECT expression} for a
@@ -108,6 +109,31 @@ public record MacroSignature(List<String> names, String parameters, boolean tabl
   /** Returns the view properties that {@link #load} reads. */
   public Map<String, String> properties() {
     return Map.of(PARAMETERS, parameters, KIND, table ? "table" : "scalar");
+  }
+
+  /**
+   * Returns a body that evaluates some parameters, and then calls a macro with this signature.
+   *
+   * @param alias the quoted name of the evaluated row, which no other FROM item may have
+   */
+  public String delegation(String macro, List<String> evaluated, String alias) {
+    String row =
+        evaluated.stream()
+            .map(name -> SqlText.name(name) + " AS " + SqlText.name(name))
+            .collect(Collectors.joining(", ", "(SELECT ", ") AS " + alias));
+    String call =
+        names.stream()
+            .map(
+                name ->
+                    SqlText.name(name)
+                        + " := "
+                        + (evaluated.contains(name)
+                            ? alias + "." + SqlText.name(name)
+                            : SqlText.name(name)))
+            .collect(Collectors.joining(", ", macro + "(", ")"));
+    return table
+        ? "SELECT \"@rows\".* FROM " + row + ", " + call + " AS \"@rows\""
+        : "SELECT (SELECT " + call + " FROM " + row + ")";
   }
 
   /** Returns the part of CREATE MACRO after the name, for a body that {@link #requireFits}. */

@@ -125,7 +125,7 @@ final class SessionFactory {
       boolean plain =
           resolution.relations().isEmpty() && !Dialect.mentions(statement.sql(), "current_schema");
       EditedText text = sql.pinned(statement);
-      String template = plain ? null : sql.write();
+      String template = plain ? null : sql.write(statement);
       if (!context.request().filters().isEmpty()) {
         // The parser defines the macros of a statement, but does not see its filters.
         engine.define(Set.of(FilterLiterals.MACRO));

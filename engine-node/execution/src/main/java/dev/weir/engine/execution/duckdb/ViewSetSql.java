@@ -6,6 +6,7 @@ import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.EnumTypes;
+import dev.weir.engine.analyzer.parse.MacroSignature;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.RelationKey;
@@ -93,7 +94,8 @@ final class ViewSetSql implements FilterEdits.Views {
    * Returns the complete SQL, with {@link #DATABASE} as a placeholder for the database. Call {@link
    * #pinned} first, which may need further views.
    */
-  String write() {
+  String write(ParsedStatement statement) {
+    MacroArguments arguments = new MacroArguments(resolution, statement, defaultNamespace);
     String schemaRows = resolution.schemaRows();
     if (schemaRows != null) {
       sql.append(schemaViews.write(schemaRows));
@@ -118,12 +120,12 @@ final class ViewSetSql implements FilterEdits.Views {
     // statements.
     resolution.relations().keySet().stream()
         .sorted(Comparator.comparing(RelationKey::toString))
-        .forEach(this::writeView);
+        .forEach(key -> writeView(key, arguments));
     return sql.append(variantSql).toString();
   }
 
   /** Writes a view after its dependencies, because DuckDB binds a view when it is created. */
-  private void writeView(RelationKey key) {
+  private void writeView(RelationKey key, MacroArguments arguments) {
     ResolvedRelation relation = resolution.relations().get(key);
     if (!written.add(key) || relation instanceof ResolvedSchemaView) {
       return;
@@ -131,7 +133,7 @@ final class ViewSetSql implements FilterEdits.Views {
     policies.requireApplicable(relation, resolution);
     if (relation instanceof ResolvedView view && view.definition().macro() != null) {
       if (!MacroNames.isType(view.name().name())) {
-        writeMacro(key, view);
+        writeMacro(key, view, arguments);
       }
       return;
     }
@@ -145,7 +147,7 @@ final class ViewSetSql implements FilterEdits.Views {
                 .statement()
                 .tables()
                 .values()
-                .forEach(reference -> writeView(resolution.key(reference, view)));
+                .forEach(reference -> writeView(resolution.key(reference, view), arguments));
             yield viewBody(view, textOf(view));
           }
           case ResolvedSchemaView view ->
@@ -156,11 +158,25 @@ final class ViewSetSql implements FilterEdits.Views {
     sql.append(" AS ").append(filtered(key, body)).append(";\n");
   }
 
-  private void writeMacro(RelationKey key, ResolvedView macro) {
+  private void writeMacro(RelationKey key, ResolvedView macro, MacroArguments arguments) {
     ViewDefinition definition = macro.definition();
-    definition.statement().references().forEach(each -> writeView(resolution.key(each, macro)));
-    sql.append("CREATE MACRO ").append(DATABASE).append('.').append(nameOf(key, macro.name()));
-    sql.append(definition.macro().definition(textOf(macro))).append(";\n");
+    definition
+        .statement()
+        .references()
+        .forEach(each -> writeView(resolution.key(each, macro), arguments));
+    MacroSignature signature = definition.macro();
+    String name = nameOf(key, macro.name());
+    String body = textOf(macro);
+    List<String> captured = arguments.listCaptured(macro);
+    if (!captured.isEmpty()) {
+      // The offset makes the name unique.
+      String own = SqlText.name("@" + MacroNames.shown(macro.name().name()) + "@" + sql.length());
+      String inner = DATABASE + "." + SqlText.name(schemaOf(key)) + "." + own;
+      sql.append("CREATE MACRO ").append(inner).append(signature.definition(body)).append(";\n");
+      body = signature.delegation(inner, captured, own);
+    }
+    sql.append("CREATE MACRO ").append(DATABASE).append('.').append(name);
+    sql.append(signature.definition(body)).append(";\n");
   }
 
   @Override
