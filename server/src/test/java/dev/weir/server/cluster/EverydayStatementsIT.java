@@ -135,6 +135,20 @@ class EverydayStatementsIT {
   }
 
   @Test
+  void shouldNameAColumnAfterTheCallOfAMacro() {
+    admin.run("CREATE MACRO twice(x) AS 2 * x", "CREATE VIEW doubled AS SELECT twice(1)");
+    for (String body :
+        List.of("SELECT twice(x)", "SELECT ((twice(x))) FROM range(1)", "FROM (SELECT twice(x))")) {
+      admin.run("CREATE OR REPLACE MACRO one(x) AS TABLE " + body);
+      assertThat(admin.rows("SELECT \"twice(x)\" FROM one(1)")).as(body).isEqualTo("[[2]]");
+    }
+    assertThat(admin.rows("SELECT \"twice(1)\" FROM doubled")).isEqualTo("[[2]]");
+
+    admin.run("CREATE MACRO nested(x) AS twice(ARRAY(SELECT twice(x))[1]) + (SELECT twice(x))");
+    assertThat(admin.rows("SELECT nested(1)")).isEqualTo("[[6]]");
+  }
+
+  @Test
   void shouldRefuseInvalidMacros() {
     admin.run("CREATE MACRO f0(x) AS x", "CREATE MACRO f1(x) AS f0(x)");
     admin.fails("CREATE OR REPLACE MACRO f0(x) AS f1(x)", ErrorCode.CYCLIC_VIEW);

@@ -78,8 +78,11 @@ final class ReferenceEdits {
   /**
    * Returns the edits that give an alias to each column that is a call of a macro. DuckDB would
    * name it after the qualified call, which includes an internal database.
+   *
+   * @param table false if the statement is the body of a scalar macro, which cannot have an alias
    */
-  static List<Edit> ofMacroColumns(ParsedStatement statement) {
+  static List<Edit> ofMacroColumns(ParsedStatement statement, boolean table) {
+    TokenSpan tokens = TokenSpan.of(statement.text().text());
     List<Edit> edits = new ArrayList<>();
     statement
         .tables()
@@ -89,15 +92,26 @@ final class ReferenceEdits {
                   && call.start() >= 0
                   && node.alias().isEmpty()
                   && node.parent() instanceof Query.Select select
-                  && select.loneExpression() == null
+                  && (table || select.parent() != null)
                   && select.items().stream().anyMatch(item -> item == node)) {
                 int end = call.start() + call.length();
                 String written = statement.text().text().substring(call.start(), end);
-                edits.add(new Edit(end, end, " AS " + SqlText.name(written)));
+                int after = endOfParentheses(tokens, call.start(), end);
+                edits.add(new Edit(after, after, " AS " + SqlText.name(written)));
               }
             });
     // The tree repeats some expressions, such as the operand of a simple CASE.
     return edits.stream().distinct().toList();
+  }
+
+  /** Returns the end of a select item, including any parentheses around it. */
+  private static int endOfParentheses(TokenSpan tokens, int start, int end) {
+    int first = (int) tokens.stream().takeWhile(token -> token.start() < start).count();
+    int open = first;
+    while (tokens.is(open - 1, "(")) {
+      open--;
+    }
+    return open == first ? end : tokens.get(tokens.closing(open)).end();
   }
 
   private static WeirException tooLong() {

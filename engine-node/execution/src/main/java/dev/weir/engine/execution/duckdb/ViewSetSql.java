@@ -331,7 +331,7 @@ final class ViewSetSql implements FilterEdits.Views {
       edits.addAll(read(statement, view, reference, null));
     }
     if (view.definition().macro() != null) {
-      edits.addAll(ReferenceEdits.ofMacroColumns(statement));
+      edits.addAll(ReferenceEdits.ofMacroColumns(statement, view.definition().macro().table()));
     }
     return EditedText.of(statement.text().text(), edits).text();
   }
