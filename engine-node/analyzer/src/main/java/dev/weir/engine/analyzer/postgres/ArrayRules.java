@@ -105,6 +105,14 @@ final class ArrayRules {
   Fragment any(Expr.Subquery subquery, Fragment rebuilt) {
     Expr array = findArray(subquery.query());
     Expr operand = subquery.operand();
+    if (array == null
+        && operand instanceof Expr.Call row
+        && row.name().equals("row")
+        && subquery.comparison() != Operator.EQUAL) {
+      // DuckDB treats a NULL field as an ordinary value.
+      throw Translation.unsupported(
+          "this comparison of a row with ANY or ALL", "Use EXISTS or NOT EXISTS.");
+    }
     if (array == null || operand == null || subquery.comparison() != Operator.EQUAL) {
       return rebuilt;
     }

@@ -78,7 +78,11 @@ final class Casts {
     if (text == null && !value.kind().isUntyped() && kind(types.internalName(type)) == Kind.TEXT) {
       value = value.in("pg_op_texts", Kind.OTHER);
     }
-    return value.with(value.sql().cast(translation.get(type).sql()), Kind.OTHER);
+    Fragment list = value.sql().cast(translation.get(type).sql());
+    int length = types.internalName(type).equals("varchar") ? Types.parameter(scalar, 0, 0) : 0;
+    return value.with(
+        length == 0 ? list : Fragment.call("pg_op_left_each", list, Fragment.integer(length)),
+        Kind.OTHER);
   }
 
   private static boolean isConstructor(Expr expression) {
@@ -106,10 +110,7 @@ final class Casts {
           }
           case "numeric" ->
               type.parameters().isEmpty() ? unbounded(value) : toDecimal(value, target).sql();
-          case "int2", "int4", "int8" ->
-              mayBeText && (text == null || !text.matches("-?\\d+"))
-                  ? Fragment.call("pg_op_integer", value.sql()).cast(target)
-                  : plain;
+          case "int2", "int4", "int8" -> integer(value, mayBeText).cast(target);
           case "bool" -> mayBeText ? Fragment.call("pg_op_boolean", value.sql()) : plain;
           case "bytea" -> mayBeText ? bytes(value) : plain;
           case "jsonb" -> Fragment.call("pg_jsonb", value.sql());
@@ -126,6 +127,15 @@ final class Casts {
         name.equals("interval") && text != null && text.matches("[+-]?\\d+ ?[a-zA-Z]*");
     return new Operand(
         result, kind(name), oneField ? text : null, value.repeats() + (guarded ? 1 : 0));
+  }
+
+  /** PostgreSQL rounds a JSON number as a numeric, and DuckDB as a float. */
+  private static Fragment integer(Operand value, boolean mayBeText) {
+    String text = value.string();
+    if (mayBeText && (text == null || !text.matches("-?\\d+"))) {
+      return Fragment.call("pg_op_integer", value.sql());
+    }
+    return value.kind() == Kind.JSON ? value.sql().cast(Types.UNBOUNDED) : value.sql();
   }
 
   private static Operand temporal(Operand value, String type) {

@@ -1,10 +1,14 @@
 package dev.weir.engine.analyzer.postgres;
 
+import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.postgres.Operand.Kind;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Fragment;
 import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Query;
+import dev.weir.sql.TokenSpan;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -23,8 +27,18 @@ final class FromRules {
 
   private final Translation translation;
 
+  /** The first name of each WITH RECURSIVE, because the tree omits the keyword. */
+  private final Set<String> recursiveClauses = new HashSet<>();
+
   FromRules(Translation translation) {
     this.translation = translation;
+    String text = translation.text();
+    TokenSpan tokens = TokenSpan.of(Dialect.mentions(text, "recursive") ? text : "");
+    for (int i = 0; i < tokens.size(); i++) {
+      if (tokens.is(i, "WITH", "RECURSIVE")) {
+        recursiveClauses.add(tokens.at(i + 2).text().replace("\"", ""));
+      }
+    }
   }
 
   Fragment rewrite(FromItem item, Fragment rebuilt) {
@@ -39,10 +53,33 @@ final class FromRules {
           "a table whose name differs only in case from the WITH query " + cte.name(),
           "Spell both names alike, or rename the WITH query.");
     }
+    if (!recursiveClauses.isEmpty()
+        && item instanceof FromItem.Table table
+        && table.path().size() == 1) {
+      requireNoLaterCte(table);
+    }
     if (item.isSampled()) {
       throw Translation.unsupported("TABLESAMPLE", "Filter with random() < 0.1 instead.");
     }
     return rebuilt;
+  }
+
+  /** In WITH RECURSIVE, PostgreSQL also sees the later queries, and DuckDB does not. */
+  private void requireNoLaterCte(FromItem.Table table) {
+    String name = table.path().getFirst();
+    Query.Cte found = table.findCte();
+    for (Node node = table;
+        node != null && (found == null || node.parent() != found.parent());
+        node = node.parent()) {
+      if (node instanceof Query.Cte own
+          && own.parent() instanceof Query query
+          && recursiveClauses.contains(query.ctes().getFirst().name())
+          && query.ctes().stream().anyMatch(cte -> cte != own && cte.name().equals(name))) {
+        throw Translation.unsupported(
+            "a reference to the later query " + name + " of WITH RECURSIVE",
+            "Define the query before its first use.");
+      }
+    }
   }
 
   private Fragment function(FromItem.TableFunction function) {

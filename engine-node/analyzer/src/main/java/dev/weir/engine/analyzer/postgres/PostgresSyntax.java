@@ -177,10 +177,29 @@ final class PostgresSyntax {
   private int operator(int i) {
     for (Map.Entry<String, String> operator : OPERATORS) {
       if (sql.startsWith(operator.getKey(), tokens.get(i).start())) {
+        if (operator.getValue().equals(XOR)) {
+          requireNoBitOperator(i + 1);
+        }
         return replace(i, i + operator.getKey().length(), " " + operator.getValue() + " ");
       }
     }
     return i + 1;
+  }
+
+  /** DuckDB would apply a bitwise operator before the {@code #} to its left. */
+  private void requireNoBitOperator(int first) {
+    for (int i = first; i < tokens.size(); i = Math.max(i + 1, tokens.closing(i) + 1)) {
+      Token token = tokens.get(i);
+      if (token.isSymbolIn("&|") || tokens.is(i, "<", "<") || tokens.is(i, ">", ">")) {
+        throw Translation.unsupported(
+            "# before another bitwise operator", "Add parentheses, as in (a # b) & c.");
+      }
+      boolean keyword =
+          token.kind() == Token.Kind.WORD && !tokens.get(i - 1).isSymbolIn("#+-*/%^~@.:");
+      if (keyword || token.isSymbolIn(",;)]=<>#")) {
+        return;
+      }
+    }
   }
 
   /** A question mark is an operator where the next token could not follow a parameter. */

@@ -19,12 +19,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Rewrites the select list of a SELECT: the names and types of its columns, and their uses. */
 final class SelectRules {
+  /** DuckDB's parser appends the sort keys of {@code ARRAY(SELECT …)} to the select list. */
+  private static final String ARRAY_KEY = "__array_internal_idx_";
 
   private final Translation translation;
   private final CaseConflicts conflicts;
   private final ColumnNames names;
   private final CharPadding padding;
   private final StarRules stars;
+  private final AliasScopes scopes;
   private final SetOperationRules sets;
   private final Query root;
   private final boolean namesResult;
@@ -43,6 +46,7 @@ final class SelectRules {
     this.names = new ColumnNames(translation);
     this.padding = new CharPadding(translation);
     this.stars = new StarRules(translation, root);
+    this.scopes = new AliasScopes(translation);
     this.sets = sets;
     this.root = root;
     this.namesResult = namesResult;
@@ -96,6 +100,9 @@ final class SelectRules {
           : translation.rebuild(select);
     }
     Set<String> groupReferences = groupReferences(select);
+    Set<String> outerNames = scopes.listOuterNames(select);
+    Map<String, String> temporary = new HashMap<>();
+    Map<String, String> restored = new HashMap<>();
     Map<String, List<Expr.Literal>> positionKeys =
         select.groupBy().stream()
             .filter(Expr.Literal.class::isInstance)
@@ -108,6 +115,9 @@ final class SelectRules {
         translation.set(star, Operand.of(columns).unbounded());
       } else if (item instanceof Expr.Star star && outer != select) {
         sets.narrow(star);
+      } else if (isArrayKeyForResult(select, item)) {
+        Operand key = JsonRules.sortKey(translation.get(select.items().getFirst()));
+        translation.set(item, Operand.of(key.sql().withAlias(item.alias())));
       } else if (!expands(item)) {
         Operand original = translation.get(item);
         // DuckDB would group by the converted value, and then reject other uses of the original.
@@ -120,23 +130,42 @@ final class SelectRules {
               .forEach(key -> translation.set(key, Operand.of(original.sql().withAlias(""))));
         }
         String name = names.of(item);
+        String alias = result ? name : conflicts.rename(name);
         boolean implied =
-            item.alias().isEmpty()
-                && (!named
-                    || (value == original && isSelfNamed(item, name))
-                    || hidesOuterColumn(select, item, name));
+            item.alias().isEmpty() && (!named || (value == original && isSelfNamed(item, name)));
+        if (!implied
+            && outerNames.contains(CaseConflicts.fold(name))
+            && !groupReferences.contains(name)) {
+          restored.put("_item" + i, alias);
+          alias = "_item" + i;
+          temporary.putIfAbsent(name, alias);
+        } else {
+          implied |= item.alias().isEmpty() && hidesOuterColumn(select, item, name);
+        }
         translation.set(
-            item,
-            implied
-                ? value
-                : Operand.of(
-                    value.sql().withAlias(result ? name : conflicts.rename(name)), value.kind()));
+            item, implied ? value : Operand.of(value.sql().withAlias(alias), value.kind()));
       }
+    }
+    if (!temporary.isEmpty()) {
+      scopes.renameKeys(select, temporary);
     }
     select.modifiers().stream()
         .filter(Query.OrderBy.class::isInstance)
         .forEach(order -> resolveKeys(select, (Query.OrderBy) order));
-    return stars.rewrite(select);
+    Fragment rewritten = stars.rewrite(select);
+    return restored.isEmpty() || outer.parent() instanceof Expr.Subquery
+        ? rewritten
+        : rewritten.selectRenamed(restored);
+  }
+
+  /** A volatile result cannot be computed a second time as its own sort key. */
+  private boolean isArrayKeyForResult(Query.Select select, Expr item) {
+    Expr first = select.items().getFirst();
+    return item.alias().startsWith(ARRAY_KEY)
+        && item != first
+        && names.of(first).equals(AliasScopes.findName(item))
+        && first.findAll(Expr.Call.class).stream()
+            .noneMatch(call -> call.name().matches("random.*|.*uuid.*|nextval"));
   }
 
   /** The model expander names a measure. */
@@ -228,6 +257,9 @@ final class SelectRules {
       spellings.computeIfAbsent(CaseConflicts.fold(name), _ -> new HashSet<>()).add(name);
     }
     for (Expr key : order.keys()) {
+      if (key instanceof Expr.Other && key.children().size() == 1) {
+        resolveCollated(select, key, positions);
+      }
       String name =
           key instanceof Expr.Column column && column.path().size() == 1
               ? column.path().getFirst()
@@ -251,6 +283,21 @@ final class SelectRules {
       }
     }
     translation.set(order, Operand.of(translation.rebuild(order).withNullsLargest()));
+  }
+
+  /** With COLLATE, a name denotes an input column, but DuckDB would prefer a result column. */
+  private void resolveCollated(Query.Select select, Expr key, Map<String, Integer> positions) {
+    Node operand = key.children().getFirst();
+    String name = AliasScopes.findName(operand);
+    Integer position = name == null ? null : positions.get(name);
+    // The key must still match its copy in GROUP BY.
+    if (position != null
+        && select.groupBy().stream().noneMatch(key::isSameAs)
+        && !key.isSameAs(select.items().get(position - 1))) {
+      Fragment input = Fragment.operation(Operator.COALESCE, translation.get(operand).sql());
+      translation.set(operand, Operand.of(input));
+      translation.set(key, Operand.of(translation.rebuild(key)));
+    }
   }
 
   /** Returns the result column that a key of ORDER BY denotes by its name or number. */

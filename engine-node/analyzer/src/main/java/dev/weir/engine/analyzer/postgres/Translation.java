@@ -42,6 +42,10 @@ final class Translation {
         hint);
   }
 
+  String text() {
+    return new String(text, StandardCharsets.UTF_8);
+  }
+
   TreeEditor editor() {
     return editor;
   }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -142,18 +143,32 @@ public final class Fragment {
   /** Returns a scalar subquery for the column of this query at a zero-based position. */
   public Fragment selectColumn(int index) {
     List<String> names = IntStream.rangeClosed(0, index).mapToObj(i -> "_column" + i).toList();
-    ObjectNode from = SyntaxTree.JSON.createObjectNode().put("type", "SUBQUERY");
-    from.putObject("subquery").set("node", json);
     ObjectNode subquery =
         expression("SUBQUERY", "SUBQUERY")
             .put("subquery_type", "SCALAR")
             .put("comparison_type", "INVALID");
-    ObjectNode select = subquery.putObject("subquery").putObject("node");
+    subquery.putObject("subquery").set("node", select(column(List.of(names.getLast())), names));
+    return new Fragment(subquery);
+  }
+
+  /** Returns a query for the rows of this one, with a new name for each column that is a key. */
+  public Fragment selectRenamed(Map<String, String> names) {
+    ObjectNode star = expression("STAR", "STAR");
+    ArrayNode entries = star.putArray("rename_list");
+    names.forEach(
+        (from, to) -> entries.addObject().put("value", to).putObject("key").put("column", from));
+    return new Fragment(select(new Fragment(star), List.of()));
+  }
+
+  private ObjectNode select(Fragment item, List<String> names) {
+    ObjectNode from = SyntaxTree.JSON.createObjectNode().put("type", "SUBQUERY");
+    from.putObject("subquery").set("node", json);
+    ObjectNode select = SyntaxTree.JSON.createObjectNode();
     select.put("type", "SELECT_NODE").put("aggregate_handling", "STANDARD_HANDLING");
     select.putObject("cte_map");
-    select.putArray("select_list").add(column(List.of(names.getLast())).json);
+    select.putArray("select_list").add(item.json);
     select.set("from_table", new Fragment(from).withAlias("_rows").withColumnAliases(names).json);
-    return new Fragment(subquery);
+    return select;
   }
 
   /** Replaces the select list of a SELECT. */

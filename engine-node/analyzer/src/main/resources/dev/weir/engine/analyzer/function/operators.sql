@@ -326,6 +326,8 @@ CREATE MACRO pg_op_texts_as(tag STRUCT(matches BOOL), x) AS list_transform(x, la
 CREATE MACRO pg_op_texts(x) AS
   invoke(lambda _pg_x: pg_op_texts_as(pg_op_tag_if(_pg_x, '^(DOUBLE|FLOAT|INTERVAL|BLOB|DECIMAL[^[]*)\[\]\[\]$'), _pg_x), x);
 
+CREATE MACRO pg_op_left_each(x, n) AS list_transform(x, lambda _pg_element: left(_pg_element, n));
+
 CREATE MACRO pg_op_length_as(tag STRUCT(matches BOOL), x) AS octet_length(x), (tag, x) AS length(x);
 
 CREATE MACRO pg_op_length(x) AS invoke(lambda _pg_x: pg_op_length_as(pg_op_tag_if(_pg_x, '^BLOB\[\]$'), _pg_x), x)::INTEGER;

@@ -9,6 +9,9 @@ score / qty, weight / 3, weight * qty, weight + 1, weight + weight, weight * wei
 1e3, 1e3 / 7, 1.5e-3, 99999999999999999999 / 7, 5. / 2, qty * 1e-2, 2 ^ step, 1.1 ^ 2, power(rate, 2), mod(price, 3), qty # 3, |/ 16, @ qty
 coalesce(price / 7, price::numeric(38,2)), CASE WHEN paid THEN rate / 7 ELSE floor(price / 3) END, greatest(rate / 7, round(rate::numeric, 1))
 FAILS qty / (step - step)
+(5 # 3) & 1, 5 # (3 & 1), 5 & 3 # 1, qty # step # 1, 1 << 2 # 1, qty # 1 = step & 1, qty # 1 > 0 AND step & 2 = 2
+REFUSED 5 # 3 & 1
+REFUSED qty # abs(t.step) + 1 << 1
 FAILS price / 0
 FAILS score / 0
 FAILS views::numeric * 1000000 / 0.0
@@ -22,12 +25,14 @@ round(score), round(qty), round(price), round(qty) / 2, floor(price), ceil(score
 score::int, price::int, views::float, price::float, price::real, 1::float(24), 1::float(25), ' 12 '::int, rate::numeric, score::numeric
 round(rate::numeric, 5), round((score / 7)::numeric, 4), score::numeric(10,2), weight::numeric, '1.25'::numeric, 1e25::numeric, price::numeric(50,3)
 floor((score - 0.0) / 0.2) * 0.2, CAST(price AS double precision) / NULLIF(CAST(step AS double precision), 0), qty::pg_catalog.int8
+'2.5'::jsonb::int, '-0.5'::jsonb::smallint, '9007199254740993'::jsonb::bigint, (body::jsonb -> 'p' -> 'q')::int, (body::jsonb -> 's' ->> 0)::int
 FAILS '2.5'::int
 FAILS 'maybe'::boolean
 'on'::boolean, ' F '::bool, qty::boolean, paid::int
 
 -- Text
 label::varchar(4), label::char(6), code::char(3), label::char, code::char(3) || '|', label::character varying, qty::varchar(1), char 'abc'
+tags::varchar(1)[], tags::varchar[], '{}'::varchar(2)[], NULL::varchar(2)[]
 label::pg_catalog.varchar, label::"varchar", label::pg_catalog."varchar"(4), CAST(label AS character /* c */ varying), label::char AS varying
 score::text, (qty * 1.0)::float8::text, weight::text, 1e15::float8::text, 1e-5::float8::text, 'inf'::float8::text, .5::text
 tags::text, ARRAY[[1, 2], [3, NULL]]::text, ARRAY[true]::text, ARRAY['', 'null', 'a"b']::text, (gone - seen)::text, sent::text, paid::text
@@ -66,6 +71,8 @@ sent BETWEEN '2025-01-01T00:00:00Z' AND '2025-12-31T00:00:00.5Z', seen BETWEEN '
 'a' = ANY (tags), 'a' <> ALL (tags), qty = ANY ('{6,11}'), qty = ANY (ARRAY[6, NULL]), qty > ALL (ARRAY[1, 7]), qty = ANY ('{}'::int[]), tags @> ARRAY['a'], tags && '{k}', tags = '{k}'
 tags[1], tags[-1], tags[qty - 10], tags[-1:1], tags[:1], '{1,NULL}'::int[], '{{1},{2}}'::int[], ARRAY[score]::text[]
 (qty, step) = (11, 4), (qty, 1) <> (11, 1), (qty, step) < (11, 5), (qty, step) IN ((6, 6), (1, NULL)), (qty, step) IS NULL, (id, qty) IS NOT NULL, qty NOT BETWEEN SYMMETRIC 9 AND 0
+REFUSED (qty, step) > ALL (SELECT 0, 1)
+SELECT id FROM t WHERE (qty, step) IN (SELECT 6, 6)
 body::json ->> 'r', body::json -> 'p', body::json -> 'p' ->> 'q', body::json -> 's' -> -1, body::json -> 's' ->> '0', body::jsonb ->> 'r', body::json #>> '{p,q}', (body::json #> ARRAY['s', '0']::text[])::text
 SELECT id FROM t WHERE id > 0 AND body::json -> 'p' IS NOT NULL AND body::json ->> 'r' = 'x'
 
@@ -73,6 +80,13 @@ SELECT id FROM t WHERE id > 0 AND body::json -> 'p' IS NOT NULL AND body::json -
 SELECT id FROM t ORDER BY price DESC LIMIT 2
 SELECT id, row_number() OVER (ORDER BY seen DESC), first_value(id) OVER w, ntile(2) OVER w FROM t WINDOW w AS (ORDER BY qty DESC) ORDER BY id
 SELECT array_agg(id ORDER BY qty DESC), string_agg(id::text, ',' ORDER BY qty DESC NULLS LAST), ARRAY(SELECT id FROM t ORDER BY qty DESC) FROM t
+SELECT ARRAY(SELECT qty::text FROM t ORDER BY qty), ARRAY(SELECT -qty AS qty FROM t ORDER BY qty DESC), ARRAY(SELECT qty::text FROM t ORDER BY t.qty), ARRAY(SELECT DISTINCT qty / 2 AS n FROM t ORDER BY n)
+SELECT ARRAY(SELECT qty::text FROM t GROUP BY qty ORDER BY qty), ARRAY(SELECT DISTINCT unnest(tags) AS tag FROM t ORDER BY tag), ARRAY(SELECT qty::text FROM t ORDER BY 1 LIMIT 2)
+SELECT id, code AS label FROM t ORDER BY label COLLATE "C" DESC
+SELECT label COLLATE "C", count(*) FROM t GROUP BY 1 ORDER BY label COLLATE "C"
+SELECT ARRAY(SELECT qty / 2 AS h FROM t GROUP BY h ORDER BY h), ARRAY(SELECT qty / 2 AS h FROM t GROUP BY 1 ORDER BY h), ARRAY(SELECT count(*) AS n FROM t GROUP BY paid ORDER BY n)
+ARRAY(SELECT DISTINCT tag FROM unnest(tags) tag ORDER BY tag DESC), ARRAY(SELECT unnest(tags) AS tag ORDER BY tag DESC)
+SELECT label, count(*) FROM t GROUP BY label ORDER BY label COLLATE "C"
 SELECT DISTINCT ON (paid) paid, id FROM t ORDER BY paid DESC, id DESC
 SELECT qty FROM t UNION SELECT step FROM t ORDER BY 1 DESC
 
@@ -84,6 +98,7 @@ WITH d AS (SELECT gone - seen AS span FROM t) SELECT sum(span), avg(span) FROM d
 SELECT corr(qty, 1), regr_slope(qty, step), regr_count(qty, step), string_agg(code, NULL ORDER BY id) FROM t
 rank() OVER (ORDER BY price / qty), rank() OVER (ORDER BY price / rate DESC, id::text::int, day1::text::date), 2.5 / id, rate / id
 lag(qty, 1, 0.5) OVER (ORDER BY id), lead(price, 1, 0) OVER (ORDER BY id)
+lag(price, 1, '0.123') OVER (ORDER BY id), lead(label, 1, '1.50') OVER (ORDER BY id), lag(score, 1, '0.5') OVER (ORDER BY id)
 SELECT var_pop(qty), round(stddev(price), 2), stddev(qty) / 2, variance(weight) FROM t
 SELECT id, sum(sum(qty)) OVER (ORDER BY id ROWS UNBOUNDED PRECEDING), avg(sum(price)) OVER (), 100.0 * sum(qty) / sum(sum(qty)) OVER () FROM t GROUP BY id ORDER BY id
 SELECT paid, sum(qty), grouping(paid) FROM t GROUP BY ROLLUP (paid) HAVING sum(qty) / 2 <> 3 OR paid IS NULL ORDER BY 3, 1
@@ -91,6 +106,8 @@ SELECT qty / 10 * 10, (qty / 10)::text, count(*) FROM t GROUP BY qty / 10 ORDER 
 SELECT DISTINCT price / 2 FROM t ORDER BY price / 2
 SELECT 1, sum(views) FROM t UNION ALL SELECT 2, avg(rate) FROM t UNION ALL SELECT 3, max(price)::numeric(38,2) FROM t ORDER BY 1
 WITH RECURSIVE r(n, amount) AS (SELECT 1, 1.0 UNION ALL SELECT n + 1, amount * 1.05 FROM r WHERE n < 4) SELECT * FROM r
+REFUSED WITH RECURSIVE a AS (SELECT id FROM items), items AS (SELECT 9 AS id) SELECT * FROM a
+WITH a AS (SELECT id FROM items), items AS (WITH RECURSIVE b AS (SELECT 9 AS id), c AS (SELECT * FROM b) SELECT * FROM c) SELECT * FROM a, items ORDER BY 1
 WITH RECURSIVE r(n, amount) AS (VALUES (1, 1.0) UNION ALL SELECT n + 1, amount * 1.05 FROM r WHERE n < 4) SELECT * FROM r
 WITH RECURSIVE b AS (SELECT 1 AS n, 1.0 AS amount, 'a' AS s, ARRAY[1] AS p), r AS (SELECT * FROM b UNION ALL SELECT n + 1, amount * 1.05, s, p FROM r WHERE n < 4) SELECT * FROM r
 WITH RECURSIVE r(n, amount) AS (SELECT v.* FROM (VALUES (1, 1.0)) v UNION ALL SELECT n + 1, amount / 3 FROM r WHERE n < 3) SELECT * FROM r
@@ -118,6 +135,14 @@ SELECT qty::text FROM t ORDER BY qty
 SELECT count, q.sum FROM (SELECT count(*), sum(qty) FROM t) q
 SELECT "_"."label" FROM (SELECT "$Table"."label" FROM "t" "$Table") "_" WHERE NOT "_"."label" IS NULL ORDER BY 1 LIMIT 1000001
 SELECT (SELECT qty::text), (SELECT qty / 2 FROM t u WHERE u.id = t.id) FROM t ORDER BY id
+SELECT id FROM t WHERE EXISTS (SELECT i.id AS step FROM items i WHERE i.id = step) ORDER BY id
+SELECT id FROM t WHERE id IN (SELECT i.id AS step FROM items i WHERE i.id < step UNION SELECT 9) ORDER BY id
+(SELECT -i.id AS step FROM items i WHERE i.id < step ORDER BY step LIMIT 1), ARRAY(SELECT -i.id AS step FROM items i WHERE i.id < step ORDER BY step), (SELECT max(step) FROM (SELECT i.id AS step FROM items i WHERE i.id < step) q)
+SELECT l.* FROM t, LATERAL (SELECT t.price::int, price * 2 AS c, qty::text) l ORDER BY id
+SELECT t.id, l.step, l.id FROM t LEFT JOIN LATERAL (SELECT i.*, -i.id AS step FROM items i WHERE i.id < step ORDER BY step LIMIT 2) l ON true ORDER BY 1, 2
+SELECT id, l.* FROM t, LATERAL (SELECT DISTINCT ON (step) i.id / 2 AS step, i.id AS n FROM items i WHERE i.id < step ORDER BY step, n DESC) l ORDER BY 1, 2
+SELECT id, l.* FROM t, LATERAL (SELECT sum(qty) AS qty, max(price) AS price FROM t u WHERE u.id <= t.id HAVING sum(qty) > 6) l ORDER BY 1
+SELECT (WITH a AS (SELECT qty / 2 AS qty FROM t GROUP BY qty), b AS (SELECT sum(price) AS price FROM t) SELECT max(qty) FROM (SELECT * FROM a UNION SELECT * FROM b) q)
 SELECT * FROM (SELECT step, id FROM t) a FULL JOIN (SELECT qty, id + 1 AS id FROM t) b USING (id) ORDER BY 1
 SELECT * FROM (SELECT id FROM t) a JOIN (SELECT id FROM t) b USING (id) ORDER BY id
 VALUES (1, 'a'), (7 / 2, 'b') ORDER BY column1 DESC
