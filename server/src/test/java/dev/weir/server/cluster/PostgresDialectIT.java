@@ -93,6 +93,13 @@ class PostgresDialectIT {
       SELECT b::text, fit < 'm' FROM docs WHERE fit BETWEEN 's' AND 'l' ORDER BY fit
       SELECT id, greatest(fit, 'm')::text AS g, coalesce(fit, fit) > 's' AS c FROM docs GROUP BY id, fit HAVING max(fit) > 's'
       SELECT count(*) FROM (SELECT NULL AS x) q WHERE x < 'a' OR x = '[none]'
+      SELECT max(fit)::text FROM (SELECT fit FROM docs UNION ALL SELECT 'm') q
+      SELECT v::text AS label FROM (VALUES ('m'::size), ('l'), ('s')) t(v) ORDER BY v
+      CREATE TABLE prices (id int, p numeric(10,2))
+      INSERT INTO prices SELECT * FROM (VALUES (1, 1.5), (2, '2.25'), (3, '12.75')) v
+      UPDATE prices SET p = v.p FROM (VALUES (1, 9.5), (2, '7.25')) v(id, p) WHERE v.id = prices.id
+      WITH v AS (VALUES (4, '0.25'), (5, 1.5)) INSERT INTO prices SELECT * FROM v
+      SELECT * FROM prices ORDER BY id
       """;
 
   @TempDir static Path folder;

@@ -102,7 +102,7 @@ final class Choices {
   }
 
   /** Returns an expression of the common type of the branches. */
-  private Operand common(List<Expr> branches) {
+  Operand common(List<Expr> branches) {
     List<Operand> values = translation.get(branches);
     return values.size() == 1
         ? values.getFirst()
@@ -110,7 +110,7 @@ final class Choices {
             Fragment.operation(Operator.COALESCE, Operand.sql(values)), Arithmetic.common(values));
   }
 
-  private boolean mayBeEnum(Expr value) {
+  boolean mayBeEnum(Expr value) {
     return translation.get(value).kind() == Kind.UNKNOWN
         && !(value instanceof Expr.Call call && !call.name().matches(SELECTING));
   }

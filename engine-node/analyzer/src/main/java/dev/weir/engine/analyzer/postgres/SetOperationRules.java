@@ -17,6 +17,7 @@ final class SetOperationRules {
   private final Translation translation;
   private final ColumnNames names;
   private final CaseConflicts conflicts;
+  private final ColumnLiterals literals;
 
   /** A converted star prunes no files, so stars are converted only if this shows the need. */
   private final boolean castsToWideDecimal;
@@ -27,6 +28,7 @@ final class SetOperationRules {
     this.translation = translation;
     this.names = new ColumnNames(translation);
     this.conflicts = conflicts;
+    this.literals = new ColumnLiterals(translation);
     this.castsToWideDecimal =
         root.findAll(Expr.TypeName.class).stream().anyMatch(SetOperationRules::isWide);
     this.combinesStars =
@@ -45,6 +47,7 @@ final class SetOperationRules {
     }
     List<Query.Select> selects = SelectRules.operands(operation);
     Map<Integer, Optional<Operand>> types = new HashMap<>();
+    Map<Integer, Boolean> words = new HashMap<>();
     for (Query.Select select : selects) {
       if (!isListed(select)) {
         continue;
@@ -55,9 +58,11 @@ final class SetOperationRules {
         if (isString(item)
             && item instanceof Expr.Literal literal
             && (literal.text().matches("[-+.]?\\d.*|-?infinity|NaN|t|true|f|false|\\{.*")
-                || DateTimeLiteral.needsRewrite(literal.text()))) {
-          types
-              .computeIfAbsent(i, index -> findType(selects, index))
+                || DateTimeLiteral.needsRewrite(literal.text())
+                || words.computeIfAbsent(i, index -> literals.mayConvertWords(selects, index)))) {
+          int column = i;
+          findEarlierType(selects, select, column, literal)
+              .or(() -> types.computeIfAbsent(column, index -> findType(selects, index)))
               .ifPresent(type -> convert(literal, type, operation.parent() == null));
         }
       }
@@ -102,6 +107,7 @@ final class SetOperationRules {
             each, kind == Kind.NUMERIC ? value.asNumber() : UntypedLiterals.read(value, sample));
       }
     }
+    literals.convertRemaining(column);
   }
 
   /** Narrows the decimals of a star in an operand, as {@link Operand#narrowed} does. */
@@ -124,11 +130,23 @@ final class SetOperationRules {
     Operand written = Operand.string(literal.text());
     Operand read = UntypedLiterals.read(written, type);
     Fragment value =
-        read.kind() == Kind.STRING
-            ? Fragment.call("pg_op_as_type_of", written.sql(), type.sql())
-            : read.sql();
+        read.kind() == Kind.STRING ? ColumnLiterals.convert(written, type) : read.sql();
     String name = names.of(literal);
     translation.set(literal, Operand.of(value.withAlias(result ? name : conflicts.rename(name))));
+  }
+
+  /** A time of day would be lost if the first operand has a date and a later one a timestamp. */
+  private Optional<Operand> findEarlierType(
+      List<Query.Select> selects, Query.Select current, int index, Expr.Literal literal) {
+    if (!literal.text().matches(".*\\d:\\d.*")) {
+      return Optional.empty();
+    }
+    List<Operand> samples =
+        selects.stream()
+            .takeWhile(select -> select != current)
+            .flatMap(select -> findType(List.of(select), index).stream())
+            .toList();
+    return samples.size() < 2 ? Optional.empty() : Optional.of(ColumnLiterals.combine(samples));
   }
 
   /** Returns an expression of a column's type, which DuckDB binds but does not evaluate. */

@@ -420,6 +420,10 @@ CREATE MACRO pg_op_number_as(tag STRUCT(matches BOOL), written, number, other) A
 CREATE MACRO pg_op_number(written, number, other) AS
   invoke(lambda _pg_other: pg_op_number_as(pg_op_tag_if(_pg_other, '^(DECIMAL|INTEGER|\w+INT\b)'), written, number, _pg_other), pg_op_null_like(other));
 
+-- A literal such as '10', for which the decimal in another row of its column may be too narrow.
+CREATE MACRO pg_op_decimal_literal(written, number, other) AS
+  invoke(lambda _pg_other: pg_op_number_as(pg_op_tag_if(_pg_other, '^DECIMAL[^[]*\[\]$'), written, number, _pg_other), pg_op_null_like(other));
+
 -- A literal such as '\x00ff', of which DuckDB would read only the first byte as hexadecimal.
 CREATE MACRO pg_op_bytes_literal(written, other) AS
   pg_op_as_type_of(CASE WHEN pg_op_type(other) = 'BLOB' THEN pg_op_bytea(written)::VARCHAR ELSE written END, other);

@@ -203,6 +203,36 @@ SELECT sum(views) > '0.5', avg(qty) > '3.9' FROM t
 REFUSED extract(year FROM 'infinity'::date)
 REFUSED extract(epoch FROM 'infinity'::timestamptz)
 
+-- Literals in the columns of set operations and VALUES
+SELECT 2.5 UNION ALL SELECT '10' UNION ALL SELECT '1e3' UNION ALL SELECT '7.25' ORDER BY 1
+SELECT * FROM (VALUES (1.5, '2.25', abs(1.5), 9.5), ('12.5', 1.5, '10', '7.25'), ('100', '3', '2.25', NULL)) v ORDER BY 1
+WITH v(id, p) AS (VALUES (1, '7.25'), (2, '10'), (3, 9.5)) SELECT sum(p) FROM v
+SELECT max(size)::text, min(size)::text FROM (SELECT size FROM items WHERE id = 2 UNION ALL SELECT 's') q
+SELECT v::text AS label FROM (SELECT 's' AS v UNION SELECT * FROM (SELECT size FROM items) i) q ORDER BY v
+SELECT v::text AS label FROM (VALUES ('m'::size), ('l'), ('s')) q(v) ORDER BY v
+SELECT v::text AS label FROM (VALUES ('l'), ('s'), (NULL), ('m'::size)) q(v) ORDER BY v
+SELECT id, (SELECT max(v)::text FROM (VALUES (size), ('m')) q(v)) FROM items ORDER BY id
+SELECT true UNION SELECT 't' UNION SELECT 'TRUE' UNION SELECT 'yes'
+SELECT day1, seen, sent FROM t UNION SELECT '2020-1-5', '2020-01-05 10:00', 'epoch' ORDER BY 1, 2
+SELECT * FROM (VALUES (DATE '2020-01-01', TIMESTAMP '2020-01-01 10:00', true, 1, 0.5::float8), ('2020-1-5', '2020-1-5', 't', '10', '2.25')) v ORDER BY 1
+SELECT * FROM (VALUES ('2020-1-5'), ('2020-1-10'), (DATE '2020-01-01')) v ORDER BY 1
+SELECT * FROM (VALUES ('2020-1-5 9:00'), (NULL), ('2020-1-10'), (TIMESTAMPTZ '2020-01-01')) v ORDER BY 1
+SELECT * FROM (VALUES ('t'), ('f'), (true)) v ORDER BY 1
+SELECT * FROM (VALUES ('10'), ('9'), (1)) v ORDER BY 1
+SELECT * FROM (VALUES ('10'), ('9.25'), (1::float8)) v ORDER BY 1
+SELECT * FROM (VALUES ('2020-1-5'), ('2020-1-10'), (make_date(2020, 1, 1))) v ORDER BY 1
+SELECT label, count(*) FROM t GROUP BY 1 UNION ALL SELECT 'Total', count(*) FROM t UNION ALL SELECT '', count(*) FROM t GROUP BY 1 ORDER BY 1
+SELECT 'all' AS code, sum(qty) FROM t UNION ALL SELECT code, sum(qty) FROM t GROUP BY code ORDER BY code
+SELECT unnest(ARRAY['a', 'b']) UNION SELECT 'c' ORDER BY 1
+SELECT id, (SELECT max(x) FROM (SELECT code AS x UNION SELECT 'm') q), l.x FROM t, LATERAL (SELECT label AS x UNION SELECT 'none') l ORDER BY 1, 3
+WITH c AS (SELECT code FROM t) SELECT * FROM c EXCEPT SELECT 'k' ORDER BY 1
+SELECT id FROM t WHERE code IN (SELECT label FROM t UNION SELECT 'k')
+SELECT id, v.* FROM t, LATERAL (VALUES ('code', code), ('other', 'x')) v(k, x) ORDER BY 1, 2
+SELECT day1 FROM t UNION SELECT seen FROM t UNION SELECT '2020-01-05 10:00' ORDER BY 1
+SELECT * FROM (VALUES ('2020-1-5 9:00', 'a'), ('2020-1-6', 'b'), (DATE '2020-01-01', lower('C')), (TIMESTAMP '2020-01-02', NULL)) v ORDER BY 1
+SELECT * FROM (VALUES ('a', ARRAY[1], '{"a": 1}'::jsonb), ('b', '{2}', '[1]'), ('z'::varchar, NULL, NULL)) v WHERE column1 < 'c' AND column2 IS NOT NULL ORDER BY 1
+FAILS SELECT size FROM items UNION SELECT 'zz'
+
 -- Padding
 code::char(3) = 'k  ', code::char(3) IN ('Z '), code::char(3) LIKE 'k', code::char(3) ~ ' $', concat(code::char(3), '|'), octet_length(code::char(3))
 SELECT code::char(3) FROM t GROUP BY 1 ORDER BY 1
