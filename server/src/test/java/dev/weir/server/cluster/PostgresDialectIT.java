@@ -95,6 +95,7 @@ class PostgresDialectIT {
       SELECT count(*) FROM (SELECT NULL AS x) q WHERE x < 'a' OR x = '[none]'
       SELECT max(fit)::text FROM (SELECT fit FROM docs UNION ALL SELECT 'm') q
       SELECT v::text AS label FROM (VALUES ('m'::size), ('l'), ('s')) t(v) ORDER BY v
+      SELECT (span + '1 day')::text AS later FROM docs ORDER BY id
       CREATE TABLE prices (id int, p numeric(10,2))
       INSERT INTO prices SELECT * FROM (VALUES (1, 1.5), (2, '2.25'), (3, '12.75')) v
       UPDATE prices SET p = v.p FROM (VALUES (1, 9.5), (2, '7.25')) v(id, p) WHERE v.id = prices.id

@@ -11,8 +11,8 @@ final class Arithmetic {
 
   /** Rewrites {@code +} or {@code -}. */
   static Operand add(Operand left, String symbol, Operand right) {
-    Operand a = left.asNumber();
-    Operand b = right.asNumber();
+    Operand a = asAddend(left, symbol, right);
+    Operand b = asAddend(right, symbol, left);
     String date = b.string();
     if (symbol.equals("-") && date != null && date.matches("\\d{4}-\\d\\d-\\d\\d.*")) {
       Fragment typed = Fragment.call("pg_op_as_type_of", b.sql(), a.sql());
@@ -35,6 +35,18 @@ final class Arithmetic {
       return infix(widen(a), symbol, widen(b), kind);
     }
     return Operand.guarded(macro, kind, a, b);
+  }
+
+  /** Reads a string as an interval or a number, where no other type has the operator. */
+  private static Operand asAddend(Operand value, String symbol, Operand other) {
+    String text = value.string();
+    boolean interval =
+        text != null
+            && IntervalLiteral.findText(text) != null
+            && (other.kind() == Kind.INTERVAL
+                ? !text.matches("\\d{4}-\\d\\d?-\\d.*")
+                : symbol.equals("+") && text.matches("[^-]*\\d ?[a-zA-Z]+"));
+    return interval ? Operand.of(IntervalLiteral.parse(text), Kind.INTERVAL) : value.asNumber();
   }
 
   static Operand multiply(Operand left, Operand right) {

@@ -233,6 +233,9 @@ SELECT * FROM (VALUES ('2020-1-5 9:00', 'a'), ('2020-1-6', 'b'), (DATE '2020-01-
 SELECT * FROM (VALUES ('a', ARRAY[1], '{"a": 1}'::jsonb), ('b', '{2}', '[1]'), ('z'::varchar, NULL, NULL)) v WHERE column1 < 'c' AND column2 IS NOT NULL ORDER BY 1
 FAILS SELECT size FROM items UNION SELECT 'zz'
 
+-- Intervals without a cast
+INTERVAL '1 hour' + '1 day', '1-2' + INTERVAL '1 hour', INTERVAL '1 hour' - '90', (gone - seen) + '1 day', seen + '1 day 2 hours', sent + '1 day', qty + '1'
+
 -- Padding
 code::char(3) = 'k  ', code::char(3) IN ('Z '), code::char(3) LIKE 'k', code::char(3) ~ ' $', concat(code::char(3), '|'), octet_length(code::char(3))
 SELECT code::char(3) FROM t GROUP BY 1 ORDER BY 1
