@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** Statements in PostgreSQL's dialect, on the tables that all others use in DuckDB's. */
 final class DialectOperations {
@@ -16,6 +17,10 @@ final class DialectOperations {
       List.of(
           new Operation("updateInPostgresDialect", 2, DialectOperations::update),
           new Operation("readInPostgresDialect", 2, DialectOperations::read),
+          new Operation("readThroughMacro", 2, DialectOperations::readThroughMacro),
+          new Operation("readPrepared", 1, DialectOperations::readPrepared),
+          new Operation("readThroughCursor", 1, DialectOperations::readThroughCursor),
+          new Operation("convertAndKeyCopy", 1, DialectOperations::convertCopy),
           new Operation("copyIntoConstrainedTable", 2, DialectOperations::copyWithConstraints),
           new Operation("numberRowsFromSequence", 2, DialectOperations::numberRows),
           new Operation("shareViewBetweenDialects", 1, DialectOperations::shareView));
@@ -118,10 +123,68 @@ final class DialectOperations {
     return table.state.render(List.of("id"), row -> true);
   }
 
+  /** The inserts of the transaction are merged, and the repeated key must still fail. */
+  private static void convertCopy(World world, Choices choices) {
+    Table table = world.table(choices);
+    table.awaitBacklog();
+    String copy = world.sandbox + ".converted";
+    String insert = "INSERT INTO " + copy + " VALUES ('%s')";
+    run(
+            world.admin,
+            "CREATE TABLE %s AS SELECT DISTINCT id FROM %s".formatted(copy, table.sqlName()),
+            "ALTER TABLE " + copy + " ALTER id TYPE text USING (2 * id + 1) / 2",
+            "ALTER TABLE " + copy + " ADD PRIMARY KEY (id)",
+            "CREATE INDEX ON " + copy + " (id)",
+            "BEGIN",
+            insert.formatted("a"),
+            insert.formatted("b"),
+            "COMMIT")
+        .require();
+    Result repeated =
+        run(world.admin, "BEGIN", insert.formatted("c"), insert.formatted("a"), "COMMIT");
+    Violation.check(
+        repeated.state().equals("23505"), "an added key is not enforced", repeated.message());
+    Violation.checkRows(
+        run(world.admin, "SELECT id FROM " + copy).require().rows(),
+        Stream.concat(ids(table).stream().distinct(), Stream.of("a", "b")).sorted().toList(),
+        "a converted table differs from the model");
+    world.admin.execute("DROP TABLE " + copy + " PURGE").require();
+  }
+
+  private static String query(Table table) {
+    return "SELECT (2 * id + 1) / 2 AS half, * FROM " + table.sqlName();
+  }
+
   private static void read(World world, Choices choices) {
     Table table = world.table(choices);
-    Result result =
-        run(world.restrictedUser(choices), "SELECT (2 * id + 1) / 2, * FROM " + table.sqlName());
+    checkVisible(world, table, run(world.restrictedUser(choices), query(table)));
+  }
+
+  /** The administrator's macro retains its dialect, and reads with its caller's policy. */
+  private static void readThroughMacro(World world, Choices choices) {
+    Table table = world.table(choices);
+    String macro = world.sandbox + ".halves";
+    run(world.admin, "CREATE MACRO " + macro + "() AS TABLE " + query(table)).require();
+    checkVisible(world, table, run(world.restrictedUser(choices), "SELECT * FROM " + macro + "()"));
+    world.admin.execute("DROP MACRO " + macro).require();
+  }
+
+  private static void readPrepared(World world, Choices choices) {
+    Table table = world.table(choices);
+    String prepare = "PREPARE halves (int) AS " + query(table) + " WHERE $1 = 1";
+    checkVisible(world, table, run(world.restrictedUser(choices), prepare, "EXECUTE halves (1)"));
+  }
+
+  private static void readThroughCursor(World world, Choices choices) {
+    Table table = world.table(choices);
+    String declare = "DECLARE halves CURSOR FOR " + query(table);
+    checkVisible(
+        world,
+        table,
+        run(world.restrictedUser(choices), "BEGIN", declare, "FETCH ALL FROM halves"));
+  }
+
+  private static void checkVisible(World world, Table table, Result result) {
     world.conclusive = !result.rows().isEmpty();
     if (CLOSED.contains(result.state())) {
       Violation.check(
@@ -151,8 +214,10 @@ final class DialectOperations {
     world.admin.execute("DROP VIEW " + view).require();
   }
 
-  private static Result run(Client user, String sql) {
-    Result result = send(user, sql);
+  /** Runs statements in one session, and returns the first failure or the last result. */
+  private static Result run(Client user, String... statements) {
+    Result result = send(user, statements);
+    String sql = String.join("; ", statements);
     user.log().add("    " + user + ": (PostgreSQL) " + sql + " " + result.state());
     if (user.restricted()) {
       Markers.checkNoSecret(result.toString(), "the " + user);
@@ -160,12 +225,15 @@ final class DialectOperations {
     return result;
   }
 
-  private static Result send(Client user, String sql) {
+  private static Result send(Client user, String... statements) {
     String url = "jdbc:postgresql://127.0.0.1:" + user.server().postgresPort() + "/postgres";
     List<String> rows = new ArrayList<>();
     try (Connection connection = DriverManager.getConnection(url, user.name(), user.token());
-        Statement statement = connection.createStatement();
-        ResultSet result = statement.execute(sql) ? statement.getResultSet() : null) {
+        Statement statement = connection.createStatement()) {
+      ResultSet result = null;
+      for (String sql : statements) {
+        result = statement.execute(sql) ? statement.getResultSet() : null;
+      }
       while (result != null && result.next()) {
         StringJoiner row = new StringJoiner("|");
         for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
