@@ -36,6 +36,7 @@ public final class ValueDecoder {
       Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)(e[+-]?\\d++)?");
 
   private final TemporalDecoder temporals;
+  private final SqlDialect dialect;
 
   /**
    * Creates a decoder.
@@ -44,6 +45,7 @@ public final class ValueDecoder {
    */
   public ValueDecoder(ZoneId zone, SqlDialect dialect) {
     this.temporals = new TemporalDecoder(zone, dialect);
+    this.dialect = dialect;
   }
 
   /**
@@ -151,8 +153,12 @@ public final class ValueDecoder {
     };
   }
 
-  private static PgValue typed(Object value, PgType type) {
-    boolean cast = type == PgType.FLOAT4 || (value instanceof String && !type.isString());
+  private PgValue typed(Object value, PgType type) {
+    // The translation converts these to text or a decimal as PostgreSQL does only after a cast.
+    boolean translated =
+        dialect != SqlDialect.DUCKDB && (type == PgType.FLOAT8 || type == PgType.BYTEA);
+    boolean cast =
+        translated || type == PgType.FLOAT4 || (value instanceof String && !type.isString());
     return new PgValue(
         value instanceof BigDecimal number ? decimal(number) : value,
         cast ? type.engineType() : null);
