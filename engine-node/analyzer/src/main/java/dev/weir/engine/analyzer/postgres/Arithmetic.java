@@ -29,7 +29,7 @@ final class Arithmetic {
     }
     Kind kind = common(a, b);
     if (kind != Kind.UNKNOWN || a.kind().isUntyped() || b.kind().isUntyped()) {
-      return infix(a, symbol, b, kind);
+      return infix(addend(a, b), symbol, addend(b, a), kind);
     }
     if (a.kind().isExact() || b.kind().isExact()) {
       return infix(widen(a), symbol, widen(b), kind);
@@ -174,6 +174,15 @@ final class Arithmetic {
             Kind.UNKNOWN,
             null,
             other.repeats() + 1)
+        : value;
+  }
+
+  /** Marks the parameter of {@code n + $1}, which would be described as a float. */
+  private static Operand addend(Operand value, Operand other) {
+    return value.kind() == Kind.PARAMETER
+            && other.kind() != Kind.DOUBLE
+            && !other.kind().isUntyped()
+        ? value.with(Fragment.call("pg_op_addend", value.sql(), other.sql()), Kind.UNKNOWN)
         : value;
   }
 

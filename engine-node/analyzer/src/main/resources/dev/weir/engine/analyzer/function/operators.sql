@@ -47,6 +47,9 @@ CREATE MACRO pg_op_operand(x, other) AS
 CREATE MACRO pg_op_parameter(parameter, other) AS
   coalesce(parameter, replace_type(cast_to_type(NULL, other), NULL::INTERVAL, NULL::DOUBLE));
 
+-- A parameter of + or -, whose value may be a date. Only to infer its type, ParameterTypes calls coalesce instead.
+CREATE MACRO pg_op_addend(parameter, other) AS parameter;
+
 -- Several of DuckDB's functions return BIGINT where PostgreSQL's return an integer, which can be added to a date.
 CREATE MACRO pg_op_term(x, other) AS
   replace_type(pg_op_operand(x, other), NULL::BIGINT,

@@ -24,6 +24,10 @@ public final class ParameterTypes {
   private static final String TEXT = "VARCHAR";
   private static final String NUMBER = "DOUBLE";
   private static final String TIME = "TIMESTAMP";
+  private static final String NUMERIC = "DECIMAL(38,18)";
+
+  /** Marks a parameter of {@code +} or {@code -} in a translation from PostgreSQL's dialect. */
+  private static final String ADDEND = "pg_op_addend(";
 
   /**
    * Maximum number of parameter types to guess, because each guess prepares the statement several
@@ -63,8 +67,10 @@ public final class ParameterTypes {
     Map<Integer, String> types = new HashMap<>(known);
     List<@Nullable String> found = infer(connection, known.isEmpty() ? sql : withCasts(sql, types));
     for (int guesses = 0; found.contains(null) && guesses < GUESSES_MAX; guesses++) {
-      int first = found.indexOf(null) + 1;
-      types.put(first, guess(connection, sql, first, found));
+      int first = nextToGuess(sql, types, found);
+      String type = guess(connection, sql, first, found);
+      types.put(
+          first, type.equals(NUMBER) ? guessNumber(connection, sql, first, types, found) : type);
       try {
         found = infer(connection, withCasts(sql, types));
       } catch (SQLException wrongGuess) {
@@ -73,6 +79,20 @@ public final class ParameterTypes {
       }
     }
     return found.stream().map(type -> type == null ? TEXT : type).toList();
+  }
+
+  /** Addends come first, because one in WHERE hides the types of all those in the select list. */
+  private static int nextToGuess(
+      String sql, Map<Integer, String> types, List<@Nullable String> found) {
+    String numbered = sql.contains(ADDEND) ? numbered(sql) : "";
+    for (int number = 1; number <= found.size(); number++) {
+      if (found.get(number - 1) == null
+          && !types.containsKey(number)
+          && numbered.contains(ADDEND + "$" + number + ",")) {
+        return number;
+      }
+    }
+    return found.indexOf(null) + 1;
   }
 
   /** Returns the query with its parameters cast to the given types. */
@@ -110,6 +130,37 @@ public final class ParameterTypes {
     return number ? NUMBER : time ? TIME : TEXT;
   }
 
+  /** PostgreSQL gives the parameter of {@code n + $1} the type of the other operand. */
+  private static String guessNumber(
+      DuckDBConnection connection,
+      String sql,
+      int parameter,
+      Map<Integer, String> types,
+      List<@Nullable String> found) {
+    String alone =
+        replaceParameters(
+            sql,
+            number ->
+                number == parameter
+                    ? "$1"
+                    : nullOf(
+                        types.containsKey(number) ? types.get(number) : found.get(number - 1)));
+    if (!alone.contains(ADDEND + "$1,")) {
+      return NUMBER;
+    }
+    try {
+      String type = infer(connection, alone.replace(ADDEND + "$1,", "coalesce($1,")).getFirst();
+      // The scale of the other operand does not limit that of the parameter.
+      return type == null ? NUMBER : type.startsWith("DECIMAL") ? NUMERIC : type;
+    } catch (SQLException rejected) {
+      return NUMBER;
+    }
+  }
+
+  private static String nullOf(@Nullable String type) {
+    return type == null ? "NULL" : "CAST(NULL AS " + type + ")";
+  }
+
   /** Returns whether the query binds when the parameter has the given type. */
   private static boolean bindsWith(
       DuckDBConnection connection,
@@ -119,11 +170,7 @@ public final class ParameterTypes {
       List<@Nullable String> found) {
     String candidate =
         replaceParameters(
-            sql,
-            number -> {
-              String known = number == parameter ? type : found.get(number - 1);
-              return known == null ? "NULL" : "CAST(NULL AS " + known + ")";
-            });
+            sql, number -> nullOf(number == parameter ? type : found.get(number - 1)));
     try (PreparedStatement statement = connection.prepareStatement(candidate)) {
       return statement.getMetaData() != null;
     } catch (SQLException rejected) {
