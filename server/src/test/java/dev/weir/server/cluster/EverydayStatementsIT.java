@@ -6,22 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
-import dev.weir.contracts.query.Origin;
-import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.SqlDialect;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.sql.FilterLiterals;
-import dev.weir.storage.iceberg.TableFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.iceberg.DataFile;
-import org.apache.iceberg.DataFiles;
-import org.apache.iceberg.Table;
-import org.apache.iceberg.catalog.Namespace;
-import org.apache.iceberg.catalog.TableIdentifier;
-import org.apache.iceberg.catalog.ViewCatalog;
-import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,7 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests macros, temporary views, changes of columns, and the objects of other engines. */
+/** Tests macros, temporary views and changes of columns. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
 class EverydayStatementsIT {
@@ -634,53 +624,6 @@ class EverydayStatementsIT {
 
     assertThat(warehouse.sql().describe(TestingQueryRunner.request(query)).columns())
         .isEqualTo(admin.submit(query).status().columns());
-  }
-
-  @Test
-  void shouldWarnOfAViewInAForeignDialect() {
-    admin.run("CREATE TABLE logs AS SELECT 1.0::DOUBLE AS l");
-    ((ViewCatalog) warehouse.rest().catalog())
-        .buildView(TableIdentifier.of("default", "sparkling"))
-        .withSchema(warehouse.rest().table("logs").schema())
-        .withDefaultNamespace(Namespace.of("default"))
-        .withQuery("spark", "SELECT log(100) AS l")
-        .create();
-
-    String query = "FROM sparkling";
-    for (String sql : new String[] {query, query, query, "INSERT INTO logs " + query}) {
-      assertThat(admin.submit(sql).status().warnings()).anyMatch(text -> text.contains("spark,"));
-      QueryRequest request = TestingQueryRunner.request(sql);
-      assertThat(warehouse.run(request.withOrigin(Origin.POSTGRES)).status().warnings()).hasSize(1);
-      assertThatThrownBy(() -> warehouse.run(request.withOrigin(Origin.of(Origin.Kind.FLIGHT_SQL))))
-          .hasMessageContaining("dialect spark");
-    }
-  }
-
-  @Test
-  void shouldReadATableWithHadoopFileUrisAndAVariantColumn() {
-    admin.run("CREATE TABLE events WITH (format_version = 3) AS SELECT 1 AS id, 'a' AS tag");
-    Table table = warehouse.rest().table("events");
-    DataFile own = table.currentSnapshot().addedDataFiles(table.io()).iterator().next();
-    String folder = table.location().replace("file:///", "file:/");
-    DataFile respelled =
-        DataFiles.builder(table.spec())
-            .copy(own)
-            .withPath(own.location().replace("file:///", "file:/"))
-            .build();
-    table.updateProperties().set("write.metadata.path", folder + "/metadata").commit();
-    table.newOverwrite().deleteFile(own).addFile(respelled).commit();
-    admin.run("INSERT INTO events VALUES (2, 'b')", "UPDATE events SET id = 3 WHERE tag = 'a'");
-    table.refresh();
-    table.updateSchema().addColumn("body", Types.VariantType.get()).commit();
-
-    assertThat(admin.rows("SELECT id FROM events ORDER BY id")).isEqualTo("[[2],[3]]");
-    assertThat(admin.rows("DESCRIBE events")).contains("VARIANT");
-    admin.run("CREATE DYNAMIC TABLE event_ids TARGET_LAG = '1 day' AS SELECT id FROM events");
-    assertThat(admin.rows("FROM event_ids ORDER BY id")).isEqualTo("[[2],[3]]");
-    assertThat(admin.fails("FROM events", ErrorCode.STATEMENT_NOT_SUPPORTED)).contains("body");
-    for (String outside : new String[] {"file://a/t/f", "file:/a/t/../f", "file:/a/t2/f"}) {
-      assertThat(TableFolder.contains("file:///a/t", outside)).as(outside).isFalse();
-    }
   }
 
   @Test

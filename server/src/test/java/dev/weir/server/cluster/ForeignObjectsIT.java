@@ -1,0 +1,91 @@
+package dev.weir.server.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.server.testing.TestingQueryRunner;
+import dev.weir.storage.iceberg.TableFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DataFiles;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.catalog.Namespace;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.catalog.ViewCatalog;
+import org.apache.iceberg.types.Types;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests views and tables as other engines write them. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(120)
+class ForeignObjectsIT {
+  private TestingWarehouse warehouse;
+  private TestingSqlSession admin;
+
+  @BeforeAll
+  void start(@TempDir Path root) throws IOException {
+    warehouse = new TestingWarehouse(root);
+    admin = warehouse.admin();
+  }
+
+  @AfterAll
+  void stop() throws Exception {
+    warehouse.close();
+  }
+
+  @Test
+  void shouldWarnOfAViewInAForeignDialect() {
+    admin.run("CREATE TABLE logs AS SELECT 1.0::DOUBLE AS l");
+    ((ViewCatalog) warehouse.rest().catalog())
+        .buildView(TableIdentifier.of("default", "sparkling"))
+        .withSchema(warehouse.rest().table("logs").schema())
+        .withDefaultNamespace(Namespace.of("default"))
+        .withQuery("spark", "SELECT log(100) AS l")
+        .create();
+
+    String query = "FROM sparkling";
+    for (String sql : new String[] {query, query, query, "INSERT INTO logs " + query}) {
+      assertThat(admin.submit(sql).status().warnings()).anyMatch(text -> text.contains("spark,"));
+      QueryRequest request = TestingQueryRunner.request(sql);
+      assertThat(warehouse.run(request.withOrigin(Origin.POSTGRES)).status().warnings()).hasSize(1);
+      assertThatThrownBy(() -> warehouse.run(request.withOrigin(Origin.of(Origin.Kind.FLIGHT_SQL))))
+          .hasMessageContaining("dialect spark");
+    }
+  }
+
+  @Test
+  void shouldReadATableWithHadoopFileUrisAndAVariantColumn() {
+    admin.run("CREATE TABLE events WITH (format_version = 3) AS SELECT 1 AS id, 'a' AS tag");
+    Table table = warehouse.rest().table("events");
+    DataFile own = table.currentSnapshot().addedDataFiles(table.io()).iterator().next();
+    String folder = table.location().replace("file:///", "file:/");
+    DataFile respelled =
+        DataFiles.builder(table.spec())
+            .copy(own)
+            .withPath(own.location().replace("file:///", "file:/"))
+            .build();
+    table.updateProperties().set("write.metadata.path", folder + "/metadata").commit();
+    table.newOverwrite().deleteFile(own).addFile(respelled).commit();
+    admin.run("INSERT INTO events VALUES (2, 'b')", "UPDATE events SET id = 3 WHERE tag = 'a'");
+    table.refresh();
+    table.updateSchema().addColumn("body", Types.VariantType.get()).commit();
+
+    assertThat(admin.rows("SELECT id FROM events ORDER BY id")).isEqualTo("[[2],[3]]");
+    assertThat(admin.rows("DESCRIBE events")).contains("VARIANT");
+    admin.run("CREATE DYNAMIC TABLE event_ids TARGET_LAG = '1 day' AS SELECT id FROM events");
+    assertThat(admin.rows("FROM event_ids ORDER BY id")).isEqualTo("[[2],[3]]");
+    assertThat(admin.fails("FROM events", ErrorCode.STATEMENT_NOT_SUPPORTED)).contains("body");
+    for (String outside : new String[] {"file://a/t/f", "file:/a/t/../f", "file:/a/t2/f"}) {
+      assertThat(TableFolder.contains("file:///a/t", outside)).as(outside).isFalse();
+    }
+  }
+}
