@@ -84,6 +84,8 @@ class PostgresParametersIT {
               "SELECT max(n) + ?, count(*) - ?, 1 + ?, (SELECT max(i) FROM sums) + ? FROM sums")) {
         assertThat(parameterTypes(connection, sql)).isEqualTo(parameterTypes(reference, sql));
       }
+      String choices = "SELECT coalesce(?, i), greatest(n, ?), coalesce(d, ?) FROM sums";
+      assertThat(parameterTypes(connection, choices)).isEqualTo(parameterTypes(reference, choices));
       String sql = "SELECT b, (i + ?) / 2, n + ?, n - ?, d - ?, ? + i, d::timestamp + ? FROM sums";
       Object[] values = {
         "2", "0.005", "1", LocalDate.of(2024, 2, 1), LocalDate.of(2024, 1, 1), "1 day"
@@ -93,6 +95,35 @@ class PostgresParametersIT {
           List.of("nextval('turns')", "generate_series(1, 2)", "sum(1) OVER ()")) {
         String query = "SELECT " + operand + " + ? FROM generate_series(1, 2)";
         assertThat(bound(connection, query, "5")).isEqualTo(bound(reference, query, "5"));
+      }
+    }
+  }
+
+  @Test
+  void shouldRetainTheDecimalPlacesOfAParameterBesideAWideColumn() throws Exception {
+    try (Connection connection = connect();
+        Connection reference = reference()) {
+      run(connection, "SET dialect = 'postgresql'");
+      for (Connection each : List.of(connection, reference)) {
+        run(each, "CREATE TABLE wide (n numeric(38,2), whole numeric(38,0))");
+        run(each, "INSERT INTO wide VALUES (0.08, 20)");
+      }
+
+      for (String value :
+          List.of(
+              "n * ?",
+              "? * whole",
+              "whole / ?",
+              "whole % ?",
+              "n - ?",
+              "(n > ?)::int",
+              "least(n, ?)",
+              "coalesce(?, whole)",
+              "CASE WHEN n > 1 THEN n ELSE ? END")) {
+        String sql = "SELECT (" + value + ")::numeric(20,6) FROM wide";
+        assertThat(bound(connection, sql, "0.075"))
+            .as(sql)
+            .isEqualTo(bound(reference, sql, "0.075"));
       }
     }
   }

@@ -42,7 +42,7 @@ final class Choices {
     }
     if (kind.mayBeDecimal()
         && values.stream().noneMatch(value -> value.asNumber().kind() == Kind.STRING)
-        && values.stream().filter(value -> value.asNumber().kind().mayBeDecimal()).count() > 1) {
+        && values.stream().filter(Choices::mayBeDecimal).count() > 1) {
       branches.forEach(branch -> translation.set(branch, translation.get(branch).narrowed()));
     }
     Fragment choice = translation.rebuild(parent);
@@ -52,6 +52,10 @@ final class Choices {
     // In DuckDB, the common type of an enum and a literal is a string.
 
     return Operand.of(Fragment.call("pg_op_as_type_of", choice, common(sources).sql()), kind);
+  }
+
+  private static boolean mayBeDecimal(Operand value) {
+    return value.kind() == Kind.PARAMETER || value.asNumber().kind().mayBeDecimal();
   }
 
   /** {@code nullif} returns the type in which it compares. */

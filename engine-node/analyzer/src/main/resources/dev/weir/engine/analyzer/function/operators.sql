@@ -44,8 +44,9 @@ CREATE MACRO pg_op_operand(x, other) AS
   replace_type(x, NULL::FLOAT, pg_op_null(CASE WHEN pg_op_type(other) = 'FLOAT' THEN 'FLOAT' ELSE 'DOUBLE' END));
 
 -- Lets DuckDB infer the type of a parameter from the other operand, without converting a value of another type.
+-- A decimal is narrowed, or the common type would have no room for the parameter's decimal places.
 CREATE MACRO pg_op_parameter(parameter, other) AS
-  coalesce(parameter, replace_type(cast_to_type(NULL, other), NULL::INTERVAL, NULL::DOUBLE));
+  coalesce(parameter, replace_type(pg_op_narrow(cast_to_type(NULL, other)), NULL::INTERVAL, NULL::DOUBLE));
 
 -- A parameter of + or -, whose value may be a date. Only to infer its type, ParameterTypes calls coalesce instead.
 CREATE MACRO pg_op_addend(parameter, other) AS parameter;
