@@ -70,10 +70,13 @@ final class LocationRule {
    * @param base null for a new table
    * @throws BadRequestException if a new snapshot adds such a file
    */
-  static void checkImports(@Nullable TableMetadata base, TableMetadata next, FileIO io) {
+  static void checkImports(
+      String root, @Nullable TableMetadata base, TableMetadata next, FileIO io) {
     if (!next.properties().containsKey(TableProperties.DEFAULT_NAME_MAPPING)) {
       return;
     }
+    // The client chose the location, which confines the following reads.
+    check(root, next);
     for (Snapshot snapshot : next.snapshots()) {
       if (base != null && base.snapshot(snapshot.snapshotId()) != null) {
         continue;

@@ -129,7 +129,7 @@ public final class TableCommitter {
       ConstraintRule.validate(base, changed);
       ReplicaRule.validate(base, changed);
     }
-    LocationRule.checkImports(base, changed, context.io());
+    LocationRule.checkImports(context.root(), base, changed, context.io());
     return new Change(change.identifier(), table, base, changed);
   }
 
