@@ -133,8 +133,7 @@ final class DirectoryLayout {
     return name.matcher(object.key().substring(object.key().lastIndexOf('/') + 1)).matches();
   }
 
-  void add(ObjectInfo object) {
-    String key = object.key();
+  private void detectFormat(String key) {
     TABLE_FORMATS.forEach(
         (format, pattern) -> {
           Matcher marker = pattern.matcher(key);
@@ -142,6 +141,11 @@ final class DirectoryLayout {
             formats.put(tableOf(marker.group(1)), format);
           }
         });
+  }
+
+  void add(ObjectInfo object) {
+    String key = object.key();
+    detectFormat(key);
     String parent = key.substring(0, key.lastIndexOf('/') + 1);
     String name = key.substring(parent.length());
     if (object.size() == 0
@@ -195,8 +199,20 @@ final class DirectoryLayout {
   }
 
   /** Fails with STATEMENT_NOT_SUPPORTED if the directory holds a table format. */
-  void requirePlain(String directory) {
-    if (formats.get(directory) instanceof String format) {
+  private void requirePlain(String directory) {
+    requireNoFormat(directory, formats.get(directory));
+  }
+
+  /** Like {@link #requirePlain}, given objects of the directory's {@link #LOG_DIRECTORIES}. */
+  static void requireNoLog(String directory, List<ObjectInfo> objects) {
+    // Relative keys, because the directory itself may be hidden or inside a partition.
+    DirectoryLayout layout = discovered();
+    objects.forEach(object -> layout.detectFormat(object.key().substring(directory.length())));
+    requireNoFormat(directory, layout.formats.get(""));
+  }
+
+  private static void requireNoFormat(String directory, @Nullable String format) {
+    if (format != null) {
       throw notPlain("the directory /" + directory + " holds " + format);
     }
   }
@@ -211,14 +227,14 @@ final class DirectoryLayout {
         });
   }
 
-  /** Refuses a location that is a partition, because a log above it would be out of reach. */
-  static void requireWholeTable(String prefix) {
-    if (prefix.indexOf('=', prefix.lastIndexOf('/') + 1) >= 0) {
+  /** Refuses a partition of a table that starts above the location, whose log is out of reach. */
+  static void requireWholeTable(String prefix, String directory) {
+    if (HivePartitions.isPartition(prefix.substring(prefix.lastIndexOf('/') + 1))
+        && discovered().tableOf(directory).isEmpty()) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "the connection's location is a partition, so a log above it may have deleted its rows",
-          "Connect to the table's directory. If the files are plain Parquet, you can instead"
-              + " declare a table with the path / in bucket.tables.");
+          "Connect to the table's directory, and declare the partition in bucket.tables.");
     }
   }
 

@@ -65,7 +65,8 @@ record DirectoryReader(
     }
     List<FileVersion> added =
         objects.stream().map(FileVersion::of).filter(file -> !known.containsKey(file)).toList();
-    if (!added.isEmpty()) {
+    // The table of a declared partition can be converted, and lose rows, without a new file.
+    if (!added.isEmpty() || directory.contains("=")) {
       requireNoEnclosingFormat(directory);
     }
     Map<StructType, String> schemas = new ConcurrentHashMap<>();
@@ -90,11 +91,9 @@ record DirectoryReader(
   private void requireNoEnclosingFormat(String directory) throws IOException {
     for (int end = 0; end < directory.length(); end = directory.indexOf('/', end) + 1) {
       String parent = directory.substring(0, end);
-      DirectoryLayout layout = DirectoryLayout.discovered();
       for (String log : DirectoryLayout.LOG_DIRECTORIES) {
-        store.list(parent + log, "", store.pageSizeMax()).forEach(layout::add);
+        DirectoryLayout.requireNoLog(parent, store.list(parent + log, "", store.pageSizeMax()));
       }
-      layout.requirePlain(parent);
     }
   }
 

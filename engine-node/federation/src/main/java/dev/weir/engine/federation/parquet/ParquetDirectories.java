@@ -106,9 +106,7 @@ public final class ParquetDirectories implements ForeignSource {
   public byte[] loadState(TableName table) {
     DirectoryLayout.requirePlainLocation(root.prefix());
     String directory = directoryOf(table);
-    if (declared.isEmpty() && directory.isEmpty()) {
-      DirectoryLayout.requireWholeTable(root.prefix());
-    }
+    DirectoryLayout.requireWholeTable(root.prefix(), directory);
     DirectoryReader reader = newReader();
     try {
       return Failsafe.with(LIST_AGAIN)

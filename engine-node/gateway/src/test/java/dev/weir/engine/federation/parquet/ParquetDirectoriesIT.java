@@ -255,12 +255,25 @@ class ParquetDirectoriesIT {
     lake.assertFails("FROM inside.main._root", ErrorCode.STATEMENT_NOT_SUPPORTED, "is a partition");
     partition.withArray("/bucket/tables").addObject().put("name", "t").put("path", "");
     lake.connect("inside", partition);
-    assertThat(lake.rows("FROM inside.main.t")).isEqualTo("[[1]]");
+    lake.assertFails("FROM inside.main.t", ErrorCode.STATEMENT_NOT_SUPPORTED, "is a partition");
     for (String key : List.of("iceberg.schema", "hoodie_min_record_key")) {
       bucket.put(key + "/a.parquet", lake.fileWithFooterKey(key));
       lake.connect("inside", bucket.bucketSettings(key));
       lake.assertFails("FROM inside.main._root", ErrorCode.STATEMENT_NOT_SUPPORTED, "belongs to");
     }
+  }
+
+  @Test
+  void shouldRefuseADeclaredPartitionOnceItsTableHasALog() {
+    put(oneRow, "converted/team=a/t", "p=1/a.parquet");
+    var settings = bucket.bucketSettings("converted");
+    settings.withArray("/bucket/tables").addObject().put("name", "t").put("path", "team=a/t/p=1");
+    lake.connect("converted", settings);
+    assertThat(count("converted.main.t")).isEqualTo("[[1]]");
+
+    put(oneRow, "converted/team=a/t", "_delta_log/0.json");
+
+    lake.assertFails("FROM converted.main.t", ErrorCode.STATEMENT_NOT_SUPPORTED, "Delta Lake");
   }
 
   @Test
