@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -161,6 +162,11 @@ final class FilterEdits {
     List<Edit> edits = new ArrayList<>();
     for (Node node : nodes) {
       if (node instanceof Expr.Column column && column.path().size() > 2) {
+        Optional<Edit> nested = QualifiedColumns.findEdit(in.statement(), column);
+        if (nested.isPresent()) {
+          edits.add(nested.get());
+          continue;
+        }
         int table = column.path().size() - 2;
         String name = column.path().get(table - 1) + "." + column.path().get(table);
         if (Expansion.listOwn(in.query(), FromItem.Table.class).stream()

@@ -326,7 +326,7 @@ final class ViewSetSql implements FilterEdits.Views {
    */
   private String textOf(ResolvedView view) {
     ParsedStatement statement = view.definition().statement();
-    List<EditedText.Edit> edits = new ArrayList<>();
+    List<EditedText.Edit> edits = new ArrayList<>(QualifiedColumns.edits(statement));
     for (TableReference reference : statement.tables().values()) {
       edits.addAll(read(statement, view, reference, null));
     }
@@ -344,6 +344,7 @@ final class ViewSetSql implements FilterEdits.Views {
     List<EditedText.Edit> edits =
         new ArrayList<>(PivotValues.placeholderEdits(statement.text().text()));
     if (filters.root() == null) {
+      edits.addAll(QualifiedColumns.edits(statement));
       for (TableReference reference : statement.tables().values()) {
         edits.addAll(read(statement, null, reference, null));
       }
