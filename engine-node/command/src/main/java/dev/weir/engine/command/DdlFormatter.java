@@ -1,5 +1,6 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.meta.ForeignEntries;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.analyzer.resolve.StoredConstraints;
 import dev.weir.engine.write.table.ResettableOption;
@@ -54,12 +55,25 @@ public final class DdlFormatter {
   }
 
   static String view(TableIdentifier name, View view) {
+    if (view.properties().containsKey(ForeignEntries.SETTINGS)) {
+      return foreignTable(name, view);
+    }
     SQLViewRepresentation query = view.sqlFor(ViewStatements.DIALECT);
     return "CREATE VIEW "
         + readable(name)
         + comment(view.properties().get(CommentStatements.PROPERTY))
         + " AS "
         + (query == null ? "" : query.sql());
+  }
+
+  private static String foreignTable(TableIdentifier name, View entry) {
+    return entry.schema().columns().stream()
+        .map(field -> column(entry.properties(), field, null))
+        .collect(
+            Collectors.joining(
+                ",\n",
+                "CREATE TABLE " + readable(name) + " (\n",
+                "\n) -- read in place through its connection"));
   }
 
   private static String comment(@Nullable String text) {
@@ -70,7 +84,7 @@ public final class DdlFormatter {
     List<String> lines = new ArrayList<>();
     ColumnDefaults defaults = ColumnDefaults.of(table.schema(), table.properties());
     for (Types.NestedField field : table.schema().columns()) {
-      lines.add(column(table, field, defaults.describe(field)));
+      lines.add(column(table.properties(), field, defaults.describe(field)));
     }
     List<String> key = new ArrayList<>();
     for (SortField field : table.sortOrder().fields()) {
@@ -154,11 +168,12 @@ public final class DdlFormatter {
         .collect(Collectors.joining(", "));
   }
 
-  private static String column(Table table, Types.NestedField field, @Nullable String defaultSql) {
+  private static String column(
+      Map<String, String> properties, Types.NestedField field, @Nullable String defaultSql) {
     return "  "
         + SqlText.readable(field.name())
         + " "
-        + ColumnTypes.declaration(field, table.properties())
+        + ColumnTypes.declaration(field, properties)
         + (field.isRequired() ? " NOT NULL" : "")
         + (defaultSql == null
             ? ""
