@@ -17,6 +17,7 @@ import dev.weir.engine.stream.dynamic.RefreshGraph.Node;
 import dev.weir.engine.write.table.CommitFailures;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,9 @@ final class RefreshCheck {
   /** Failures to resolve a query that last until the catalog changes. */
   private static final Set<ErrorCode> CATALOG_FAILURES =
       Set.of(ErrorCode.TABLE_NOT_FOUND, ErrorCode.PERMISSION_DENIED);
+
+  /** The longest wait for a foreign source to recover from such a failure. */
+  private static final Duration RETRY_DELAY_MAX = Duration.ofMinutes(1);
 
   /** The deadline of a scheduled refresh, including its upstream tables and its time in queues. */
   private static final Duration REFRESH_TIMEOUT = Duration.ofHours(6);
@@ -84,6 +88,10 @@ final class RefreshCheck {
     this.runner = runner;
     this.metrics = metrics;
     this.service = service;
+  }
+
+  private static Duration pollDelay(DynamicTableDefinition definition) {
+    return Duration.ofMillis(definition.schedule().targetLagMillis() / 4);
   }
 
   private static Duration checkInterval(DynamicTableDefinition definition) {
@@ -130,7 +138,8 @@ final class RefreshCheck {
       runner.recordFailure(definition, Cause.UPSTREAM, error);
       if (!mayRefresh && CATALOG_FAILURES.contains(error.code())) {
         // A foreign source recovers without a change in meta.
-        return new NextCheck(interval, null, Duration.ofMinutes(1));
+        return new NextCheck(
+            interval, null, Collections.min(List.of(pollDelay(definition), RETRY_DELAY_MAX)));
       }
     } catch (RuntimeException error) {
       requireNotInterrupted();
@@ -165,8 +174,7 @@ final class RefreshCheck {
     if (since.isEmpty() || definition.schedule().suspended()) {
       // Meta is not notified of commits to foreign tables, so they are polled.
       boolean polled = nodes.stream().anyMatch(node -> !node.query().foreignSources().isEmpty());
-      Duration pollDelay = Duration.ofMillis(definition.schedule().targetLagMillis() / 4);
-      return new NextCheck(interval, inputsOf(nodes), polled ? pollDelay : null);
+      return new NextCheck(interval, inputsOf(nodes), polled ? pollDelay(definition) : null);
     }
     Duration untilDue = untilDue(definition, status);
     if (untilDue.isPositive()) {
