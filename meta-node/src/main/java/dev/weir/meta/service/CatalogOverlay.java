@@ -136,6 +136,13 @@ final class CatalogOverlay {
     return transaction.getRelationsCount() - 1;
   }
 
+  /** Fixes the snapshot of a foreign table, and returns the updated relation. */
+  Relation pinForeignSnapshot(Relation relation, long snapshotId) {
+    Relation pinned = relation.toBuilder().setForeignSnapshotId(snapshotId).build();
+    transaction.setRelations(pin(relation), pinned);
+    return pinned;
+  }
+
   private void requireCapacity() {
     int namespaces = transaction.getNamespacesCount() + transaction.getDroppedNamespacesCount();
     if (transaction.getRelationsCount() + namespaces >= RELATIONS_MAX) {

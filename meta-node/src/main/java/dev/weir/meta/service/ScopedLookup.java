@@ -56,19 +56,24 @@ final class ScopedLookup {
         .forEach(
             name ->
                 response.addRelations(
-                    ConnectionPolicy.find(access, name).orElseGet(() -> resolve(name))));
+                    ConnectionPolicy.find(access, name).orElseGet(() -> resolve(name, request))));
     return response;
   }
 
-  private Relation resolve(TableName written) {
+  private Relation resolve(TableName written, ResolveRequest request) {
     List<String> name = ScopedNames.of(written);
     SqlTransactionRecord.Relation found = overlay.find(name);
     Relation relation = found == null ? null : describe(found);
     if (found != null && relation != null && Subject.makesVisible(relation.getPolicy())) {
       if (state.inTransaction()) {
         overlay.pin(found);
+        if (request.hasForeignSnapshotId() && !found.hasForeignSnapshotId()) {
+          found = overlay.pinForeignSnapshot(found, request.getForeignSnapshotId());
+        }
       }
-      return relation;
+      return found.hasForeignSnapshotId()
+          ? relation.toBuilder().setForeignSnapshotId(found.getForeignSnapshotId()).build()
+          : relation;
     }
     SessionRecord.Table former =
         ScopedNames.isTemporary(name) ? state.temporary().find(name.getLast()) : null;

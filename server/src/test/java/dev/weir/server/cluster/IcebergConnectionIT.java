@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryStats;
@@ -256,7 +257,62 @@ class IcebergConnectionIT {
       lake.run("INSERT INTO poll.t (id) VALUES (100)");
 
       TestingCluster.await(() -> local.rows("FROM polled").equals("[[101]]"));
+
+      // The upstream table is not checked again, so nothing in meta signals the recovery.
+      local.run("CREATE DYNAMIC TABLE slow TARGET_LAG = '1 day' AS SELECT id FROM poll.poll.t");
+      local.run("DROP TABLE polled");
+      local.run("CREATE DYNAMIC TABLE dependent TARGET_LAG = '1 second' AS FROM slow");
+      lake.run("ALTER TABLE poll.t RENAME TO away");
+      TestingCluster.await(() -> gateway.show("dependent").contains("UPSTREAM_FAILED"));
+      int failed = lake.catalogRequests.get();
+      TestingCluster.await(() -> lake.catalogRequests.get() > failed + 2);
+
+      lake.run("ALTER TABLE poll.away RENAME TO t");
+
+      TestingCluster.await(() -> gateway.show("dependent").contains("ACTIVE"));
     }
+  }
+
+  @Test
+  void shouldReadOneSnapshotThroughoutATransaction() {
+    lake.run("CREATE NAMESPACE fixed");
+    lake.run("CREATE TABLE fixed.t (id INTEGER)");
+    connect(cluster, "fixed", lake.settings(false));
+    String count = "SELECT count(*) AS n FROM fixed.fixed.t";
+    TestingSqlSession empty = begin().run(count);
+    lake.run("INSERT INTO fixed.t VALUES (1)");
+    long first = lake.table("fixed.t").currentSnapshot().snapshotId();
+    TestingSqlSession writer = begin().run("CREATE TABLE counts AS " + count);
+
+    lake.run("INSERT INTO fixed.t VALUES (2)");
+
+    assertThat(cluster.rows(count)).isEqualTo("[[2]]");
+    assertThat(empty.rows(count)).isEqualTo("[[0]]");
+    assertThat(empty.run("COMMIT").rows(count)).isEqualTo("[[2]]");
+    assertThat(writer.run("INSERT INTO counts " + count).rows(count)).isEqualTo("[[1]]");
+    lake.table("fixed.t").expireSnapshots().expireSnapshotId(first).commit();
+    assertThat(writer.fails(count, ErrorCode.COMMIT_CONFLICT)).contains("no longer available");
+    assertThat(writer.run("COMMIT").rows("FROM counts")).isEqualTo("[[1],[1]]");
+  }
+
+  @Test
+  void shouldReadOneListingThroughoutATransaction() throws Exception {
+    ObjectStore store = lake.warehouse.store();
+    write(store.locationOf("listed/t/a.parquet"), "SELECT 1 AS id", "");
+    ObjectNode settings = lake.settings(false).put("type", "Bucket").without("catalog");
+    settings.putObject("bucket").put("location", store.locationOf("listed"));
+    cluster.run("CREATE CONNECTION listed AS '" + settings + "'");
+    String sql = "SELECT max(id) FROM listed.main.t";
+    TestingSqlSession session = begin().run(sql);
+
+    write(store.locationOf("listed/t/b.parquet"), "SELECT 2 AS id", "");
+
+    assertThat(session.rows(sql)).isEqualTo("[[1]]");
+    assertThat(session.run("COMMIT").rows(sql)).isEqualTo("[[2]]");
+  }
+
+  private TestingSqlSession begin() {
+    return new TestingSqlSession(TestingQueryRunner.ADMIN, List.of(cluster.sql())).run("BEGIN");
   }
 
   @Test

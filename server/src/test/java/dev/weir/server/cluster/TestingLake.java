@@ -11,6 +11,7 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.meta.rest.RestRequest;
 import dev.weir.meta.rest.RestResponse;
 import dev.weir.server.testing.TestingQueryRunner;
+import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.s3.TestingS3Server;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -174,10 +175,18 @@ final class TestingLake implements TestingQueryRunner, AutoCloseable {
       return;
     }
     String key = exchange.getRequestURI().getPath().substring("/lake/house/".length());
+    ObjectInfo object = warehouse.store().head(key).orElseThrow();
+    long size = object.size();
+    if (isHead(exchange)) {
+      exchange.getResponseHeaders().set("ETag", object.etag());
+      exchange.getResponseHeaders().set("Content-Length", Long.toString(size));
+      exchange.getResponseHeaders().set("Last-Modified", "Thu, 01 Jan 2026 00:00:00 GMT");
+      reply(exchange, 200, "");
+      return;
+    }
     String[] range = exchange.getRequestHeaders().getFirst("Range").split("[=-]", -1);
     int from = Integer.parseInt(range[1]);
     byte[] bytes = warehouse.store().readRange(key, from, Integer.parseInt(range[2]) - from + 1);
-    long size = warehouse.store().head(key).orElseThrow().size();
     exchange
         .getResponseHeaders()
         .set("Content-Range", "bytes %d-%d/%d".formatted(from, from + bytes.length - 1, size));
@@ -199,9 +208,17 @@ final class TestingLake implements TestingQueryRunner, AutoCloseable {
 
   private static void reply(HttpExchange exchange, int status, byte[] body) throws IOException {
     try (exchange) {
+      if (isHead(exchange)) {
+        exchange.sendResponseHeaders(status, -1);
+        return;
+      }
       exchange.sendResponseHeaders(status, body.length);
       exchange.getResponseBody().write(body);
     }
+  }
+
+  private static boolean isHead(HttpExchange exchange) {
+    return exchange.getRequestMethod().equals("HEAD");
   }
 
   @Override

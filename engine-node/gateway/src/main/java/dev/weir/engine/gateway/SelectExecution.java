@@ -17,6 +17,7 @@ import dev.weir.engine.analyzer.resolve.StringComparisons;
 import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.execution.duckdb.SessionDescription;
+import dev.weir.engine.planner.Int96Columns;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.ResultSpool;
 import dev.weir.engine.result.ResultSpool.ResultWriter;
@@ -79,6 +80,7 @@ final class SelectExecution {
     } else {
       StringComparisons.inDuckDb(statement, resolution).forEach(query::warn);
       RoundedUnions.warnings(statement, resolution).forEach(query::warn);
+      Int96Columns.warnings(statement, resolution).forEach(query::warn);
     }
     if (!context.request().filters().isEmpty()) {
       query.filterFindings(

@@ -18,6 +18,7 @@ import dev.weir.storage.iceberg.TestingRestCatalog;
 import dev.weir.storage.s3.TestingForeignBucket;
 import dev.weir.storage.s3.TestingS3Server;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,49 @@ class ForeignScanIT {
 
     assertThatThrownBy(() -> node.run("FROM lake.main.t"))
         .hasMessageContaining("a file of lake.main.t was deleted or replaced");
+  }
+
+  @Test
+  void shouldNotMixCachedColumnsWithThoseOfAnOverwrittenFile() throws Exception {
+    List<ObjectInfo> before = bucket.store().list("lake/t/data/", "", 1000);
+    table.overwrite("SELECT range AS id, md5(range::VARCHAR) AS note FROM range(50000)");
+    ObjectInfo file =
+        bucket.store().list("lake/t/data/", "", 1000).stream()
+            .filter(each -> !before.contains(each))
+            .findAny()
+            .orElseThrow();
+    assertThat(TestingNode.json(node.run("SELECT avg(id) FROM lake.main.t")))
+        .isEqualTo("[[24999.5]]");
+
+    byte[] content = bucket.store().readRange(file.key(), 0, (int) file.size());
+    content[content.length / 2] ^= 1;
+    bucket.put(file.key(), content);
+
+    assertThat(TestingNode.json(node.run("SELECT avg(id + 1) FROM lake.main.t")))
+        .isEqualTo("[[25000.5]]");
+    assertThatThrownBy(() -> node.run("FROM lake.main.t"))
+        .hasMessageContaining("a file of lake.main.t was overwritten without a commit");
+  }
+
+  @Test
+  void shouldResolveFullyQualifiedColumns() {
+    long snapshot = table.overwrite("SELECT range AS id, '' AS note FROM range(3)");
+    node.administer("CREATE VIEW qualified AS SELECT lake.main.t.id FROM lake.main.t");
+
+    for (String sql :
+        List.of(
+            "SELECT /* é */ lake.main.t.id FROM lake.main.t WHERE \"LAKE\".main.t.id = 2",
+            "SELECT max(weir.lake.main.t.id) FROM lake.main.t AT (VERSION => " + snapshot + ")",
+            "SELECT id FROM lake.main.t WHERE EXISTS (FROM (SELECT 2 id) t WHERE lake.main.t.id = 2)",
+            "FROM qualified WHERE id = 2")) {
+      assertThat(TestingNode.json(node.run(sql))).as(sql).isEqualTo("[[2]]");
+    }
+  }
+
+  @Test
+  void shouldShowTheDefinitionOfATable() {
+    assertThat(TestingNode.json(node.administer("SHOW CREATE TABLE lake.main.t")))
+        .contains("CREATE TABLE lake.main.t (", "id BIGINT", "note VARCHAR");
   }
 
   @Test

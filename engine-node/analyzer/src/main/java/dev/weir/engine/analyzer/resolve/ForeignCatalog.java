@@ -3,6 +3,7 @@ package dev.weir.engine.analyzer.resolve;
 import com.google.protobuf.ByteString;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import java.util.Optional;
 import org.apache.iceberg.view.ViewMetadata;
 
 /** Loads the tables of connections whose files Weir reads in place. Thread-safe. */
@@ -26,4 +27,11 @@ public interface ForeignCatalog {
    *     state
    */
   ForeignTable load(RelationName name, ViewMetadata entry, ByteString pinned);
+
+  /** Returns a state with the given {@link ForeignTable#snapshotId}, if it is still available. */
+  default Optional<ForeignTable> findSnapshot(
+      RelationName name, ViewMetadata entry, long snapshotId) {
+    return Optional.of(load(name, entry, ByteString.EMPTY))
+        .filter(table -> table.snapshotId() == snapshotId);
+  }
 }

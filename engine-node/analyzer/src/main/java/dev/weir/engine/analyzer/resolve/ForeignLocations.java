@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.resolve;
 
+import dev.weir.contracts.config.StoreLocation;
 import java.util.Objects;
 import org.apache.iceberg.ContentFile;
 import org.apache.iceberg.DataFile;
@@ -37,6 +38,14 @@ public final class ForeignLocations {
 
   public static boolean isForeign(String location) {
     return location.startsWith(SCHEME);
+  }
+
+  /**
+   * Returns whether a location is that of a foreign Iceberg file. Unlike the location of a listed
+   * file, it has no ETag, so another process may have cached other bytes for it.
+   */
+  public static boolean isUnversioned(String location) {
+    return isForeign(location) && StoreLocation.find(originalOf(location)).isPresent();
   }
 
   public static String scopeOf(String location) {

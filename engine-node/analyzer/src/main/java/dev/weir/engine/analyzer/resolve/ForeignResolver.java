@@ -7,9 +7,11 @@ import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.view.ViewMetadata;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +20,16 @@ import org.jspecify.annotations.Nullable;
 final class ForeignResolver {
   private final ForeignCatalog catalog;
   private final IcebergMetadataCache metadata;
+  private final RelationSource source;
+  private final Caller caller;
   private final Map<String, ForeignTable> loaded = new HashMap<>();
 
-  ForeignResolver(ForeignCatalog catalog, IcebergMetadataCache metadata) {
+  ForeignResolver(
+      ForeignCatalog catalog, IcebergMetadataCache metadata, RelationSource source, Caller caller) {
     this.catalog = catalog;
     this.metadata = metadata;
+    this.source = source;
+    this.caller = caller;
   }
 
   /** Returns the state of a relation, or null if it is not a foreign table. */
@@ -34,12 +41,42 @@ final class ForeignResolver {
     if (!entry.properties().containsKey(ForeignEntries.SETTINGS)) {
       return null;
     }
-    return loaded.computeIfAbsent(
-        relation.getMetadataLocation(),
-        _ -> catalog.load(RelationName.of(relation.getName()), entry, relation.getForeignState()));
+    return loaded.computeIfAbsent(relation.getMetadataLocation(), _ -> load(relation, entry));
   }
 
-  /** Adds the present state to a foreign table that the caller may read. */
+  private ForeignTable load(Relation relation, ViewMetadata entry) {
+    RelationName name = RelationName.of(relation.getName());
+    if (relation.getForeignState().isEmpty() && relation.hasForeignSnapshotId()) {
+      return loadSnapshot(name, entry, relation.getForeignSnapshotId());
+    }
+    ForeignTable table = catalog.load(name, entry, relation.getForeignState());
+    if (!caller.inTransaction() || !relation.getForeignState().isEmpty()) {
+      return table;
+    }
+    OptionalLong pinned = source.pinForeignSnapshot(caller, name, table.snapshotId());
+    if (pinned.isEmpty()) {
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE,
+          "the transaction could not record the snapshot of " + name,
+          "Try again. If the meta nodes are being upgraded, wait until that has finished.");
+    }
+    return pinned.getAsLong() == table.snapshotId()
+        ? table
+        : loadSnapshot(name, entry, pinned.getAsLong());
+  }
+
+  private ForeignTable loadSnapshot(RelationName name, ViewMetadata entry, long snapshotId) {
+    return catalog
+        .findSnapshot(name, entry, snapshotId)
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.COMMIT_CONFLICT,
+                    "the version of " + name + " that the transaction read is no longer available",
+                    "Send ROLLBACK, then run the transaction again from BEGIN."));
+  }
+
+  /** Adds the statement's state to a foreign table that the caller may read. */
   Relation pin(Relation relation) {
     if (!relation.getPolicy().getPrivilegesList().contains(Privilege.SELECT)) {
       return relation;

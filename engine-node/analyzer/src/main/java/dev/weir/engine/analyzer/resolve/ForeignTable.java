@@ -29,6 +29,20 @@ public record ForeignTable(
     Storage storage,
     Map<String, String> entryProperties) {
 
+  /** Iceberg's current snapshot ID of a table without a snapshot. */
+  public static final long NO_SNAPSHOT = -1;
+
+  /** Marks a column that has INT96 timestamps in any file of a directory. Listings store it. */
+  public static final String INT96_COMMENT =
+      "INT96 timestamps are read without the digits below a microsecond.";
+
+  /** Returns the current snapshot's ID, a digest of a listing, or {@link #NO_SNAPSHOT}. */
+  public long snapshotId() {
+    return metadata.currentSnapshot() == null
+        ? NO_SNAPSHOT
+        : metadata.currentSnapshot().snapshotId();
+  }
+
   /** The view that represents the table, and whether it has other columns than this state. */
   public record Entry(String metadataLocation, boolean stale) {}
 

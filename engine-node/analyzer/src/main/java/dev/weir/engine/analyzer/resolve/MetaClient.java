@@ -9,12 +9,14 @@ import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.query.Caller;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Collection;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
@@ -35,6 +37,16 @@ public final class MetaClient implements RelationSource {
     ResolveResponse response = call(caller, () -> stub.resolve(request.build()));
     Scopes.requireApplied(caller, response.getScoped());
     return response;
+  }
+
+  @Override
+  public OptionalLong pinForeignSnapshot(Caller caller, RelationName name, long snapshotId) {
+    ResolveRequest request =
+        Scopes.resolve(caller).addNames(name.toProto()).setForeignSnapshotId(snapshotId).build();
+    Relation pinned = call(caller, () -> stub.resolve(request)).getRelations(0);
+    return pinned.hasForeignSnapshotId()
+        ? OptionalLong.of(pinned.getForeignSnapshotId())
+        : OptionalLong.empty();
   }
 
   @Override

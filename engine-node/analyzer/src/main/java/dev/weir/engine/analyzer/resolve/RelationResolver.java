@@ -88,7 +88,7 @@ public final class RelationResolver {
   /** Looks up names for a compute node, with the states in which it must read foreign tables. */
   public ResolveResponse lookUpPinned(Caller caller, Collection<RelationName> names) {
     ResolveResponse found = meta.resolve(caller, names);
-    ForeignResolver foreign = new ForeignResolver(foreignCatalog, metadata);
+    ForeignResolver foreign = new ForeignResolver(foreignCatalog, metadata, meta, caller);
     return found.toBuilder()
         .clearRelations()
         .addAllRelations(found.getRelationsList().stream().map(foreign::pin).toList())
@@ -186,7 +186,7 @@ public final class RelationResolver {
     private final Map<RelationName, Relation> fetched;
     private final CaseInsensitiveLookup spellings;
     private final AuthorLimits authors;
-    private final ForeignResolver foreignTables = new ForeignResolver(foreignCatalog, metadata);
+    private final ForeignResolver foreignTables;
     private final String defaultNamespace;
     private final Pin defaultPin;
     private final Map<RelationKey, ResolvedRelation> relations = new LinkedHashMap<>();
@@ -208,6 +208,7 @@ public final class RelationResolver {
       this.caller = caller;
       this.fetched = fetched;
       this.spellings = spellings;
+      this.foreignTables = new ForeignResolver(foreignCatalog, metadata, source, caller);
       this.authors = new AuthorLimits(source, caller, fetched.values());
       this.defaultNamespace = defaultNamespace;
       this.defaultPin = defaultPin;

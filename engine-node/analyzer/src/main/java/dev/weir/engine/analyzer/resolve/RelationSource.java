@@ -4,6 +4,7 @@ import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.query.Caller;
 import java.util.Collection;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up tables and views by name. Thread-safe. */
@@ -26,5 +27,15 @@ public interface RelationSource {
   /** Returns precomputed contents of {@code information_schema}, or null if there are none. */
   default @Nullable String schemaRows() {
     return null;
+  }
+
+  /**
+   * Records the snapshot of a foreign table in the caller's transaction, unless it has recorded
+   * another.
+   *
+   * @return the recorded snapshot; empty if this source cannot record it
+   */
+  default OptionalLong pinForeignSnapshot(Caller caller, RelationName name, long snapshotId) {
+    return OptionalLong.empty();
   }
 }

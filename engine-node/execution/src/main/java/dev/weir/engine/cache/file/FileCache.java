@@ -7,6 +7,7 @@ import dev.weir.contracts.engine.v1.Neighbour;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.task.PeriodicTask;
+import dev.weir.engine.analyzer.resolve.ForeignLocations;
 import dev.weir.engine.execution.duckdb.DataFileLocator;
 import dev.weir.engine.execution.duckdb.FileStreamer;
 import dev.weir.engine.execution.duckdb.SharedDisk;
@@ -113,7 +114,10 @@ final class FileCache implements DataFileLocator, FileStreamer, AutoCloseable {
     // A thread inherits the CPU priority of its creator, which a query may have had lowered.
     fetches.prestartAllCoreThreads();
     FileCache cache = new FileCache(store, folder, disk, sizes, fetches, peers, metrics);
-    cache.folder.restore(cache.space::restore);
+    cache.folder.restore(
+        (part, checksums) ->
+            !ForeignLocations.isUnversioned(part.copy().location())
+                && cache.space.restore(part, checksums));
     cache.fitDisk();
     cache.maintenance.start();
     return cache;

@@ -3,6 +3,7 @@ package dev.weir.engine.cache.file;
 import dev.weir.contracts.engine.v1.ColumnRange;
 import dev.weir.contracts.engine.v1.FileRange;
 import dev.weir.contracts.engine.v1.Neighbour;
+import dev.weir.engine.analyzer.resolve.ForeignLocations;
 import dev.weir.engine.cache.file.RangeRequest.Slice;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ final class PeerCacheReader {
    */
   byte @Nullable [] read(
       Neighbour peer, LocalCopy copy, RangeRequest request, List<FilePart> parts) {
-    if (!shouldTryPeer()) {
+    if (ForeignLocations.isUnversioned(copy.location()) || !shouldTryPeer()) {
       return null;
     }
     long started = System.nanoTime();

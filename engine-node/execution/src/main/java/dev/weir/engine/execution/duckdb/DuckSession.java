@@ -17,6 +17,7 @@ import dev.weir.engine.analyzer.resolve.RoundedUnions;
 import dev.weir.engine.analyzer.resolve.StringComparisons;
 import dev.weir.engine.execution.memory.MemoryGuard;
 import dev.weir.engine.execution.memory.MemoryWatch;
+import dev.weir.engine.planner.Int96Columns;
 import dev.weir.engine.planner.OrderedColumns;
 import dev.weir.engine.planner.StatementColumns;
 import dev.weir.engine.planner.StatementPlan;
@@ -120,6 +121,7 @@ public final class DuckSession implements SqlSession {
                     plan.resolution().warnings(),
                     StringComparisons.inDuckDb(parsed, plan.resolution()),
                     RoundedUnions.warnings(parsed, plan.resolution()),
+                    Int96Columns.warnings(parsed, plan.resolution()),
                     SequenceCalls.warnings(parsed))
                 .flatMap(Collection::stream),
             plan.hot().values().stream().flatMap(scan -> scan.warnings().stream()))

@@ -4,6 +4,8 @@ import dev.weir.engine.federation.ConnectionSettings;
 import dev.weir.engine.federation.ExternalCatalog.TableName;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.iceberg.Schema;
 
 /**
@@ -34,11 +36,29 @@ public interface ForeignSource extends AutoCloseable {
    */
   void requireAllowed(TableName table, String location);
 
-  /**
-   * Reads a range of a file; fewer bytes only at its end. The bytes are cached by location, so a
-   * location must always mean the same content.
-   */
+  /** Reads a range of a file; fewer bytes only at its end. */
   byte[] readRange(TableName table, String location, long offset, int length) throws IOException;
+
+  /**
+   * Like {@link #readRange}, for a file that is read in several requests.
+   *
+   * @param etag the version of all reads of the file, which the first read sets. A source whose
+   *     locations include the version does not need it.
+   */
+  default byte[] readPinnedRange(
+      TableName table, String location, long offset, int length, AtomicReference<String> etag)
+      throws IOException {
+    return readRange(table, location, offset, length);
+  }
+
+  /**
+   * Returns a state in which another snapshot is current, or empty if the state lacks it.
+   *
+   * @param snapshotId as in {@link dev.weir.engine.analyzer.resolve.ForeignTable#snapshotId}
+   */
+  default Optional<byte[]> rewind(byte[] state, long snapshotId) {
+    return Optional.empty();
+  }
 
   @Override
   void close();

@@ -22,10 +22,12 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableProperties;
@@ -49,6 +51,9 @@ public final class ForeignTables implements ForeignCatalog, AutoCloseable {
 
   private static final Duration IDLE_EXPIRY = Duration.ofHours(1);
 
+  /** The number of files whose ETags are retained, at about 200 bytes each. */
+  private static final int ETAGS_MAX = 200_000;
+
   /** The state is empty in the key of the present state. */
   private record Key(RelationName name, String entry, ByteString state) {}
 
@@ -67,8 +72,13 @@ public final class ForeignTables implements ForeignCatalog, AutoCloseable {
   private final ForeignSource.Factory sources;
   private final Cache<Key, Present> present;
   private final SingleFlightLoader<Key, Present> presentLoads;
+  private final Cache<Key, ForeignTable> states;
   private final SingleFlightLoader<Key, ForeignTable> decoded;
   private final ExecutorService reloads = Executors.newVirtualThreadPerTaskExecutor();
+
+  /** By the digest of a location. Never cleared, because the file cache outlives the states. */
+  private final Cache<UUID, AtomicReference<String>> etags =
+      Caffeine.newBuilder().maximumSize(ETAGS_MAX).build();
 
   // The tables that are cached or being read keep these entries alive.
   private final Cache<ConnectionSettings, OpenConnection> open =
@@ -89,13 +99,13 @@ public final class ForeignTables implements ForeignCatalog, AutoCloseable {
             .expireAfter(Expiry.<Key, Present>writing((key, value) -> value.lifetime()))
             .build();
     this.presentLoads = new SingleFlightLoader<>(present);
-    this.decoded =
-        new SingleFlightLoader<>(
-            Caffeine.newBuilder()
-                .maximumWeight(bytesMax)
-                .<Key, ForeignTable>weigher((key, table) -> weight(table))
-                .expireAfterAccess(IDLE_EXPIRY)
-                .build());
+    this.states =
+        Caffeine.newBuilder()
+            .maximumWeight(bytesMax)
+            .<Key, ForeignTable>weigher((key, table) -> weight(table))
+            .expireAfterAccess(IDLE_EXPIRY)
+            .build();
+    this.decoded = new SingleFlightLoader<>(states);
   }
 
   private static int weight(ForeignTable table) {
@@ -126,6 +136,33 @@ public final class ForeignTables implements ForeignCatalog, AutoCloseable {
       reloads.execute(() -> reload(key, entry, found));
     }
     return found.table();
+  }
+
+  @Override
+  public Optional<ForeignTable> findSnapshot(
+      RelationName name, ViewMetadata entry, long snapshotId) {
+    // The cached state may be older than the snapshot, which another gateway may have selected.
+    return rewind(name, entry, load(name, entry, ByteString.EMPTY), snapshotId)
+        .or(() -> rewind(name, entry, loadPresent(name, entry).table(), snapshotId));
+  }
+
+  private Optional<ForeignTable> rewind(
+      RelationName name, ViewMetadata entry, ForeignTable table, long snapshotId) {
+    if (table.snapshotId() == snapshotId) {
+      return Optional.of(table);
+    }
+    if (table.files() == null) {
+      return connect(name)
+          .source()
+          .rewind(table.state().toByteArray(), snapshotId)
+          .map(state -> load(name, entry, ByteString.copyFrom(state)));
+    }
+    // A directory has no history. A listing with a stale entry would restore former columns.
+    ForeignTable.Entry fitting = new ForeignTable.Entry(entry.metadataFileLocation(), false);
+    return states.asMap().values().stream()
+        .filter(earlier -> earlier.snapshotId() == snapshotId && earlier.entry().equals(fitting))
+        .filter(earlier -> earlier.metadata().uuid().equals(table.metadata().uuid()))
+        .findAny();
   }
 
   /** Replaces a state before it expires, so that frequent queries do not wait for the catalog. */
@@ -188,10 +225,8 @@ public final class ForeignTables implements ForeignCatalog, AutoCloseable {
             ? table.metadata().uuid()
                 + table.metadata().property(TableProperties.DEFAULT_NAME_MAPPING, "")
             : "";
-    ByteBuffer hash =
-        ByteBuffer.wrap(
-            Sha256.of(digest(connection.settings()) + Sha256.hex(name.toString()) + identity));
-    String scope = new UUID(hash.getLong(), hash.getLong()).toString();
+    String scope =
+        uuidOf(digest(connection.settings()) + Sha256.hex(name.toString()) + identity).toString();
     TableStorage storage =
         storages.get(
             scope, _ -> new TableStorage(connection, tableOf(name), scope, () -> forget(name)));
@@ -225,7 +260,16 @@ public final class ForeignTables implements ForeignCatalog, AutoCloseable {
     if (storage == null) {
       throw new IOException("the statement that read the foreign table has ended");
     }
-    return storage.readRange(ForeignLocations.originalOf(location), offset, length);
+    String original = ForeignLocations.originalOf(location);
+    return ForeignLocations.isUnversioned(location)
+        ? storage.readPinnedRange(
+            original, offset, length, etags.get(uuidOf(location), _ -> new AtomicReference<>()))
+        : storage.readRange(original, offset, length);
+  }
+
+  private static UUID uuidOf(String text) {
+    ByteBuffer hash = ByteBuffer.wrap(Sha256.of(text));
+    return new UUID(hash.getLong(), hash.getLong());
   }
 
   /** Empties the caches. Running statements are not affected. */

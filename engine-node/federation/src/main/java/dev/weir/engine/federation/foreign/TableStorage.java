@@ -2,6 +2,7 @@ package dev.weir.engine.federation.foreign;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.engine.analyzer.resolve.ForeignLocations;
 import dev.weir.engine.analyzer.resolve.ForeignTable;
 import dev.weir.engine.federation.ExternalCatalog.TableName;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.iceberg.ContentFile;
 import org.apache.iceberg.inmemory.InMemoryInputFile;
 import org.apache.iceberg.io.FileIO;
@@ -43,8 +45,18 @@ record TableStorage(OpenConnection connection, TableName table, String scope, Ru
 
   @Override
   public byte[] readRange(String location, long offset, int length) {
+    return read(location, () -> connection.source().readRange(table, location, offset, length));
+  }
+
+  /** See {@link ForeignSource#readPinnedRange}. */
+  byte[] readPinnedRange(String location, long offset, int length, AtomicReference<String> etag) {
+    return read(
+        location, () -> connection.source().readPinnedRange(table, location, offset, length, etag));
+  }
+
+  private byte[] read(String location, UncheckedIo.Call<byte[]> request) {
     try {
-      return connection.source().readRange(table, location, offset, length);
+      return request.call();
     } catch (NoSuchFileException | PreconditionFailedException | ObjectChangedException changed) {
       onOutdated.run();
       throw new WeirException(

@@ -9,6 +9,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.engine.analyzer.resolve.ForeignTable;
 import dev.weir.engine.federation.ConnectionSettings;
 import dev.weir.engine.federation.ExternalCatalog;
 import dev.weir.engine.federation.ExternalCatalog.TableName;
@@ -18,6 +19,7 @@ import dev.weir.engine.federation.bucket.ConnectionBuckets;
 import dev.weir.engine.federation.foreign.ForeignContent;
 import dev.weir.engine.federation.foreign.ForeignSource;
 import dev.weir.storage.CredentialSource;
+import dev.weir.storage.ObjectChangedException;
 import dev.weir.storage.ObjectKeys;
 import dev.weir.storage.ObjectStore;
 import java.io.ByteArrayInputStream;
@@ -25,13 +27,17 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.SnapshotRef;
 import org.apache.iceberg.TableMetadataParser;
 import org.jspecify.annotations.Nullable;
 
@@ -110,6 +116,33 @@ public final class IcebergRestSource implements ForeignSource {
       throw http.unavailable("returned no metadata for " + nameOf(table));
     }
     metadata.remove(List.of("metadata-log", "statistics", "partition-statistics"));
+    return compress(metadata);
+  }
+
+  @Override
+  public Optional<byte[]> rewind(byte[] state, long snapshotId) {
+    ObjectNode metadata = (ObjectNode) UncheckedIo.call(() -> decompress(state));
+    ObjectNode refs = metadata.withObjectProperty("refs");
+    if (snapshotId == ForeignTable.NO_SNAPSHOT) {
+      refs.remove(SnapshotRef.MAIN_BRANCH);
+    } else if (metadata
+        .path("snapshots")
+        .valueStream()
+        .anyMatch(snapshot -> snapshot.path("snapshot-id").asLong() == snapshotId)) {
+      refs.putObject(SnapshotRef.MAIN_BRANCH).put("type", "branch").put("snapshot-id", snapshotId);
+    } else {
+      return Optional.empty();
+    }
+    return Optional.of(compress(metadata.put("current-snapshot-id", snapshotId)));
+  }
+
+  private static JsonNode decompress(byte[] state) throws IOException {
+    try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(state))) {
+      return JsonMappers.LENIENT.readTree(in);
+    }
+  }
+
+  private static byte[] compress(JsonNode metadata) {
     return UncheckedIo.call(
         () -> {
           ByteArrayOutputStream state = new ByteArrayOutputStream();
@@ -122,9 +155,8 @@ public final class IcebergRestSource implements ForeignSource {
 
   @Override
   public ForeignContent decode(TableName table, byte[] state) {
-    try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(state))) {
-      return new ForeignContent.Snapshots(
-          TableMetadataParser.fromJson(JsonMappers.LENIENT.readTree(in)));
+    try {
+      return new ForeignContent.Snapshots(TableMetadataParser.fromJson(decompress(state)));
     } catch (IOException | RuntimeException invalid) {
       throw new WeirException(
           ErrorCode.CORRUPT_DATA_FILE,
@@ -143,22 +175,50 @@ public final class IcebergRestSource implements ForeignSource {
   public byte[] readRange(TableName table, String location, long offset, int length)
       throws IOException {
     StoreLocation root = rootOf(table, location);
+    return storeOf(table, root, location)
+        .readRange(keyOf(root, StoreLocation.parse(location)), offset, length);
+  }
+
+  @Override
+  public byte[] readPinnedRange(
+      TableName table, String location, long offset, int length, AtomicReference<String> etag)
+      throws IOException {
+    StoreLocation root = rootOf(table, location);
+    ObjectStore store = storeOf(table, root, location);
+    String key = keyOf(root, StoreLocation.parse(location));
+    if (etag.get() == null) {
+      etag.compareAndSet(
+          null, store.head(key).orElseThrow(() -> new NoSuchFileException(key)).etag());
+    }
+    try {
+      return store.readRange(key, offset, length, etag.get());
+    } catch (ObjectChangedException changed) {
+      throw new WeirException(
+          ErrorCode.CORRUPT_DATA_FILE,
+          "a file of "
+              + nameOf(table)
+              + " was overwritten without a commit: "
+              + key.substring(key.lastIndexOf('/') + 1),
+          "Ask the table's owner to commit the file under a new name. If its content is unchanged, change any setting of the connection to read it again.",
+          changed);
+    }
+  }
+
+  private ObjectStore storeOf(TableName table, StoreLocation root, String location) {
     VendedCredentials vended =
         settings.catalog().vendedCredentials()
             ? credentials.get(table, this::newCredentials)
             : null;
     ClientKey key = new ClientKey(root, vended, vended == null ? "" : vended.prefixOf(location));
-    ObjectStore store =
-        clients.get(
-            key,
-            _ -> {
-              CredentialSource keys =
-                  vended == null
-                      ? buckets.credentials(settings, root.kind())
-                      : vended.sourceFor(location);
-              return buckets.open(settings.name(), new BucketAddress(root, settings.store()), keys);
-            });
-    return store.readRange(keyOf(root, StoreLocation.parse(location)), offset, length);
+    return clients.get(
+        key,
+        _ -> {
+          CredentialSource keys =
+              vended == null
+                  ? buckets.credentials(settings, root.kind())
+                  : vended.sourceFor(location);
+          return buckets.open(settings.name(), new BucketAddress(root, settings.store()), keys);
+        });
   }
 
   private VendedCredentials newCredentials(TableName table) {

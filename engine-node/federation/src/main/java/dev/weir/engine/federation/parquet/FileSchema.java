@@ -1,5 +1,6 @@
 package dev.weir.engine.federation.parquet;
 
+import dev.weir.engine.analyzer.resolve.ForeignTable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -23,8 +24,6 @@ import org.apache.parquet.format.SchemaElement;
  */
 record FileSchema(StructType columns, List<SchemaElement> elements) {
   private static final int DEPTH_MAX = 100;
-  private static final String INT96_COMMENT =
-      "INT96 timestamps are read without the digits below a microsecond.";
 
   private record Node(SchemaElement element, List<Node> children) {
     boolean isRepeated() {
@@ -95,7 +94,10 @@ record FileSchema(StructType columns, List<SchemaElement> elements) {
     // The scan checks only top-level nanoseconds for digits that it would lose.
     boolean lossy = parent != FieldIds.FILE && type instanceof Types.TimestampNanoType;
     return NestedField.optional(
-        id, name, lossy ? LeafTypes.UNREADABLE : type, node.hasInt96() ? INT96_COMMENT : null);
+        id,
+        name,
+        lossy ? LeafTypes.UNREADABLE : type,
+        node.hasInt96() ? ForeignTable.INT96_COMMENT : null);
   }
 
   private static Type convert(Node node, int id, List<SchemaElement> out) {

@@ -68,6 +68,11 @@ class ParquetValuesIT {
     lake.connect("legacy");
 
     assertThat(lake.rows("DESCRIBE legacy.main.t")).contains("below a microsecond");
+    assertThat(lake.node.run("SELECT max(ts) FROM legacy.main.t").status().warnings())
+        .singleElement()
+        .asString()
+        .contains("column ts of legacy.main.t");
+    assertThat(lake.node.run("SELECT half FROM legacy.main.t").status().warnings()).isEmpty();
     lake.assertLikeDuckDb("legacy/t", "FROM @", "SELECT half FROM @ WHERE ts > '2000-01-01'");
     FileVersion version = FileVersion.of(bucket.store().head("legacy/t/b.parquet").orElseThrow());
     assertThat(MappedFooter.read(bucket.store(), version).checksum())
