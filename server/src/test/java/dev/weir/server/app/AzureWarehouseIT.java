@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.client.testing.TestingApi;
 import dev.weir.config.ServerSettings;
 import dev.weir.contracts.backup.BackupResult;
 import dev.weir.contracts.config.AzureLocation;
@@ -18,6 +19,9 @@ import dev.weir.datadir.backup.BackupRun;
 import dev.weir.datadir.backup.BackupSource;
 import dev.weir.datadir.backup.ObjectListing;
 import dev.weir.datadir.backup.RestoreRun;
+import dev.weir.server.resources.ResourceKey;
+import dev.weir.server.resources.ResourceStore;
+import dev.weir.server.resources.StoredResource;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
@@ -69,6 +73,7 @@ class AzureWarehouseIT {
             new TestingLocal(
                 temp.resolve("first"), AzureWarehouseIT::withoutTrailingDots, variables(tables))) {
       fill(local);
+      storeReadyResources(DataDirectory.at(temp.resolve("first")), "Stream", "Table");
       assertNoDirectoryEndsWithADot(tables);
       appendAsAnotherEngine(local);
       assertThat(local.rows(TOTALS)).isEqualTo("[[98,102]]");
@@ -98,6 +103,10 @@ class AzureWarehouseIT {
           .run((_, _) -> {});
     }
 
+    assertThat(new ResourceStore(folder.resources()).list())
+        .filteredOn(resource -> resource.phase() == StoredResource.Phase.Pending)
+        .extracting(resource -> resource.key().kind())
+        .containsExactly("Stream");
     try (TestingLocal local = new TestingLocal(folder.root(), store -> store, restored)) {
       assertThat(local.rows(TOTALS)).isEqualTo("[[98,102]]");
       assertThat(local.rows("FROM appended")).isEqualTo("[[7],[7]]");
@@ -108,6 +117,18 @@ class AzureWarehouseIT {
     assertThatThrownBy(
             () -> StandaloneObjectStore.open(folder, ServerSettings.of(variables(tables)).bucket()))
         .hasMessageContaining("but the environment specifies " + tables.url());
+  }
+
+  private static void storeReadyResources(DataDirectory folder, String... kinds) {
+    ResourceStore store = new ResourceStore(folder.resources());
+    String ready =
+        "{\"conditions\": [{\"type\": \"Ready\", \"status\": \"True\", \"observedGeneration\": 1}]}";
+    for (String kind : kinds) {
+      store.put(
+          TestingApi.json("{\"kind\": \"%s\", \"metadata\": {\"name\": \"t\"}}".formatted(kind)),
+          null);
+      store.putStatus(new ResourceKey(kind, "default", "t"), 1, TestingApi.json(ready));
+    }
   }
 
   /** Drops the trailing dot of each directory in a key, as Azure does and Azurite does not. */

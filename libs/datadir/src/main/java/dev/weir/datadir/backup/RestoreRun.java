@@ -1,10 +1,12 @@
 package dev.weir.datadir.backup;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.files.FileTrees;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.backup.DatabaseRestore;
 import dev.weir.datadir.DataDirectory;
@@ -116,6 +118,9 @@ public final class RestoreRun {
           .noneMatch(path::startsWith)) {
         reader.download(path, folder.root().resolve(path));
       }
+      if (path.startsWith("resources/Stream.") && path.endsWith(".json")) {
+        markPending(folder.root().resolve(path));
+      }
     }
     DataDirectory.writeAtomically(marker, attempt, "rw-------");
     try {
@@ -128,6 +133,13 @@ public final class RestoreRun {
     folder.writeVersion();
     Files.delete(marker);
     return warnings;
+  }
+
+  /** A Stream may not run here as it did in the original, so the first start must wait for it. */
+  private static void markPending(Path resource) throws IOException {
+    JsonNode stored = JsonMappers.STRICT.readTree(resource.toFile());
+    stored.withObject("/document/status").remove("conditions");
+    DataDirectory.writeAtomically(resource, stored.toString(), "rw-------");
   }
 
   private List<String> restoreDatabase() throws IOException {

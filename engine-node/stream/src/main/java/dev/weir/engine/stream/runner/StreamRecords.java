@@ -93,8 +93,12 @@ final class StreamRecords {
   /** Returns the state that applies to this revision of the definition. */
   StreamState loadState(StreamDefinition definition) {
     Optional<MetaRecords.Entry> stored = records.find(STATE, definition.name());
-    return StreamState.of(
-        definition, stored.map(entry -> read(entry, StreamState.class)).orElse(null));
+    StreamState state =
+        StreamState.of(
+            definition, stored.map(entry -> read(entry, StreamState.class)).orElse(null));
+    // A restored or copied warehouse has the state of the original, whose slot it never reads.
+    boolean readsSlot = state.reading() && definition.latest().settings().postgres() != null;
+    return readsSlot && definition.hasForeignSlot(installationId()) ? state.starting() : state;
   }
 
   void putState(String name, StreamState state) {

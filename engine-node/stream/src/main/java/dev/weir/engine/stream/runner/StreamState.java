@@ -95,6 +95,20 @@ record StreamState(
             stored.staleSinceMillis);
   }
 
+  /** Returns this state with only its position and totals. */
+  StreamState starting() {
+    return new StreamState(
+        id,
+        revision,
+        Phase.Starting,
+        null,
+        progress,
+        totals,
+        tableCount,
+        failedTables,
+        staleSinceMillis);
+  }
+
   /**
    * Returns the lag, which is an upper bound if the source is not being read. Null if a user has
    * stopped the Stream, or no runner has seen it yet.
