@@ -21,8 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.UpdateSchema;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.expressions.Expressions;
+import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -124,6 +126,20 @@ class ReplicaIT {
         .hasMessageContaining("is a replica");
     assertThatThrownBy(() -> load("guarded").manageSnapshots().rollbackTo(first).commit())
         .hasMessageContaining("is a replica");
+    Table replica = load("guarded");
+    for (UpdateSchema change :
+        List.of(
+            replica.updateSchema().addColumn("extra", Types.LongType.get()),
+            replica.updateSchema().deleteColumn("note"),
+            replica.updateSchema().deleteColumn("note").addColumn("note", Types.StringType.get()),
+            replica.updateSchema().renameColumn("note", "other"),
+            replica.updateSchema().moveFirst("note"),
+            replica.updateSchema().updateColumn("id", Types.LongType.get()),
+            replica.updateSchema().updateColumnDefault("note", Expressions.lit("x")),
+            replica.updateSchema().allowIncompatibleChanges().requireColumn("note"),
+            replica.updateSchema().setIdentifierFields(List.of()))) {
+      assertThatThrownBy(change::commit).hasMessageContaining("is a replica");
+    }
 
     streams.create("other", TestingStreams.bucket("guarded", "", ""));
     streams.await("other", "error", "is a replica");
@@ -146,7 +162,7 @@ class ReplicaIT {
   void shouldLetTheStreamDeleteAPartitionAndChangeAColumn() throws Exception {
     postgres.run(
         """
-        CREATE TABLE parts (id int PRIMARY KEY, n text) PARTITION BY RANGE (id);
+        CREATE TABLE parts (id int PRIMARY KEY, n text, tags int[]) PARTITION BY RANGE (id);
         CREATE TABLE low PARTITION OF parts FOR VALUES FROM (0) TO (10);
         CREATE TABLE high PARTITION OF parts FOR VALUES FROM (10) TO (20);
         INSERT INTO parts VALUES (1, '1'), (11, '2')""");
@@ -160,7 +176,7 @@ class ReplicaIT {
     postgres.run("ALTER TABLE parts ALTER n TYPE int USING n::int");
     streams.create("parts", settings("", "parts"));
 
-    streams.awaitRows("parts", "FROM parts", "[[11,2]]");
+    streams.awaitRows("parts", "FROM parts", "[[11,2,null]]");
     assertThatThrownBy(() -> node.run("TRUNCATE parts")).hasMessageContaining("is a replica");
     node.run("DROP STREAM parts");
   }
@@ -272,6 +288,7 @@ class ReplicaIT {
 
     // When
     open(folder.resolve("copy"));
+    assertThat(streams.show("moving").path("phase").asText()).isIn("Starting", "Failed");
     assertThat(streams.await("moving", "phase", "Failed").path("foreign_slot").asText())
         .isEqualTo(slot);
     assertThat(node.run("DROP STREAM moving").status().warnings())

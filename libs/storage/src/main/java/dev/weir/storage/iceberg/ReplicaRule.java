@@ -1,18 +1,23 @@
 package dev.weir.storage.iceberg;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.iceberg.DataOperations;
+import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotSummary;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.exceptions.BadRequestException;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types.NestedField;
 
 /**
- * Refuses the rows of other engines in a replica, a table that a Stream keeps equal to its source.
- * It prevents mistakes and is no access control: a client can remove {@link #STREAM}, after which
- * the Stream copies the table again. Stateless.
+ * Refuses the rows and columns of other engines in a replica, a table that a Stream keeps equal to
+ * its source. It prevents mistakes and is no access control: a client can remove {@link #STREAM},
+ * after which the Stream copies the table again. Stateless.
  */
 public final class ReplicaRule {
   /** The table property with the name of the Stream. Only a replica has it. */
@@ -66,16 +71,40 @@ public final class ReplicaRule {
             && snapshot.summary().getOrDefault(SnapshotSummary.ADDED_FILES_PROP, "0").equals("0"));
   }
 
+  /** Compares everything but comments, which a replica accepts and which also need a new schema. */
+  private static boolean keepsColumns(Schema base, Schema next) {
+    return base.identifierFieldIds().equals(next.identifierFieldIds())
+        && keepsType(base.asStruct(), next.asStruct());
+  }
+
+  private static boolean keepsType(Type base, Type next) {
+    if (!base.isNestedType() || base.typeId() != next.typeId()) {
+      return base.equals(next);
+    }
+    List<NestedField> before = base.asNestedType().fields();
+    List<NestedField> after = next.asNestedType().fields();
+    return before.size() == after.size()
+        && IntStream.range(0, before.size()).allMatch(i -> keepsField(before.get(i), after.get(i)));
+  }
+
+  private static boolean keepsField(NestedField base, NestedField next) {
+    return keepsType(base.type(), next.type())
+        && base.equals(NestedField.from(next).ofType(base.type()).withDoc(base.doc()).build());
+  }
+
   /**
    * Checks a commit.
    *
-   * @throws BadRequestException if another writer than the Stream changes the rows of a replica
+   * @throws BadRequestException if another writer than the Stream changes the rows or columns of a
+   *     replica
    */
   public static void validate(TableMetadata base, TableMetadata next) {
     Optional<String> stream = findStream(base.properties());
-    if (stream.isPresent() && !isByStream(base, next) && !keepsRows(base, next)) {
+    if (stream.isPresent()
+        && !isByStream(base, next)
+        && !(keepsRows(base, next) && keepsColumns(base.schema(), next.schema()))) {
       throw new BadRequestException(
-          "The table is a replica, whose rows come only from the stream %s: change the source, or remove the table from the stream",
+          "The table is a replica, whose rows and columns come only from the stream %s: change the source, or remove the table from the stream",
           stream.get());
     }
   }
