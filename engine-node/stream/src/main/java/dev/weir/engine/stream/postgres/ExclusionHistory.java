@@ -75,6 +75,15 @@ final class ExclusionHistory {
     return entries.stream().map(Exclusion::table).anyMatch(options::appliesTo);
   }
 
+  /** Lists the tables of which a column was excluded under this name. */
+  List<SourceTable> listTables(String option) {
+    return entries.stream()
+        .filter(entry -> entry.option().equals(option))
+        .map(Exclusion::table)
+        .distinct()
+        .toList();
+  }
+
   /** Fails if a column that is about to be replicated was excluded under another name. */
   void requireNotExcluded(SourceTable table, long oid, List<Column> columns) {
     for (Exclusion entry : entries) {

@@ -42,7 +42,7 @@ final class ReplicationRound {
     TableSelection selection = new TableSelection(replication, checkpoint.sources());
     List<SourceTable> sources = selection.sources();
     replication.context().declareReplicas(selection.sourcesByTarget());
-    replication.status().select(sources);
+    replication.status().select(sources, selection.excess());
     Map<SourceTable, ReplicaTable> targets = new HashMap<>();
     sources.forEach(
         source ->
@@ -78,7 +78,7 @@ final class ReplicationRound {
       if (ready.size() < active.size() || reader.needsCopy()) {
         copy(reader, checkpoint);
       } else {
-        reader.follow(() -> hasOtherTables(sources));
+        reader.follow(() -> hasOtherTables(selection));
       }
     }
   }
@@ -177,9 +177,11 @@ final class ReplicationRound {
   }
 
   /** Returns whether a pattern matches other tables, or a failed table should be tried again. */
-  private boolean hasOtherTables(List<SourceTable> sources) throws InterruptedException {
+  private boolean hasOtherTables(TableSelection earlier) throws InterruptedException {
+    List<SourceTable> sources = earlier.sources();
     TableSelection selection = new TableSelection(replication, sources);
     return !selection.sources().equals(sources)
+        || !selection.excess().equals(earlier.excess())
         || !validate(
                 selection, sources.stream().filter(table -> !active.containsKey(table)).toList())
             .isEmpty();

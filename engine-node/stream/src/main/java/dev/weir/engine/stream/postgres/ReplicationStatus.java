@@ -54,6 +54,7 @@ final class ReplicationStatus {
 
   private final Set<SourceTable> toCopy = new HashSet<>();
   private List<SourceTable> sources = List.of();
+  private List<SourceTable> excess = List.of();
   private long confirmed;
   private long serverPosition;
   private Instant measured = Instant.MIN;
@@ -69,8 +70,9 @@ final class ReplicationStatus {
   }
 
   /** Sets the tables of a round, none of which is known to follow the slot yet. */
-  void select(List<SourceTable> tables) {
+  void select(List<SourceTable> tables, List<SourceTable> beyondLimit) {
     sources = tables;
+    excess = beyondLimit;
     following.clear();
     warnings.keySet().retainAll(tables);
     toCopy.retainAll(tables);
@@ -227,7 +229,9 @@ final class ReplicationStatus {
             settings.patterns().stream(), settings.tableOptions().stream().map(TableOptions::table))
         .distinct()
         .filter(
-            entry -> sources.stream().noneMatch(table -> PostgresSettings.matches(entry, table)))
+            entry ->
+                Stream.concat(sources.stream(), excess.stream())
+                    .noneMatch(table -> PostgresSettings.matches(entry, table)))
         .forEach(entry -> all.add("'" + entry + "' matches no table."));
     sources.forEach(table -> all.addAll(warnings.getOrDefault(table, Map.of()).values()));
     Long bytes = confirmed == 0 ? null : Math.max(0, serverPosition - confirmed);
@@ -239,7 +243,21 @@ final class ReplicationStatus {
             bytes,
             offsets,
             all,
-            sources.stream().map(this::progress).toList()));
+            Stream.concat(sources.stream().map(this::progress), excessProgress()).toList()));
+  }
+
+  private Stream<TableProgress> excessProgress() {
+    WeirException failure =
+        new WeirException(
+            ErrorCode.INVALID_RESOURCE,
+            "postgres.tables matches %d tables, but a stream replicates at most %d"
+                .formatted(sources.size() + excess.size(), PostgresSettings.TABLES_MAX),
+            "Add the table to postgres.excludeTables, and replicate it with another Stream.");
+    return excess.stream()
+        .map(
+            table ->
+                TableProgress.failed(
+                    table.schema() + "." + table.name(), settings.target(table), failure));
   }
 
   private TableProgress progress(SourceTable table) {

@@ -16,6 +16,7 @@ import org.apache.iceberg.catalog.TableIdentifier;
 final class TableSelection {
   private final Replication replication;
   private final PostgresSettings settings;
+  private final List<SourceTable> matched;
   private final List<SourceTable> sources;
 
   /** Caches whether any table of an entry of the options has a column. */
@@ -39,17 +40,17 @@ final class TableSelection {
           .forEach(all::add);
       all.addAll(matches);
     }
-    this.sources = List.copyOf(all);
+    this.matched = List.copyOf(all);
+    this.sources = matched.subList(0, Math.min(matched.size(), PostgresSettings.TABLES_MAX));
     requireValid();
   }
 
   private void requireValid() {
-    if (sources.isEmpty() || sources.size() > PostgresSettings.TABLES_MAX) {
+    if (sources.isEmpty()) {
       throw new WeirException(
           ErrorCode.INVALID_RESOURCE,
-          "postgres.tables matches %d tables, but a stream needs 1 to %d"
-              .formatted(sources.size(), PostgresSettings.TABLES_MAX),
-          "Correct the patterns, which are case-sensitive, or use postgres.excludeTables and several Streams.");
+          "postgres.tables matches no table",
+          "Correct the patterns, which are case-sensitive.");
     }
   }
 
@@ -57,7 +58,7 @@ final class TableSelection {
   void requireExclusionsApply() {
     for (TableOptions options : settings.tableOptions()) {
       if (!options.excludeColumns().isEmpty()
-          && sources.stream().noneMatch(options::appliesTo)
+          && matched.stream().noneMatch(options::appliesTo)
           && !replication.exclusions().hasApplied(options)) {
         throw new WeirException(
             ErrorCode.INVALID_RESOURCE,
@@ -71,6 +72,11 @@ final class TableSelection {
 
   List<SourceTable> sources() {
     return sources;
+  }
+
+  /** Returns the matching tables beyond the limit, which are not among the {@link #sources}. */
+  List<SourceTable> excess() {
+    return matched.subList(sources.size(), matched.size());
   }
 
   /** Returns the name of the source of each target. */
@@ -110,13 +116,16 @@ final class TableSelection {
     }
   }
 
+  /** Also accepts an excluded column of a table that has left the Stream. */
   private void requireColumn(TableOptions options, String column) {
     if (!knownColumns.computeIfAbsent(
         List.of(options.table(), column),
         _ ->
-            sources.stream()
-                .filter(options::appliesTo)
-                .anyMatch(table -> hasOrHad(table, column)))) {
+            replication.exclusions().listTables(column).stream()
+                    .anyMatch(table -> options.appliesTo(table) && !matched.contains(table))
+                || matched.stream()
+                    .filter(options::appliesTo)
+                    .anyMatch(table -> hasOrHad(table, column)))) {
       throw new WeirException(
           ErrorCode.COLUMN_NOT_FOUND,
           "postgres.tableOptions names the column %s, which %s does not have"

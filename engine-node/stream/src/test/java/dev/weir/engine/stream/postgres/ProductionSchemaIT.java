@@ -91,7 +91,10 @@ class ProductionSchemaIT {
         CREATE TABLE hr.desks (id int PRIMARY KEY);
         INSERT INTO hr.logins VALUES (1, 'secret')""");
     String options =
-        "'tables': ['hr.*'], 'tableOptions': [{'table': 'hr.logins', 'excludeColumns': ['hash']}]";
+        """
+        'tables': ['hr.*'], 'tableOptions': [
+          {'table': 'hr.logins', 'excludeColumns': ['hash']},
+          {'table': 'hr.*', 'excludeColumns': ['hash']}]""";
     try (TestingSourceRun run = stream(options.replace("logins", "login"))) {
       assertThat(run.start().awaitFailure()).hasMessageContaining("matches no table");
       run.setSettings(settings(options));
@@ -147,6 +150,8 @@ class ProductionSchemaIT {
         CREATE TABLE daily (at timestamptz, n int) PARTITION BY RANGE (at);
         CREATE TABLE daily_1 PARTITION OF daily FOR VALUES FROM (MINVALUE) TO ('2026-01-02 00:00+13');
         CREATE TABLE daily_2 PARTITION OF daily FOR VALUES FROM ('2026-01-02 00:00+13') TO ('2026-01-03');
+        CREATE TABLE daily_other PARTITION OF daily DEFAULT;
+        INSERT INTO daily VALUES (NULL, 8), ('2027-01-01', 9);
         INSERT INTO daily VALUES ('2026-01-01 23:59:59.999999+13', 1), ('2026-01-02 00:00+13', 2)""");
     try (TestingSourceRun run = replication.stream("daily").start();
         Connection open = postgres.connect();
@@ -169,7 +174,7 @@ class ProductionSchemaIT {
           });
       open.commit();
       replication.awaitEqual(run, "daily", "n");
-      assertThat(run.reportedRows()).isEqualTo(3);
+      assertThat(run.reportedRows()).isEqualTo(5);
     }
   }
 
@@ -195,6 +200,35 @@ class ProductionSchemaIT {
               assertThat(run.progress().tables())
                   .extracting(TableProgress::phase)
                   .containsOnly(TableProgress.Phase.Running));
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void shouldFailOnlyTheTablesBeyondTheLimit() throws Exception {
+    // Unlogged tables count towards the limit, but need no copy.
+    postgres.run(
+        """
+        CREATE SCHEMA many; CREATE TABLE many.oldest AS SELECT 1 AS id;
+        DO $$ BEGIN FOR i IN 1..199 LOOP
+          EXECUTE format('CREATE UNLOGGED TABLE many.filler_%s (id int)', i);
+        END LOOP; END $$""");
+    try (TestingSourceRun run = replication.stream("many.*").start()) {
+      awaitRows(run, "oldest", "*", "1");
+
+      postgres.run("CREATE TABLE many.added AS SELECT 3 AS id");
+
+      run.await(
+          () ->
+              assertThat(run.progress().tables())
+                  .filteredOn(table -> String.valueOf(table.error()).contains("at most 200"))
+                  .extracting(TableProgress::source)
+                  .containsExactly("many.added"));
+      postgres.run("INSERT INTO many.oldest VALUES (2)");
+      awaitRows(run, "oldest", "*", "1", "2");
+
+      postgres.run("DROP TABLE many.filler_1");
+      awaitRows(run, "added", "*", "3");
     }
   }
 
