@@ -45,6 +45,8 @@ record SchemaMigrations(String location, Map<String, String> placeholders, boole
     }
     try {
       Flyway.configure(SchemaMigrations.class.getClassLoader())
+          // Without an SLF4J provider, as in the CLI, Flyway would otherwise log to the terminal.
+          .loggers("slf4j")
           .dataSource(dataSource)
           .locations(location)
           .target(schema)
