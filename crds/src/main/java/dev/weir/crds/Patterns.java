@@ -18,6 +18,11 @@ public final class Patterns {
 
   public static final int OBJECT_NAME_MAX = 253;
 
+  /** The name of a Kubernetes namespace. */
+  public static final String NAMESPACE = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$";
+
+  public static final int NAMESPACE_MAX = 63;
+
   /**
    * Maximum length of a statement: enough for generated SQL, and well below the API server's 1.5 MB
    * object limit.

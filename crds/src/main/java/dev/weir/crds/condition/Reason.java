@@ -14,6 +14,8 @@ public enum Reason {
   REFERENCE_NOT_FOUND("ReferenceNotFound"),
   /** A referenced object exists, but its status lags behind its spec. */
   REFERENCE_NOT_READY("ReferenceNotReady"),
+  /** The Warehouse does not list the resource's namespace or kind in {@code spec.teams}. */
+  NOT_ALLOWED("NotAllowed"),
   /** The resource is valid, but uses a feature that this version does not implement. */
   NOT_YET_SUPPORTED("NotYetSupported"),
   /** The requested change cannot be applied without losing data. */

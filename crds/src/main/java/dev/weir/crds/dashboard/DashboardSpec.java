@@ -6,6 +6,7 @@ import dev.weir.crds.Patterns;
 import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.calendar.CalendarSettings;
 import dev.weir.crds.reference.ObjectRef;
+import dev.weir.crds.reference.WarehouseRef;
 import dev.weir.crds.sharing.ContentGrant;
 import dev.weir.crds.sharing.Visibility;
 import io.fabric8.generator.annotation.Default;
@@ -48,7 +49,7 @@ import org.jspecify.annotations.Nullable;
     message = "ignoreFilters references a filter that is not defined in filters")
 public record DashboardSpec(
     @Required @JsonPropertyDescription("The Warehouse whose tables the dashboard queries.")
-        ObjectRef warehouseRef,
+        WarehouseRef warehouseRef,
     @JsonPropertyDescription(
             "The ComputeCluster that runs the queries. Defaults to the warehouse's "
                 + "default cluster.")

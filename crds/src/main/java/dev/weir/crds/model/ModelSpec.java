@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.crds.Patterns;
 import dev.weir.crds.SpecDefaults;
-import dev.weir.crds.reference.ObjectRef;
+import dev.weir.crds.reference.WarehouseRef;
 import dev.weir.crds.sharing.ContentGrant;
 import dev.weir.crds.sharing.Visibility;
 import io.fabric8.generator.annotation.Default;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ModelSpec(
     @Required @JsonPropertyDescription("The Warehouse that contains the tables.")
-        ObjectRef warehouseRef,
+        WarehouseRef warehouseRef,
     @Required
         @Size(min = 1, max = Patterns.TITLE_MAX)
         @JsonPropertyDescription("Title of the model.")

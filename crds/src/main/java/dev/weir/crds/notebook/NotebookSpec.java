@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.crds.Patterns;
 import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
+import dev.weir.crds.reference.WarehouseRef;
 import dev.weir.crds.schedule.Schedule;
 import dev.weir.crds.sharing.ContentGrant;
 import dev.weir.crds.sharing.Visibility;
@@ -28,7 +29,7 @@ public record NotebookSpec(
         @JsonPropertyDescription("Title of the notebook.")
         String title,
     @Required @JsonPropertyDescription("The Warehouse whose tables the notebook queries.")
-        ObjectRef warehouseRef,
+        WarehouseRef warehouseRef,
     @JsonPropertyDescription(
             "The ComputeCluster that runs the queries. Defaults to the warehouse's "
                 + "default cluster.")

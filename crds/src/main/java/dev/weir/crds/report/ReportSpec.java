@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.crds.Patterns;
 import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
+import dev.weir.crds.reference.WarehouseRef;
 import dev.weir.crds.schedule.Schedule;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
     message = "condition.chart needs content.dashboardRef or content.notebookRef")
 public record ReportSpec(
     @Required @JsonPropertyDescription("The Warehouse whose tables the report queries.")
-        ObjectRef warehouseRef,
+        WarehouseRef warehouseRef,
     @JsonPropertyDescription(
             "The ComputeCluster that runs the queries. Defaults to the warehouse's "
                 + "default cluster.")

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.crds.DeletionPolicy;
 import dev.weir.crds.Patterns;
 import dev.weir.crds.SpecDefaults;
-import dev.weir.crds.reference.ObjectRef;
+import dev.weir.crds.reference.WarehouseRef;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -56,7 +56,7 @@ import org.jspecify.annotations.Nullable;
     message = "dynamic cannot be added or removed; create a new table")
 public record TableSpec(
     @Required @JsonPropertyDescription("The Warehouse that holds the table.")
-        ObjectRef warehouseRef,
+        WarehouseRef warehouseRef,
     @Default("default")
         @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
         @JsonPropertyDescription(

@@ -8,7 +8,10 @@ import dev.weir.crds.calendar.CalendarSettings;
 import dev.weir.crds.pod.PodTemplate;
 import dev.weir.crds.reference.ObjectRef;
 import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The desired state of a Warehouse. */
@@ -58,6 +61,10 @@ import org.jspecify.annotations.Nullable;
     message =
         "restore cannot be added to an existing Warehouse, because its data would be overwritten;"
             + " create another Warehouse")
+@ValidationRule(
+    value =
+        "!has(self.teams) || self.teams.all(a, self.teams.exists_one(b, b.__namespace__ == a.__namespace__))",
+    message = "each namespace may appear only once in teams")
 public record WarehouseSpec(
     @Default("Development")
         @JsonPropertyDescription(
@@ -108,6 +115,11 @@ public record WarehouseSpec(
     @JsonPropertyDescription("Replaces the generated tokens and passwords while Weir is in use.")
         @Nullable Rotation rotation,
     @JsonPropertyDescription("Authentication settings.") Auth auth,
+    @Size(max = 200)
+        @JsonPropertyDescription(
+            "Namespaces that may attach Tables, Models, Dashboards, Notebooks and Reports, each with a role. "
+                + "Removing an entry suspends its content and deletes nothing. The Warehouse's own namespace has administrator privileges unless it is listed.")
+        List<Team> teams,
     @JsonPropertyDescription("SMTP server for reports and alerts. If omitted, no email is sent.")
         @Nullable Mail mail,
     @JsonPropertyDescription(
@@ -151,12 +163,18 @@ public record WarehouseSpec(
             new GatewaySettings(null, null, null, null, null, null, null, null, null, null));
     web = SpecDefaults.orElse(web, new WebSettings(null, null, null, null, null, null, null));
     auth = SpecDefaults.orElse(auth, new Auth(null, null, null));
+    teams = SpecDefaults.copyOf(teams);
     deletionPolicy = SpecDefaults.orElse(deletionPolicy, DeletionPolicy.RETAIN);
   }
 
   /** Returns the cache's back end, which is the object store if {@code cache} is omitted. */
   public CacheSettings.Backend cacheBackend() {
     return cache == null ? CacheSettings.Backend.OBJECT_STORE : cache.backend();
+  }
+
+  /** Finds the entry of a Kubernetes namespace in {@code teams}. */
+  public Optional<Team> findTeam(String namespace) {
+    return teams.stream().filter(team -> team.namespace().equals(namespace)).findFirst();
   }
 
   /** Returns whether all pods are to be stopped. */

@@ -3,7 +3,7 @@ package dev.weir.crds.notebook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.crds.reference.ObjectRef;
+import dev.weir.crds.reference.WarehouseRef;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -38,7 +38,7 @@ class CellStatementTest {
     NotebookSpec spec =
         new NotebookSpec(
             "T",
-            new ObjectRef("w"),
+            new WarehouseRef("w", null),
             null,
             null,
             null,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.crds.reference.ObjectRef;
+import dev.weir.crds.reference.WarehouseRef;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ class TableLoadsTest {
             .map(source -> new LoadSource(source, null, null, List.of(), Map.of(), null))
             .toList();
     return new TableSpec(
-        new ObjectRef("w"),
+        new WarehouseRef("w", null),
         null,
         null,
         null,

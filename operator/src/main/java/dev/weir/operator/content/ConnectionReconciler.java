@@ -29,7 +29,7 @@ public final class ConnectionReconciler
   private static final Duration STREAM_POLL = Duration.ofSeconds(5);
 
   public ConnectionReconciler(WarehouseApis apis) {
-    super(apis, ConnectionStatus.class, ConnectionSpec::warehouseRef, Connection::new);
+    super(apis, ConnectionStatus.class, Connection::new);
   }
 
   /**

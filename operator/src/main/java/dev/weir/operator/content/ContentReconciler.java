@@ -5,8 +5,8 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.WeirStatus;
+import dev.weir.crds.attachment.WarehouseKey;
 import dev.weir.crds.condition.Reason;
-import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.StatusPatch;
 import dev.weir.operator.warehouse.WarehouseWatch;
@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,17 +49,14 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
 
   private final WarehouseApis apis;
   private final Class<T> statusType;
-  private final Function<S, ObjectRef> warehouse;
+
   private final Supplier<R> empty;
 
-  ContentReconciler(
-      WarehouseApis apis,
-      Class<T> statusType,
-      Function<S, ObjectRef> warehouse,
-      Supplier<R> empty) {
+  ContentReconciler(WarehouseApis apis, Class<T> statusType, Supplier<R> empty) {
+
     this.apis = apis;
     this.statusType = statusType;
-    this.warehouse = warehouse;
+
     this.empty = empty;
   }
 
@@ -68,9 +64,7 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
   public List<EventSource<?, R>> prepareEventSources(EventSourceContext<R> context) {
     EventSource<Warehouse, R> warehouses =
         WarehouseWatch.of(
-            context,
-            resource -> warehouse.apply(resource.getSpec()).name(),
-            WarehouseWatch::servingChanged);
+            context, resource -> WarehouseKey.of(resource).name(), WarehouseWatch::servingChanged);
     ManagedKind kind = ManagedKind.find(empty.get().getKind()).orElseThrow();
     return List.of(
         warehouses, new DriftEvents<>(kind, apis, context.getPrimaryCache()::list, warehouses));
@@ -87,7 +81,7 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
     R written = withUserMetadata(resource);
     ContentPipeline pipeline = pipeline(context);
     ApplyResult applied =
-        pipeline.apply(written, warehouse.apply(resource.getSpec()).name(), referenced, now);
+        pipeline.apply(written, WarehouseKey.of(resource).name(), referenced, now);
     if (applied.hasReason(Reason.LOADING)) {
       applied =
           load(
@@ -155,11 +149,11 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
    */
   List<R> listPeers(Context<R> context) {
     R resource = context.getPrimaryResource();
-    ObjectRef reference = warehouse.apply(resource.getSpec());
+    WarehouseKey reference = WarehouseKey.of(resource);
     return context
         .getPrimaryCache()
         .list(resource.getMetadata().getNamespace())
-        .filter(peer -> warehouse.apply(peer.getSpec()).equals(reference))
+        .filter(peer -> WarehouseKey.of(peer).equals(reference))
         .toList();
   }
 
@@ -167,7 +161,7 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
   public DeleteControl cleanup(R resource, Context<R> context) {
     Optional<Warehouse> referenced = context.getSecondaryResource(Warehouse.class);
     if (referenced.isEmpty() || referenced.get().getMetadata().getDeletionTimestamp() != null) {
-      apis.evict(resource.getMetadata().getNamespace(), warehouse.apply(resource.getSpec()).name());
+      apis.evict(resource.getMetadata().getNamespace(), WarehouseKey.of(resource).name());
       LOG.info("skipping cleanup of {}: its Warehouse was deleted", resource.label());
       return DeleteControl.defaultDelete();
     }

@@ -15,6 +15,6 @@ public final class DashboardReconciler
     extends ContentReconciler<Dashboard, DashboardSpec, DashboardStatus> {
 
   public DashboardReconciler(WarehouseApis apis) {
-    super(apis, DashboardStatus.class, DashboardSpec::warehouseRef, Dashboard::new);
+    super(apis, DashboardStatus.class, Dashboard::new);
   }
 }

@@ -13,6 +13,6 @@ import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
     finalizerName = ContentReconciler.FINALIZER)
 public final class ModelReconciler extends ContentReconciler<Model, ModelSpec, ModelStatus> {
   public ModelReconciler(WarehouseApis apis) {
-    super(apis, ModelStatus.class, ModelSpec::warehouseRef, Model::new);
+    super(apis, ModelStatus.class, Model::new);
   }
 }

@@ -27,7 +27,7 @@ public final class NotebookReconciler
    * @param failedRuns the metric that reports Notebooks whose last run failed
    */
   public NotebookReconciler(WarehouseApis apis, FailedRuns failedRuns) {
-    super(apis, NotebookStatus.class, NotebookSpec::warehouseRef, Notebook::new);
+    super(apis, NotebookStatus.class, Notebook::new);
     this.failedRuns = failedRuns;
   }
 

@@ -26,7 +26,7 @@ public final class ReportReconciler extends ContentReconciler<Report, ReportSpec
    * @param failedRuns the metric that reports Reports whose last run failed
    */
   public ReportReconciler(WarehouseApis apis, FailedRuns failedRuns) {
-    super(apis, ReportStatus.class, ReportSpec::warehouseRef, Report::new);
+    super(apis, ReportStatus.class, Report::new);
     this.failedRuns = failedRuns;
   }
 

@@ -32,7 +32,7 @@ public final class StreamReconciler extends ContentReconciler<Stream, StreamSpec
   private final WarehouseApis apis;
 
   public StreamReconciler(WarehouseApis apis) {
-    super(apis, StreamStatus.class, StreamSpec::warehouseRef, Stream::new);
+    super(apis, StreamStatus.class, Stream::new);
     this.apis = apis;
   }
 

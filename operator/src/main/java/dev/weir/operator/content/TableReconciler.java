@@ -39,7 +39,7 @@ public final class TableReconciler extends ContentReconciler<Table, TableSpec, T
    * @param files fetches the source files that Tables reference
    */
   public TableReconciler(WarehouseApis apis, LoadFileFetcher files) {
-    super(apis, TableStatus.class, TableSpec::warehouseRef, Table::new);
+    super(apis, TableStatus.class, Table::new);
     this.files = files;
   }
 

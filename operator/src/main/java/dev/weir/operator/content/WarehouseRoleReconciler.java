@@ -15,6 +15,6 @@ public final class WarehouseRoleReconciler
     extends ContentReconciler<WarehouseRole, WarehouseRoleSpec, WarehouseRoleStatus> {
 
   public WarehouseRoleReconciler(WarehouseApis apis) {
-    super(apis, WarehouseRoleStatus.class, WarehouseRoleSpec::warehouseRef, WarehouseRole::new);
+    super(apis, WarehouseRoleStatus.class, WarehouseRole::new);
   }
 }

@@ -2,6 +2,7 @@ package dev.weir.client.apply;
 
 import dev.weir.crds.kind.Kind;
 import dev.weir.crds.reference.ObjectRef;
+import dev.weir.crds.reference.WarehouseRef;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param name name of the referenced resource, in the same namespace
  */
 record Reference(String path, Kind kind, String name) {
+
+  static List<Reference> of(WarehouseRef warehouse, @Nullable ObjectRef cluster) {
+    return of(new ObjectRef(warehouse.name()), cluster);
+  }
 
   static List<Reference> of(ObjectRef warehouse, @Nullable ObjectRef cluster) {
     return Stream.concat(
