@@ -2,9 +2,11 @@ package dev.weir.meta.access;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.AttributeValues;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.query.UserAttributes;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
@@ -170,8 +172,25 @@ public final class AccessDirectory {
    */
   public EffectiveAccess access(
       StateView view, String tenant, String principal, List<String> limitedBy) {
+    return access(view, tenant, principal, limitedBy, Map.of());
+  }
+
+  /** Like {@link #access(StateView, String, String, List)}, with the attributes of a guest. */
+  public EffectiveAccess access(
+      StateView view,
+      String tenant,
+      String principal,
+      List<String> limitedBy,
+      Map<String, AttributeValues> guestAttributes) {
+    Subject first = subject(view, tenant, principal);
+    if (!guestAttributes.isEmpty() && Caller.of(first.principal()).hasGuestName()) {
+      first =
+          new Subject(
+              first.principal().toBuilder().putAllAttributes(guestAttributes).build(),
+              first.grants());
+    }
     List<Subject> subjects = new ArrayList<>();
-    subjects.add(subject(view, tenant, principal));
+    subjects.add(first);
     for (String id : limitedBy) {
       Subject limit = subject(view, tenant, Ids.name(id));
       if (!limit.principal().getId().equals(id)) {
@@ -218,6 +237,8 @@ public final class AccessDirectory {
             .setId(Ids.of(principal, record.getGeneration()))
             .setDisplayName(record.getDisplayName())
             .setEmail(record.getEmail())
+            .putAllAssignedAttributes(
+                UserAttributes.encode(StoredAttributes.read(record.getAttributesMap())))
             .setSingleSignOn(record.hasAccount())
             .setAdminGranted(record.getAdmin());
     if (record.getDisabled()) {
@@ -228,7 +249,13 @@ public final class AccessDirectory {
         record.hasAccount()
             ? signInPolicy(view).membership(record.getAccount(), clock.millis())
             : GroupMembership.NONE;
-    boolean groupsExpired = groups.expired() && groups.admin();
+    Map<String, List<String>> claimed =
+        StoredAttributes.fromClaims(record.getAccount(), signInPolicy(view).oidc());
+    claimed.keySet().removeAll(record.getAttributesMap().keySet());
+    user.putAllAttributes(user.getAssignedAttributesMap())
+        .putAllAttributes(UserAttributes.encode(groups.expired() ? Map.of() : claimed));
+    boolean groupsExpired =
+        groups.expired() && (groups.admin() || (!claimed.isEmpty() && !record.getAdmin()));
     List<String> roles = new ArrayList<>();
     Map<String, Long> revisions = new HashMap<>();
     List<ResolvedGrant> grants = new ArrayList<>();

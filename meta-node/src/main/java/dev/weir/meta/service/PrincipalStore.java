@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.meta.access.AccessDirectory;
+import dev.weir.meta.access.StoredAttributes;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.NameValidator;
@@ -15,6 +16,7 @@ import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.PrincipalRecord;
 import dev.weir.meta.state.v1.RoleRecord;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -72,10 +74,17 @@ public final class PrincipalStore {
       }
       PrincipalRecord before = RecordParser.parse(found.value(), PrincipalRecord.parser());
       return write.put(
-          key, record.setGeneration(before.getGeneration()).setEmail(before.getEmail()).build());
+          key,
+          record
+              .setGeneration(before.getGeneration())
+              .setEmail(before.getEmail())
+              .putAllAttributes(before.getAttributesMap())
+              .build());
     }
     UserRules.requireFreeEmail(view, tenant, principal.getName(), principal.getEmail());
     record.setEmail(principal.getEmail());
+    record.putAllAttributes(
+        StoredAttributes.change(Map.of(), principal.getAssignedAttributesMap()));
     // A new user with a reused name gets the next generation, and thus a new ID. The built-in
     // administrator always has generation 0, because maintenance jobs refer to its ID.
     if (!principal.getAdmin() || !principal.getName().equals(BUILT_IN_ADMIN)) {
@@ -134,6 +143,12 @@ public final class PrincipalStore {
       UserRules.retireEmail(view, tenant, name, before.getEmail(), write);
       after.setEmail(request.getEmail());
     }
+    after
+        .clearAttributes()
+        .putAllAttributes(
+            StoredAttributes.change(
+                request.getReplaceAttributes() ? Map.of() : before.getAttributesMap(),
+                request.getAttributesMap()));
     after.setAdmin(request.hasAdmin() ? request.getAdmin() : before.getAdmin());
     after.setDisabled(request.hasDisabled() ? request.getDisabled() : before.getDisabled());
     if (after.getDisabled() || (before.getAdmin() && !after.getAdmin())) {

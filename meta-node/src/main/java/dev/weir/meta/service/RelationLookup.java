@@ -3,6 +3,7 @@ package dev.weir.meta.service;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.NameFilter;
+import dev.weir.contracts.meta.v1.AttributeValues;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.Namespace;
@@ -98,7 +99,12 @@ public final class RelationLookup {
       return scopes.call(
           request.getScope(),
           state ->
-              lookup(state, request.getScope(), request.getLimitedByList(), pending)
+              lookup(
+                      state,
+                      request.getScope(),
+                      request.getLimitedByList(),
+                      request.getGuestAttributesMap(),
+                      pending)
                   .resolve(request)
                   .setVersion(version(state.view(), request.getTenant()))
                   .build());
@@ -107,7 +113,12 @@ public final class RelationLookup {
         view -> {
           String tenant = request.getTenant();
           EffectiveAccess subject =
-              directory.access(view, tenant, request.getPrincipal(), request.getLimitedByList());
+              directory.access(
+                  view,
+                  tenant,
+                  request.getPrincipal(),
+                  request.getLimitedByList(),
+                  request.getGuestAttributesMap());
           ResolveResponse.Builder response = ResolveResponse.newBuilder();
           for (TableName name : request.getNamesList()) {
             response.addRelations(
@@ -119,10 +130,15 @@ public final class RelationLookup {
   }
 
   private ScopedLookup lookup(
-      ScopeState state, Scope scope, List<String> limitedBy, PendingPolicies pending) {
+      ScopeState state,
+      Scope scope,
+      List<String> limitedBy,
+      Map<String, AttributeValues> guestAttributes,
+      PendingPolicies pending) {
     return new ScopedLookup(
         state,
-        directory.access(state.view(), scope.getTenant(), scope.getPrincipal(), limitedBy),
+        directory.access(
+            state.view(), scope.getTenant(), scope.getPrincipal(), limitedBy, guestAttributes),
         pending);
   }
 
@@ -177,7 +193,8 @@ public final class RelationLookup {
       return scopes.call(
           request.getScope(),
           state ->
-              lookup(state, request.getScope(), request.getLimitedByList(), pending).list(request));
+              lookup(state, request.getScope(), request.getLimitedByList(), Map.of(), pending)
+                  .list(request));
     }
     return log.read(
         view ->

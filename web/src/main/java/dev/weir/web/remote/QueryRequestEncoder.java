@@ -7,6 +7,7 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.PeriodStarts;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.query.UserAttributes;
 import dev.weir.contracts.query.v1.CallerName;
 import dev.weir.contracts.query.v1.Filter;
 import dev.weir.contracts.query.v1.Source;
@@ -65,6 +66,7 @@ final class QueryRequestEncoder {
             .setId(caller.id())
             .putAllRoleRevisions(caller.roleRevisions())
             .addAllLimitedBy(caller.limitedBy())
+            .putAllAttributes(UserAttributes.encode(caller.attributes()))
             .setUnattended(caller.unattended())
             .setHistoryDenied(caller.historyDenied());
     if (caller.session() != null) {

@@ -138,10 +138,7 @@ public final class OutputGuard {
     }
 
     private ResolveRequest.Builder request() {
-      return ResolveRequest.newBuilder()
-          .setTenant(viewer.tenant())
-          .setPrincipal(viewer.principal())
-          .addAllLimitedBy(viewer.limitedBy());
+      return Scopes.resolve(viewer.withSession(null).withTransaction(null));
     }
 
     private void resolve(List<TableName> names) {

@@ -6,6 +6,7 @@ import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.Scope;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.UserAttributes;
 import java.util.List;
 import java.util.Objects;
 
@@ -59,6 +60,9 @@ public final class Scopes {
             .setTenant(caller.tenant())
             .setPrincipal(caller.principal())
             .addAllLimitedBy(caller.limitedBy());
+    if (caller.principal().startsWith(Caller.ROLE_PREFIX)) {
+      request.putAllGuestAttributes(UserAttributes.encode(caller.attributes()));
+    }
     return has(caller) ? request.setScope(of(caller)) : request;
   }
 

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param historyDenied whether the caller is a guest whose token does not allow time travel
  * @param transactionStart when a PostgreSQL client sent BEGIN, which precedes the warehouse's
  *     transaction; null otherwise. Never stored
+ * @param attributes see {@link UserAttributes}. Guests of one role differ only in them. Never
+ *     stored
  */
 public record Caller(
     String tenant,
@@ -51,9 +53,15 @@ public record Caller(
     @JsonIgnore @Nullable String viewer,
     @JsonIgnore boolean unattended,
     @JsonIgnore boolean historyDenied,
-    @JsonIgnore @Nullable Instant transactionStart) {
+    @JsonIgnore @Nullable Instant transactionStart,
+    @JsonIgnore Map<String, List<String>> attributes) {
   /** The prefix of a guest principal, which has the permissions of one role: {@code role/sales}. */
   public static final String ROLE_PREFIX = "role/";
+
+  /** A caller that is read from JSON has no attributes. */
+  public Caller {
+    attributes = attributes == null ? Map.of() : attributes;
+  }
 
   /** Creates a caller without a session or a transaction. */
   public Caller(
@@ -81,7 +89,8 @@ public record Caller(
         null,
         false,
         false,
-        null);
+        null,
+        Map.of());
   }
 
   /**
@@ -115,15 +124,21 @@ public record Caller(
           principal.getAdmin());
     }
     return new Caller(
-        principal.getTenant(),
-        principal.getName(),
-        principal.getDisplayName(),
-        roles,
-        principal.getAdmin(),
-        principal.getId(),
-        principal.getRoleRevisionsMap(),
-        List.of(),
-        principal.getTokenId());
+            principal.getTenant(),
+            principal.getName(),
+            principal.getDisplayName(),
+            roles,
+            principal.getAdmin(),
+            principal.getId(),
+            principal.getRoleRevisionsMap(),
+            List.of(),
+            principal.getTokenId())
+        .withAttributes(UserAttributes.of(principal));
+  }
+
+  /** Returns a copy with these attributes. Meta applies them only to the principal of a role. */
+  public Caller withAttributes(Map<String, List<String>> values) {
+    return with(copy -> copy.attributes = values);
   }
 
   /** Returns a copy in the given session, or in none if {@code sessionId} is null. */
@@ -273,7 +288,8 @@ public record Caller(
         copy.viewer,
         copy.unattended,
         copy.historyDenied,
-        copy.transactionStart);
+        copy.transactionStart,
+        copy.attributes);
   }
 
   /** The components that a copy can change. */
@@ -286,5 +302,6 @@ public record Caller(
     boolean unattended = unattended();
     boolean historyDenied = historyDenied();
     @Nullable Instant transactionStart = transactionStart();
+    Map<String, List<String>> attributes = attributes();
   }
 }

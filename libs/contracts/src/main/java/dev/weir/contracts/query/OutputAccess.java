@@ -1,9 +1,11 @@
 package dev.weir.contracts.query;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Relation;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,8 +72,18 @@ public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
   /**
    * The user who produced an output, with the revisions of their roles. The fields are those of
    * {@link Caller}.
+   *
+   * @param attributesDigest null if the user had no attributes
    */
-  public record Producer(String id, boolean admin, Map<String, Long> roleRevisions) {
+  public record Producer(
+      String id,
+      boolean admin,
+      Map<String, Long> roleRevisions,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String attributesDigest) {
+    private static @Nullable String digestOf(Caller caller) {
+      return caller.attributes().isEmpty() ? null : UserAttributes.digest(caller.attributes());
+    }
+
     /**
      * Returns whether a viewer who is no administrator is this user and has lost no permission
      * since.
@@ -79,6 +91,7 @@ public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
     public boolean matches(Caller viewer) {
       return !admin
           && viewer.id().equals(id)
+          && Objects.equals(attributesDigest, digestOf(viewer))
           && viewer.roleRevisions().entrySet().containsAll(roleRevisions.entrySet());
     }
   }
@@ -92,7 +105,9 @@ public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
    */
   public static OutputAccess personal(Caller caller) {
     return new OutputAccess(
-        List.of(), new Producer(caller.id(), caller.admin(), caller.roleRevisions()));
+        List.of(),
+        new Producer(
+            caller.id(), caller.admin(), caller.roleRevisions(), Producer.digestOf(caller)));
   }
 
   /**

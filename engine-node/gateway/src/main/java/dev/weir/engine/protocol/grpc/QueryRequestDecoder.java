@@ -8,6 +8,7 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.PeriodStarts;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.query.UserAttributes;
 import dev.weir.contracts.query.v1.CallerName;
 import dev.weir.contracts.query.v1.Filter;
 import dev.weir.contracts.query.v1.Source;
@@ -86,7 +87,8 @@ final class QueryRequestDecoder {
             name.hasViewer() ? name.getViewer() : null,
             name.getUnattended(),
             name.getHistoryDenied(),
-            null);
+            null,
+            UserAttributes.decode(name.getAttributesMap()));
   }
 
   private static Origin origin(Source source) {

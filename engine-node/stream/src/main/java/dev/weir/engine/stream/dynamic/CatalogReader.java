@@ -111,6 +111,7 @@ final class CatalogReader {
             user.roleRevisions(),
             author.limitedBy(),
             "")
+        .withAttributes(user.attributes())
         .asUnattended();
   }
 }
