@@ -464,10 +464,18 @@ spec:
                 description: The Warehouse that contains the tables.
                 properties:
                   name:
-                    description: Name of the object, in the same namespace.
+                    description: Name of the Warehouse.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                    type: string
+                  namespace:
+                    description: Namespace of the Warehouse and its ComputeClusters.
+                      Defaults to the resource's namespace. A Warehouse in another
+                      namespace must list the resource's namespace in `spec.teams`.
+                    maxLength: 63
+                    minLength: 1
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                     type: string
                 required:
                 - name

@@ -85,6 +85,13 @@ spec:
                           type: string
                         maxItems: 20
                         type: array
+                      attributeClaims:
+                        additionalProperties:
+                          type: string
+                        description: 'User attributes for row filters: the attribute''s
+                          name, and the name or dotted path of its claim.'
+                        maxProperties: 32
+                        type: object
                       audiences:
                         description: Audiences of the access tokens that the APIs
                           accept. If omitted, the client ID.
@@ -1319,6 +1326,64 @@ spec:
                 x-kubernetes-validations:
                 - message: exactly one of external and managed must be given
                   rule: has(self.external) != has(self.managed)
+              repositories:
+                description: The Git repositories to which users propose changes of
+                  managed content.
+                items:
+                  properties:
+                    branch:
+                      default: main
+                      description: The branch that is deployed. Weir never pushes
+                        to it.
+                      maxLength: 200
+                      minLength: 1
+                      pattern: ^[A-Za-z0-9_][A-Za-z0-9_./-]*$
+                      type: string
+                    namespace:
+                      description: The Kubernetes namespace whose content the repository
+                        declares, such as a team's. Defaults to the Warehouse's namespace.
+                      maxLength: 63
+                      minLength: 1
+                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                      type: string
+                    path:
+                      description: The directory that contains the resources. Defaults
+                        to the whole repository.
+                      maxLength: 500
+                      minLength: 1
+                      type: string
+                    roles:
+                      description: The roles that may use the repository, besides
+                        administrators. If empty, every user who can view an object
+                        may propose a change to it.
+                      items:
+                        type: string
+                      maxItems: 50
+                      type: array
+                    secretRef:
+                      description: A Secret in the Warehouse's namespace with the
+                        keys `username` and `password`. The password is usually an
+                        access token.
+                      properties:
+                        name:
+                          description: Name of the object, in the same namespace.
+                          maxLength: 253
+                          minLength: 1
+                          pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    url:
+                      description: HTTPS or HTTP URL of the repository, without credentials.
+                      maxLength: 2000
+                      pattern: ^https?://[^/@?# ]+/[^?# ]+$
+                      type: string
+                  required:
+                  - url
+                  type: object
+                maxItems: 100
+                type: array
               restore:
                 description: A backup to restore once, before the warehouse serves.
                   Can be set only at creation. Standalone mode uses `weir restore`
@@ -2351,6 +2416,45 @@ spec:
                 - message: credentialVending.roleArn is required for Amazon S3
                   rule: '!has(self.credentialVending) || has(self.credentialVending.roleArn)
                     || !has(self.s3) || !self.s3.endpoint.contains(''.amazonaws.com'')'
+              teams:
+                description: Namespaces that may attach Tables, Models, Dashboards,
+                  Notebooks and Reports, each with a role. Removing an entry suspends
+                  its content and deletes nothing. The Warehouse's own namespace has
+                  administrator privileges unless it is listed.
+                items:
+                  properties:
+                    kinds:
+                      description: Resource kinds that the team may attach. Defaults
+                        to all five.
+                      items:
+                        enum:
+                        - Dashboard
+                        - Model
+                        - Notebook
+                        - Report
+                        - Table
+                        type: string
+                      maxItems: 5
+                      minItems: 1
+                      type: array
+                    namespace:
+                      description: The team's Kubernetes namespace.
+                      maxLength: 63
+                      minLength: 1
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                    role:
+                      description: Name of the warehouse role with which the team's
+                        resources are validated, applied and run.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                  required:
+                  - namespace
+                  - role
+                  type: object
+                maxItems: 200
+                type: array
               tls:
                 description: Issuer of the certificates for TLS between components.
                   If omitted, the operator manages its own CA. Immutable.
@@ -2935,6 +3039,9 @@ spec:
             - message: restore cannot be added to an existing Warehouse, because its
                 data would be overwritten; create another Warehouse
               rule: '!has(self.restore) || has(oldSelf.restore)'
+            - message: each namespace may appear only once in teams
+              rule: '!has(self.teams) || self.teams.all(a, self.teams.exists_one(b,
+                b.__namespace__ == a.__namespace__))'
           status:
             default:
               observedGeneration: -1

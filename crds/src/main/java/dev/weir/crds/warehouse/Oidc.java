@@ -10,6 +10,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Settings for sign-in through an OpenID Connect provider. */
@@ -56,6 +57,10 @@ public record Oidc(
                 + " Microsoft Entra ID. It must be unique and immutable. Existing users are"
                 + " retained when it changes. If omitted, `sub`.")
         @Nullable String subjectClaim,
+    @Size(max = 32)
+        @JsonPropertyDescription(
+            "User attributes for row filters: the attribute's name, and the name or dotted path of its claim.")
+        Map<String, String> attributeClaims,
     @Size(max = 20)
         @JsonPropertyDescription(
             "Groups whose members are administrators. No other group confers that status.")
@@ -82,6 +87,7 @@ public record Oidc(
 
   public Oidc {
     scopes = SpecDefaults.copyOf(scopes);
+    attributeClaims = SpecDefaults.copyOf(attributeClaims);
     rolesClaim = SpecDefaults.orElse(rolesClaim, "groups");
     adminGroups = SpecDefaults.copyOf(adminGroups);
     audiences = SpecDefaults.copyOf(audiences);

@@ -120,6 +120,10 @@ public record WarehouseSpec(
             "Namespaces that may attach Tables, Models, Dashboards, Notebooks and Reports, each with a role. "
                 + "Removing an entry suspends its content and deletes nothing. The Warehouse's own namespace has administrator privileges unless it is listed.")
         List<Team> teams,
+    @Size(max = 100)
+        @JsonPropertyDescription(
+            "The Git repositories to which users propose changes of managed content.")
+        List<GitRepository> repositories,
     @JsonPropertyDescription("SMTP server for reports and alerts. If omitted, no email is sent.")
         @Nullable Mail mail,
     @JsonPropertyDescription(
@@ -164,6 +168,7 @@ public record WarehouseSpec(
     web = SpecDefaults.orElse(web, new WebSettings(null, null, null, null, null, null, null));
     auth = SpecDefaults.orElse(auth, new Auth(null, null, null));
     teams = SpecDefaults.copyOf(teams);
+    repositories = SpecDefaults.copyOf(repositories);
     deletionPolicy = SpecDefaults.orElse(deletionPolicy, DeletionPolicy.RETAIN);
   }
 
