@@ -100,6 +100,8 @@ public enum Reason {
   CACHE_DISABLED("CacheDisabled"),
   /** The last run of a report or a scheduled notebook failed. */
   RUN_FAILED("RunFailed"),
+  /** A role has used most or all of its monthly budget, or the budget cannot be evaluated. */
+  BUDGET_ALERT("BudgetAlert"),
   /** A Stream has stopped, and only a user can remove the cause. */
   STREAM_FAILED("StreamFailed"),
   /** The first backup is being taken. */
