@@ -380,7 +380,6 @@
         <configuration>
           <java>
             <googleJavaFormat><version>${google-java-format.version}</version></googleJavaFormat>
-            <removeUnusedImports/>
           </java>
         </configuration>
         <executions><execution><phase>validate</phase><goals><goal>check</goal></goals></execution></executions>

@@ -11,6 +11,7 @@ import {
   classesJob,
   deleteFailsafeSummaries,
   linkArtifacts,
+  lintJob,
   namedTestsJob,
   selectModules,
 } from './maven.mjs';
@@ -34,6 +35,7 @@ async function main(options) {
   const printsSummary = !process.env.WEIR_TEST_NO_SUMMARY;
   delete process.env.WEIR_TEST_NO_SUMMARY;
   selectCluster(options);
+  cachePythonBytecode();
   const modules = await selectModules(options);
   const groups = groupIntoJobs(selectSuites(modules, options), options.tier);
   if (flags.has('list')) {
@@ -44,10 +46,13 @@ async function main(options) {
   if (!flags.has('append')) rmSync(RESULTS, { recursive: true, force: true });
   mkdirSync(RESULTS, { recursive: true });
   if (options.reactor.length === 0) precompileCluster(tier);
-  const missing = installPrerequisites(tier);
+  // The linters need only the sources, so they use the CPU time that the other steps leave idle.
+  const linted = flags.has('no-build') ? undefined : runJob(lintJob(modules, options), RESULTS);
   // Install the test tools first, so that the build and the parallel jobs do not replace the packages.
   const needsNpm = modules.some((module) => /^(web|server|codestyle|e2e\/.*)$/.test(module));
-  if (needsNpm && (await execute(['web/ui/build.sh', 'install'])) !== 0) return 4;
+  const installed = needsNpm ? execute(['web/ui/build.sh', 'install']) : 0;
+  const missing = installPrerequisites(tier);
+  if ((await installed) !== 0) return 4;
   if (!flags.has('no-build')) await build(modules, options);
   linkArtifacts();
   deleteFailsafeSummaries();
@@ -59,6 +64,7 @@ async function main(options) {
           suites[0].kind === 'script' ? scriptJob(suites[0]) : classesJob(suites, options),
         );
   await schedule(jobs, (job) => runJob(job, RESULTS));
+  await linted;
 
   const entries = readLogs(RESULTS);
   writeFileSync(join(RESULTS, '../times.txt'), `${classTimes(entries).join('\n')}\n`);
@@ -72,6 +78,12 @@ async function main(options) {
   console.log(`\nweir test: ran ${tier} tests in ${(process.uptime() / 60).toFixed(1)} min${hint}`);
   if (printsSummary) console.log(summarize(entries, missing));
   return succeeded(entries) ? 0 : 1;
+}
+
+/** Many container images disable Python's bytecode cache, so that each client would compile its packages again. */
+function cachePythonBytecode() {
+  delete process.env.PYTHONDONTWRITEBYTECODE;
+  process.env.PYTHONPYCACHEPREFIX = join(ROOT, 'target/tests/pycache');
 }
 
 /** @param {Options} options */

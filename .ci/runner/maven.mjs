@@ -51,19 +51,29 @@ export function withSubmodules(projects) {
   });
 }
 
-/** Lints, compiles and packages modules and their dependencies. @param {string[]} modules @param {Options} options */
-export async function build(modules, { reactor, maven }) {
+/** Returns a command for modules and their dependencies. @param {string[]} modules @param {Options} options */
+function reactorCommand(modules, { reactor, maven }) {
   const projects = reactor.length === 0 ? [] : ['-pl', [...modules, LISTENER].join(), '-am'];
-  const status = await execute([
-    ...MAVEN,
-    ...maven,
-    '-T',
-    '3',
-    '--fail-at-end',
-    'package',
-    '-DskipTests',
-    ...projects,
-  ]);
+  return [...MAVEN, ...maven, '-T', '3', '--fail-at-end', ...projects];
+}
+
+/**
+ * Returns the job that runs the Enforcer, Spotless and Checkstyle at low priority.
+ * @param {string[]} modules @param {Options} options @returns {Job}
+ */
+export function lintJob(modules, options) {
+  return {
+    name: 'Java linters',
+    slots: 0,
+    command: () => ['nice', '-n', '10', ...reactorCommand(modules, options), '--quiet', 'validate'],
+    expected: [],
+  };
+}
+
+/** Compiles and packages, without repeating {@link lintJob}. @param {string[]} modules @param {Options} options */
+export async function build(modules, options) {
+  const skips = ['-DskipTests', '-Denforcer.skip', '-Dspotless.check.skip', '-Dcheckstyle.skip'];
+  const status = await execute([...reactorCommand(modules, options), 'package', ...skips]);
   if (status !== 0) throw new ExitError(4, "the build failed, so no test ran. See Maven's errors above.");
 }
 
