@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -54,20 +55,32 @@ public record StandaloneArchive(
         (writer, path) -> writer.layer(RuntimeLayer.require(cache), RuntimeLayer.HOME, path));
   }
 
-  /** Writes {@code weir-VERSION-linux-ARCH.tar.gz} into the directory. */
-  public Path write(Path folder) throws IOException {
+  /**
+   * Writes {@code weir-VERSION-linux-ARCH.tar.gz} into the directory.
+   *
+   * @param compressed whether to compress the content, which takes most of the time. The file has
+   *     the gzip format in both cases.
+   */
+  public Path write(Path folder, boolean compressed) throws IOException {
     String name = "weir-" + checkout.version() + "-linux-" + architecture.machine();
     try (WorkDirectory work = WorkDirectory.in(folder)) {
       Path unfinished = work.resolve("archive");
       try (OutputStream file = Files.newOutputStream(unfinished);
-          LayerWriter writer =
-              new LayerWriter(new GZIPOutputStream(file, 1 << 16), checkout.commitTime())) {
+          LayerWriter writer = new LayerWriter(gzip(file, compressed), checkout.commitTime())) {
         writeDocuments(writer, name);
         writePrograms(writer, name, work.resolve("lib"));
       }
       return Files.move(
           unfinished, folder.resolve(name + ".tar.gz"), StandardCopyOption.REPLACE_EXISTING);
     }
+  }
+
+  static OutputStream gzip(OutputStream file, boolean compressed) throws IOException {
+    return new GZIPOutputStream(file, 1 << 16) {
+      {
+        def.setLevel(compressed ? Deflater.DEFAULT_COMPRESSION : Deflater.NO_COMPRESSION);
+      }
+    };
   }
 
   private void writeDocuments(LayerWriter writer, String name) throws IOException {

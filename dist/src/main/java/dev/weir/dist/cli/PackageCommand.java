@@ -38,7 +38,7 @@ public final class PackageCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Path archive =
         StandaloneArchive.ofHost(new Checkout(LaunchContext.root()), BuildCache.ofUser())
-            .write(folder);
+            .write(folder, true);
     String name = archive.getFileName().toString();
     System.out.printf(
         """

@@ -59,6 +59,11 @@ public final class ReleaseCommand implements Callable<Integer> {
       description = "Omit the JVM's startup caches: a faster build, and slower pod starts.")
   boolean untrained;
 
+  @Option(
+      names = "--no-compression",
+      description = "Do not compress the archives: a faster build, and much larger files.")
+  boolean uncompressed;
+
   /** Runs the command and exits the JVM with its exit code. */
   public static void main(String[] args) {
     LaunchContext.exit(new ReleaseCommand(), args);
@@ -75,7 +80,8 @@ public final class ReleaseCommand implements Callable<Integer> {
     if (options.checkOnly) {
       return 0;
     }
-    Release release = Release.build(images, repository, chartPrefix, folder.toAbsolutePath());
+    Release release =
+        Release.build(images, repository, chartPrefix, folder.toAbsolutePath(), !uncompressed);
     System.out.println();
     release.references().forEach(System.out::println);
     for (Path file : release.files()) {

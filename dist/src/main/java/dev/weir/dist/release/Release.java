@@ -39,8 +39,10 @@ public record Release(List<Path> files, List<String> references) {
    * @param prefix the repository prefix of the images
    * @param chartPrefix the repository prefix of the chart
    * @param folder the directory for the files
+   * @param compressed whether to compress the archives
    */
-  public static Release build(ImageSet images, String prefix, String chartPrefix, Path folder)
+  public static Release build(
+      ImageSet images, String prefix, String chartPrefix, Path folder, boolean compressed)
       throws IOException {
     Checkout checkout = images.builder().checkout();
     Progress progress = images.builder().progress();
@@ -59,7 +61,7 @@ public record Release(List<Path> files, List<String> references) {
             "writing the archives",
             () ->
                 images.bases().parallelStream()
-                    .map(base -> archive(images, base, folder))
+                    .map(base -> archive(images, base, folder, compressed))
                     .toList()));
 
     List<ImageLocation> pushed = images.push(prefix, version);
@@ -78,12 +80,12 @@ public record Release(List<Path> files, List<String> references) {
     return new Release(List.copyOf(files), List.copyOf(references));
   }
 
-  private static Path archive(ImageSet images, BaseImage base, Path folder) {
+  private static Path archive(ImageSet images, BaseImage base, Path folder, boolean compressed) {
     ImageBuilder builder = images.builder();
     StandaloneArchive archive =
         new StandaloneArchive(
             builder.checkout(), builder.legal(), base.architecture(), base::writeRuntime);
-    return UncheckedIo.call(() -> archive.write(folder));
+    return UncheckedIo.call(() -> archive.write(folder, compressed));
   }
 
   /** Writes the checksums in the format that {@code sha256sum --check} reads. */

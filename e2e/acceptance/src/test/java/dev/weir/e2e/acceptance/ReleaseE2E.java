@@ -78,7 +78,10 @@ class ReleaseE2E {
     shell("unshare", "--map-user=1000", "--map-group=1000", CLONE.resolve("weir").toString())
         .and("release", "--repository", repository, "--base", base, "--no-training")
         .and("--output", release.toString())
-        .and(LONG_TESTS ? new String[0] : new String[] {"--platform", HOST.toString()})
+        .and(
+            LONG_TESTS
+                ? new String[0]
+                : new String[] {"--platform", HOST.toString(), "--no-compression"})
         .with("XDG_CACHE_HOME", BINARIES.cache().folder().getParent().getParent().toString())
         .follow("build the release", System.out::println);
   }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /**
  * The release archive of this build, unpacked as the README describes. The tiers of one build share
- * it, because writing it takes minutes on a busy machine.
+ * it.
  */
 final class UnpackedArchive {
   private static final Path CLONE = Path.of(System.getProperty("weir.root"));
@@ -37,7 +37,7 @@ final class UnpackedArchive {
       }
       HostCommand.of("rm", "-rf", parent.toString()).run("delete the previous archive");
       Path archive =
-          StandaloneArchive.ofHost(new Checkout(CLONE), BuildCache.ofUser()).write(parent);
+          StandaloneArchive.ofHost(new Checkout(CLONE), BuildCache.ofUser()).write(parent, false);
       Matcher readme = UNPACK.matcher(Files.readString(CLONE.resolve("README.md")));
       assertThat(readme.find()).as("the README's block for the archive").isTrue();
       Path unpacked =
@@ -57,7 +57,10 @@ final class UnpackedArchive {
   private static String hashInputs() {
     InputHash hash = new InputHash().add(CLONE.toString()).add(Runtime.version().toString());
     List.of(
-            "server/target/quarkus-app",
+            // The parent directory can also hold a startup cache, which the archive omits.
+            "server/target/quarkus-app/app",
+            "server/target/quarkus-app/lib",
+            "server/target/quarkus-app/quarkus",
             "dist/src/main",
             "libs/build/src/main",
             "cli/src/main/launch",
