@@ -40,6 +40,13 @@ final class OperatedCluster {
   static final String NEXT =
       TestImages.SERVER.substring(0, TestImages.SERVER.lastIndexOf(':')) + ":next";
 
+  /**
+   * Options for pods that end before their optimizing compiler has repaid its CPU time. {@link
+   * ArchiveAcceptanceIT} verifies the bytecode.
+   */
+  private static final String SHORT_LIVED_JVM =
+      "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+
   private static OperatedCluster shared;
 
   private final Progress progress = new Progress(System.out);
@@ -68,12 +75,11 @@ final class OperatedCluster {
   private static List<ContainerImage> images(ClusterBinaries binaries) {
     List<ContainerImage> ours = new TestImages(CLONE, binaries, LONG_TESTS).all();
     if (!LONG_TESTS) {
-      // These pods end before their optimizing compiler has repaid its CPU time.
       return ours.stream()
           .map(
               image ->
                   image.reference().equals(TestImages.SERVER)
-                      ? image.withEnv("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
+                      ? image.withEnv("JAVA_TOOL_OPTIONS", SHORT_LIVED_JVM)
                       : image)
           .toList();
     }

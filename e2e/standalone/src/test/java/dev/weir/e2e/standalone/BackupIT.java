@@ -78,7 +78,7 @@ class BackupIT {
     weir.succeed("backup", "--delete", ids.getFirst().split(" ", 2)[0], place);
     try (RunningWeir restored = new RunningWeir(folder)) {
       restored.succeed("restore", place);
-      restored.up();
+      restored.upWithQuickCompiler();
 
       // Then all data is restored, with the same users
       assertThat(restored.token()).isEqualTo(weir.token());

@@ -138,7 +138,7 @@ class RestartIT {
         .noneMatch(line -> line.contains(" WARN ") || line.contains(" ERROR "));
 
     // When
-    weir.up();
+    weir.upWithQuickCompiler();
 
     // Then
     assertThat(weir.succeed("status").out()).contains("meta", "ready", "Flight SQL");

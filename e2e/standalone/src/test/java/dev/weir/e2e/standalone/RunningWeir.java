@@ -22,6 +22,13 @@ import java.util.Map;
  * stops any process that it started.
  */
 public final class RunningWeir implements AutoCloseable {
+  /**
+   * JVM options for a server that ends before the optimizing compiler would pay off. The acceptance
+   * test of the archive verifies the bytecode.
+   */
+  public static final String SHORT_LIVED_JVM =
+      "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+
   private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(15);
 
   /** The output and exit code of a command. */
@@ -97,7 +104,7 @@ public final class RunningWeir implements AutoCloseable {
 
   /** Like {@link #up}, for a server that ends before the optimizing compiler would pay off. */
   void upWithQuickCompiler(String... args) {
-    variables.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
+    variables.put("JAVA_TOOL_OPTIONS", SHORT_LIVED_JVM);
     try {
       up(args);
     } finally {

@@ -6,6 +6,7 @@ import dev.weir.contracts.testing.TestingPorts;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +26,7 @@ class TutorialsIT {
   @Test
   void shouldGetFromAFileToASharedDashboard() throws Exception {
     ManualPage page = ManualPage.read("docs/tutorials/files-to-dashboard.md");
-    try (RunningWeir weir = new RunningWeir(directory.resolve(DATA));
+    try (RunningWeir weir = newWeir();
         Walkthrough reader = new Walkthrough(weir, directory)) {
       reader.follow(page.elements());
 
@@ -43,7 +44,7 @@ class TutorialsIT {
                 .setPGStartupWait(Duration.ofMinutes(2))
                 .setServerConfig("wal_level", "logical")
                 .start();
-        RunningWeir weir = new RunningWeir(directory.resolve(DATA));
+        RunningWeir weir = newWeir();
         Walkthrough reader = new Walkthrough(weir, directory)) {
       reader.replacePort(5432, postgres.getPort());
       reader.follow(page.elements());
@@ -51,5 +52,10 @@ class TutorialsIT {
       assertThat(page.blocks("text")).isNotEmpty();
       assertThat(weir.data()).doesNotExist();
     }
+  }
+
+  private RunningWeir newWeir() {
+    return new RunningWeir(directory.resolve(DATA))
+        .with(Map.of("JAVA_TOOL_OPTIONS", RunningWeir.SHORT_LIVED_JVM));
   }
 }

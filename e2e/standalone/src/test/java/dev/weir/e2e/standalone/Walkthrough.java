@@ -138,7 +138,7 @@ final class Walkthrough implements AutoCloseable {
     RunningWeir.Outcome outcome =
         weir.execute(List.of("bash", "-ec", TERMINAL, "bash", directory.toString(), command));
     assertThat(outcome.exitCode()).as("%s%n%s", command, outcome.out()).isZero();
-    return outcome.out();
+    return outcome.out().replaceAll("(?m)^Picked up JAVA_TOOL_OPTIONS: .*\n", "");
   }
 
   private String withActualPorts(String text) {

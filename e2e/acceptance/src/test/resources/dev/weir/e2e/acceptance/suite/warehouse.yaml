@@ -7,12 +7,12 @@ spec:
   redis: { managed: { size: 1Gi } }
   storage: { managed: {}, credentialVending: {} }
   cache: { backend: Redis }
-  # The pods end before their optimizing compiler has repaid its CPU time.
+  # The pods end before their optimizing compiler has repaid its CPU time. The run on the archive verifies the bytecode.
   podTemplate:
     spec:
       containers:
         - name: main
-          env: [{ name: JAVA_TOOL_OPTIONS, value: "-XX:TieredStopAtLevel=1" }]
+          env: [{ name: JAVA_TOOL_OPTIONS, value: "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote" }]
   worker: { replicasMin: 1, replicasMax: 1 }
 ---
 apiVersion: weir.dev/v1alpha1

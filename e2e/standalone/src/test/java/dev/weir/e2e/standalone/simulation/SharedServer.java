@@ -110,10 +110,13 @@ final class SharedServer implements AutoCloseable {
     return new RunningWeir(folder.resolve("data-" + UUID.randomUUID()))
         .with(
             Map.of(
-                "WEIR_MAIL_SERVER", mailbox.url(),
-                "WEIR_MAIL_FROM", "weir@example.com",
+                "WEIR_MAIL_SERVER",
+                mailbox.url(),
+                "WEIR_MAIL_FROM",
+                "weir@example.com",
                 // The process is replaced before the optimizing compiler pays off.
-                "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"));
+                "JAVA_TOOL_OPTIONS",
+                RunningWeir.SHORT_LIVED_JVM));
   }
 
   @Override
