@@ -1,6 +1,7 @@
 package dev.weir.sql;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -10,7 +11,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Finds and renames the identifiers of a SQL expression that can refer to columns. Stateless. */
+/**
+ * Finds and renames the identifiers of a SQL expression that can refer to columns. In a subquery,
+ * only those after {@link PolicySubqueries#ROW} can. Stateless.
+ */
 public final class ColumnReferences {
   private static final List<String> RESERVED =
       List.of(
@@ -42,7 +46,7 @@ public final class ColumnReferences {
     List<EditedText.Edit> edits = new ArrayList<>();
     for (int i : find(tokens).toArray()) {
       String name = newNames.get(fold(tokens.get(i).value()));
-      boolean structField = tokens.is(i - 1, ".");
+      boolean structField = tokens.is(i - 1, ".") && !tokens.is(i - 2, PolicySubqueries.ROW);
       if (name != null && !structField && !tokens.get(i).isNamed(name)) {
         edits.add(new EditedText.Edit(tokens.get(i), SqlText.name(name)));
       }
@@ -64,7 +68,14 @@ public final class ColumnReferences {
   }
 
   private static IntStream find(TokenSpan tokens) {
+    BitSet nested = new BitSet();
+    for (int i = 0; i < tokens.size(); i++) {
+      if (PolicySubqueries.opensQuery(tokens, i)) {
+        nested.set(i, tokens.after(i));
+      }
+    }
     return IntStream.range(0, tokens.size())
+        .filter(i -> !nested.get(i) || tokens.is(i - 2, PolicySubqueries.ROW, "."))
         .filter(i -> tokens.get(i).isName() && !tokens.get(i).isWordIn(RESERVED))
         .filter(i -> !followsFunctionOrType(tokens.at(i + 1)))
         .filter(

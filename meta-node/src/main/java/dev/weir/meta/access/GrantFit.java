@@ -4,6 +4,8 @@ import dev.weir.meta.access.ColumnHistory.StructField;
 import dev.weir.meta.state.v1.ColumnBaseline;
 import dev.weir.meta.state.v1.ColumnNames;
 import dev.weir.sql.ColumnReferences;
+import dev.weir.sql.PolicyValues;
+import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -34,11 +37,11 @@ public final class GrantFit {
    * @param name the name under which the grant applies to the relation
    */
   public GrantFit(ResolvedGrant grant, List<String> name, ColumnHistory columns) {
-    this.grant = grant;
+    this.grant = grant.qualified(name);
     this.columns = columns;
     this.baseline =
         grant.baselines().getOrDefault(columns.uuid(), ColumnBaseline.getDefaultInstance());
-    new TreeMap<>(grant.columnMasks())
+    new TreeMap<>(this.grant.columnMasks())
         .forEach((column, mask) -> masks.putIfAbsent(ColumnReferences.fold(column), mask));
     this.predecessors =
         grant
@@ -64,6 +67,7 @@ public final class GrantFit {
               .filter(input -> !input.equals(column) && columns.current().containsKey(column))
               .forEach(input -> problems.add(checkInput("the mask of " + column, input)));
         });
+    problems.add(findAmbiguousUser());
     problems.add(
         findRestored()
             .map(
@@ -114,6 +118,23 @@ public final class GrantFit {
   public boolean hasSameMasks(GrantFit other) {
     return Stream.concat(columns.holders().keySet().stream(), expected.stream())
         .allMatch(name -> Objects.equals(masks.get(name), other.masks.get(name)));
+  }
+
+  /** In a query, a column of this name takes precedence over the user's name. */
+  private Optional<String> findAmbiguousUser() {
+    return PolicyValues.USER_KEYWORDS.stream()
+        .filter(columns.current()::containsKey)
+        .filter(
+            name ->
+                grant
+                    .expressions()
+                    .map(TokenSpan::of)
+                    .anyMatch(
+                        tokens ->
+                            IntStream.range(0, tokens.size())
+                                .anyMatch(i -> tokens.is(i, name) && !tokens.is(i + 1, "("))))
+        .map(name -> "%s is also a column, so the policy must use %<s() or \"%<s\"".formatted(name))
+        .findFirst();
   }
 
   private boolean followsMovedColumn() {

@@ -3,6 +3,7 @@ package dev.weir.meta.access;
 import dev.weir.contracts.meta.ConnectionPrivileges;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.sql.SqlText;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -91,6 +92,21 @@ public final class PolicyCombiner {
   /** Closes a relation. The row filter also hides it from code that does not check the reason. */
   public static Policy close(Policy policy, String reason) {
     return withHash(policy.toBuilder().clearRowFilters().addRowFilters("false").setClosed(reason));
+  }
+
+  /** Adds the tables that a combined policy's subqueries read. Their snapshots extend the hash. */
+  static Policy withSources(Policy policy, List<Relation> sources) {
+    if (sources.isEmpty()) {
+      return policy;
+    }
+    String snapshots =
+        sources.stream()
+            .map(table -> table.getUuid() + ':' + table.getSnapshotId())
+            .collect(Collectors.joining(","));
+    return policy.toBuilder()
+        .addAllSources(sources)
+        .setHash(policy.getHash() + '/' + digest(snapshots))
+        .build();
   }
 
   /** Returns whether the policy has a row filter or a mask. */
@@ -191,8 +207,12 @@ public final class PolicyCombiner {
               append(canonical, mask);
             });
     canonical.append(policy.getClosed());
-    byte[] digest = Tokens.sha256(canonical.toString().getBytes(StandardCharsets.UTF_8));
-    return policy.setHash(HexFormat.of().formatHex(digest, 0, HASH_BYTES)).build();
+    return policy.setHash(digest(canonical.toString())).build();
+  }
+
+  private static String digest(String text) {
+    return HexFormat.of()
+        .formatHex(Tokens.sha256(text.getBytes(StandardCharsets.UTF_8)), 0, HASH_BYTES);
   }
 
   private static void append(StringBuilder canonical, String text) {

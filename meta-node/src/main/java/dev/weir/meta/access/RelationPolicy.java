@@ -2,22 +2,46 @@ package dev.weir.meta.access;
 
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.sql.PolicySubqueries;
+import dev.weir.sql.SqlSyntaxException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Computes policies on one table or view. Each grant is fitted to the columns before the grants are
- * combined: two roles that mask one column under different names would otherwise unmask it.
+ * combined: two roles that mask one column under different names would otherwise unmask it. The
+ * user's name and attributes become literals, so the hash of a policy covers them.
  *
  * @param formerNames the names before renames, whose row filters and masks remain an upper limit
  * @param columns called only if a row filter or mask applies; may block
+ * @param sources finds the tables of subqueries, and must return the same version each time; may
+ *     block
  */
 public record RelationPolicy(
-    List<String> name, List<List<String>> formerNames, Supplier<ColumnHistory> columns) {
-  /** Returns the intersection of the subjects' policies. */
+    List<String> name,
+    List<List<String>> formerNames,
+    Supplier<ColumnHistory> columns,
+    Function<List<String>, Optional<PolicySource>> sources) {
+  /** Returns the intersection of the subjects' policies, with the tables of its subqueries. */
   public Policy of(EffectiveAccess access) {
-    return access.subjects().stream().map(this::of).reduce(PolicyCombiner::intersect).orElseThrow();
+    Policy policy =
+        access.subjects().stream().map(this::of).reduce(PolicyCombiner::intersect).orElseThrow();
+    if (!policy.getClosed().isEmpty()) {
+      return policy;
+    }
+    return PolicyCombiner.withSources(
+        policy,
+        Stream.concat(
+                policy.getRowFiltersList().stream(), policy.getColumnMasksMap().values().stream())
+            .flatMap(expression -> PolicySubqueries.tables(expression).stream())
+            .flatMap(table -> sources.apply(table).stream())
+            .map(PolicySource::toMessage)
+            .distinct()
+            .toList());
   }
 
   /** Returns the subject's policy. */
@@ -27,7 +51,9 @@ public record RelationPolicy(
     }
     Policy policy =
         combine(
-            subject.grants().stream().filter(grant -> grant.object().covers(name)).toList(), name);
+            subject,
+            subject.grants().stream().filter(grant -> grant.object().covers(name)).toList(),
+            name);
     if (!policy.getPrivilegesList().contains(Privilege.SELECT)) {
       return policy;
     }
@@ -43,7 +69,7 @@ public record RelationPolicy(
           .anyMatch(
               grant -> grant.restrictsOnly(former, name) || grant.restrictsOnly(name, former))) {
         Policy limit =
-            combine(grants, former).toBuilder()
+            combine(subject, grants, former).toBuilder()
                 .addAllPrivileges(policy.getPrivilegesList())
                 .build();
         policy = PolicyCombiner.intersect(policy, limit);
@@ -53,7 +79,7 @@ public record RelationPolicy(
   }
 
   /** A grant that does not fit shows nothing. The relation is closed if no SELECT grant remains. */
-  private Policy combine(List<ResolvedGrant> grants, List<String> grantedName) {
+  private Policy combine(Subject subject, List<ResolvedGrant> grants, List<String> grantedName) {
     Policy declared = PolicyCombiner.of(grants);
     List<ResolvedGrant> selects =
         grants.stream().filter(grant -> grant.privileges().contains(Privilege.SELECT)).toList();
@@ -63,8 +89,16 @@ public record RelationPolicy(
     List<ResolvedGrant> fitted = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     for (ResolvedGrant grant : selects) {
-      GrantFit fit = new GrantFit(grant, grant.isBoundTo(name) ? name : grantedName, columns.get());
-      fit.findProblem().ifPresentOrElse(problems::add, () -> fitted.add(fit.fitted()));
+      List<String> applied = grant.isBoundTo(name) ? name : grantedName;
+      try {
+        GrantFit fit = new GrantFit(grant, applied, columns.get());
+        fit.findProblem()
+            .or(() -> findSourceProblem(subject, grant, applied))
+            .ifPresentOrElse(
+                problems::add, () -> fitted.add(fit.fitted().forUser(subject.principal())));
+      } catch (SqlSyntaxException invalid) {
+        problems.add(String.valueOf(invalid.getMessage()));
+      }
     }
     String origin =
         grantedName.equals(name)
@@ -73,5 +107,15 @@ public record RelationPolicy(
     return fitted.isEmpty()
         ? PolicyCombiner.close(declared, problems.getFirst() + origin)
         : PolicyCombiner.of(declared.getPrivilegesList(), fitted);
+  }
+
+  private Optional<String> findSourceProblem(
+      Subject subject, ResolvedGrant grant, List<String> applied) {
+    return grant.sources(applied).stream()
+        .flatMap(
+            table ->
+                SourceFit.findProblem(grant, subject, table, sources.apply(table).orElse(null))
+                    .stream())
+        .findFirst();
   }
 }

@@ -1,13 +1,20 @@
 package dev.weir.meta.access;
 
+import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.query.UserAttributes;
 import dev.weir.meta.state.v1.ColumnBaseline;
 import dev.weir.meta.state.v1.ColumnNames;
 import dev.weir.meta.state.v1.GrantRecord;
+import dev.weir.sql.PolicySubqueries;
+import dev.weir.sql.PolicyValues;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * One grant of a role.
@@ -74,5 +81,54 @@ public record ResolvedGrant(
   ResolvedGrant with(ObjectName newObject, Map<String, String> masks) {
     return new ResolvedGrant(
         role, newObject, privileges, rowFilter, masks, bound, baselines, expectedColumns);
+  }
+
+  /** Returns the row filter, which may be empty, and the masks. */
+  Stream<String> expressions() {
+    return Stream.concat(Stream.of(rowFilter), columnMasks.values().stream());
+  }
+
+  /** Returns the grant as it applies to a relation; see {@link PolicySubqueries#qualify}. */
+  ResolvedGrant qualified(List<String> name) {
+    UnaryOperator<String> qualify = expression -> PolicySubqueries.qualify(expression, name);
+    return map(qualify, qualify);
+  }
+
+  /**
+   * Returns the names of the tables that the subqueries read when the grant applies to a relation.
+   */
+  public List<List<String>> sources(List<String> name) {
+    return qualified(name)
+        .expressions()
+        .flatMap(each -> PolicySubqueries.tables(each).stream())
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Returns the grant with a user's name and attributes as literals. A missing attribute replaces
+   * the whole expression, so that no NOT, OR or coalesce can turn it into access.
+   *
+   * @throws dev.weir.sql.SqlSyntaxException see {@link PolicyValues#bind}
+   */
+  ResolvedGrant forUser(Principal user) {
+    Map<String, List<String>> attributes = UserAttributes.of(user);
+    return map(
+        filter -> PolicyValues.bind(filter, user.getName(), attributes::get).orElse("false"),
+        mask -> PolicyValues.bind(mask, user.getName(), attributes::get).orElse("NULL"));
+  }
+
+  private ResolvedGrant map(UnaryOperator<String> filter, UnaryOperator<String> mask) {
+    Map<String, String> masks = new HashMap<>(columnMasks);
+    masks.replaceAll((column, expression) -> mask.apply(expression));
+    return new ResolvedGrant(
+        role,
+        object,
+        privileges,
+        filter.apply(rowFilter),
+        masks,
+        bound,
+        baselines,
+        expectedColumns);
   }
 }

@@ -5,8 +5,10 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.access.ColumnHistory;
 import dev.weir.meta.access.GrantFit;
 import dev.weir.meta.access.ObjectName;
+import dev.weir.meta.access.PolicySource;
 import dev.weir.meta.access.RelationPolicy;
 import dev.weir.meta.access.ResolvedGrant;
+import dev.weir.meta.access.SourceFit;
 import dev.weir.meta.access.Subject;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.Versioned;
@@ -23,7 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
  * Connects row filters and masks to the catalog's relations, and computes the state with which they
@@ -39,8 +43,41 @@ public record CatalogPolicies(CatalogContext context) {
 
   /** Returns the policies on a version of a relation. Reads nothing until they are requested. */
   public RelationPolicy on(List<String> name, RelationRecord relation) {
+    return on(name, relation, sources(Map.of()));
+  }
+
+  /** Like the other overload, with a lookup from {@link #sources}. */
+  public RelationPolicy on(
+      List<String> name,
+      RelationRecord relation,
+      Function<List<String>, Optional<PolicySource>> sources) {
     return new RelationPolicy(
-        name, formerNames(relation), () -> context.metadata().loadColumns(relation));
+        name, formerNames(relation), () -> context.metadata().loadColumns(relation), sources);
+  }
+
+  /**
+   * Returns a lookup for the tables of subqueries, which reads each name once: as written, or else
+   * in lowercase.
+   *
+   * @param staged versions that replace the committed versions, by the table's UUID
+   */
+  public Function<List<String>, Optional<PolicySource>> sources(
+      Map<String, RelationRecord> staged) {
+    Map<List<String>, Optional<PolicySource>> found = new ConcurrentHashMap<>();
+    Function<List<String>, Optional<PolicySource>> load =
+        name ->
+            find(name)
+                .map(committed -> staged.getOrDefault(committed.getUuid(), committed))
+                .map(
+                    table ->
+                        new PolicySource(name, table, () -> context.metadata().loadColumns(table)));
+    return name ->
+        found
+            .computeIfAbsent(name, load)
+            .or(
+                () ->
+                    found.computeIfAbsent(
+                        name.stream().map(ColumnReferences::fold).toList(), load));
   }
 
   /** Returns the committed relation of this name. */
@@ -94,6 +131,13 @@ public record CatalogPolicies(CatalogContext context) {
     }
     List<ObjectName> objects =
         grants.stream().map(grant -> ObjectName.parse(grant.getObject())).toList();
+    Function<List<String>, Optional<PolicySource>> sources = sources(Map.of());
+    for (int i = 0; i < grants.size(); i++) {
+      // The filtered table may not exist yet.
+      if (objects.get(i).levels().size() > 1) {
+        acceptSources(grants.get(i), objects.get(i).levels(), sources);
+      }
+    }
     forEachRelation(
         (name, relation) -> {
           for (int i = 0; i < grants.size(); i++) {
@@ -101,9 +145,22 @@ public record CatalogPolicies(CatalogContext context) {
             if (objects.get(i).covers(name)
                 || formerNames(relation).stream().anyMatch(objects.get(i)::covers)) {
               findColumns(relation).ifPresent(columns -> addBaseline(before, grant, name, columns));
+              acceptSources(grant, name, sources);
             }
           }
         });
+  }
+
+  private void acceptSources(
+      GrantRecord.Builder grant,
+      List<String> name,
+      Function<List<String>, Optional<PolicySource>> sources) {
+    for (List<String> table : ResolvedGrant.of("", grant.build()).sources(name)) {
+      SourceFit.accept(
+          grant,
+          table,
+          sources.apply(table).map(PolicySource::record).flatMap(this::findColumns).orElse(null));
+    }
   }
 
   /** The change of a grant on a namespace confirms only the parts that it changes for a table. */
@@ -157,6 +214,11 @@ public record CatalogPolicies(CatalogContext context) {
       boolean restricted = !grant.getRowFilter().isEmpty() || grant.getColumnMasksCount() > 0;
       if (restricted && ObjectName.parse(grant.getObject()).covers(name)) {
         find(name).flatMap(this::findColumns).ifPresent(columns -> expect(grant, name, columns));
+      }
+      if (SourceFit.reads(grant, name)) {
+        find(name)
+            .flatMap(this::findColumns)
+            .ifPresent(columns -> SourceFit.expect(grant, name, columns));
       }
     }
     return after.build();

@@ -10,11 +10,15 @@ import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.meta.access.EffectiveAccess;
 import dev.weir.meta.access.PolicyCombiner;
+import dev.weir.meta.access.PolicySource;
 import dev.weir.meta.catalog.CatalogContext;
 import dev.weir.meta.catalog.CatalogPolicies;
 import dev.weir.meta.state.v1.RelationRecord;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -24,14 +28,25 @@ import java.util.function.Supplier;
 final class PendingPolicies {
   private final CatalogPolicies policies;
   private final Map<TableName, Supplier<Policy>> pending = new HashMap<>();
+  private final Map<String, RelationRecord> staged = new HashMap<>();
+  private final Function<List<String>, Optional<PolicySource>> sources;
 
   PendingPolicies(CatalogContext context) {
     this.policies = new CatalogPolicies(context);
+    this.sources = policies.sources(staged);
+  }
+
+  /**
+   * Lets subqueries read a table that the transaction has changed. They read the latest commit of
+   * any other table, so that a revocation also reaches open transactions.
+   */
+  void addStaged(RelationRecord table) {
+    staged.put(table.getUuid(), table);
   }
 
   void add(TableName name, RelationRecord record, EffectiveAccess access) {
     if (access.hasRestrictions()) {
-      pending.put(name, () -> policies.on(ScopedNames.of(name), record).of(access));
+      pending.put(name, () -> policies.on(ScopedNames.of(name), record, sources).of(access));
     }
   }
 

@@ -15,6 +15,7 @@ import dev.weir.meta.access.ObjectName;
 import dev.weir.meta.access.RelationPolicy;
 import dev.weir.meta.access.RenameRule;
 import dev.weir.meta.access.ResolvedGrant;
+import dev.weir.meta.access.SourceFit;
 import dev.weir.meta.access.Subject;
 import dev.weir.meta.catalog.CatalogContext;
 import dev.weir.meta.catalog.CatalogPolicies;
@@ -114,19 +115,40 @@ public final class PolicyChecks {
                                 policies.on(name, found.record()))
                             .ifPresent(response::addTables);
                       }));
-    } else {
+      roles
+          .values()
+          .removeIf(
+              role ->
+                  role.getGrantsList().stream().noneMatch(grant -> SourceFit.reads(grant, name)));
+    }
+    if (!roles.isEmpty()) {
       List<RelationPolicy> relations = new ArrayList<>();
-      policies.forEachRelation((name, record) -> relations.add(policies.on(name, record)));
+      var sources = policies.sources(Map.of());
+      policies.forEachRelation((name, record) -> relations.add(policies.on(name, record, sources)));
       roles.forEach(
           (role, record) -> {
             Subject subject = Subject.ofRole(role, record);
             relations.stream()
+                .filter(
+                    relation ->
+                        !request.hasName()
+                            || dependsOn(
+                                subject, relation.name(), ScopedNames.of(request.getName())))
                 .flatMap(relation -> findClosed(subject, relation).stream())
                 .limit(CLOSED_MAX)
                 .forEach(response::addTables);
           });
     }
     return response.build();
+  }
+
+  /** Returns whether a role's policy on a relation has a subquery that reads another table. */
+  private static boolean dependsOn(Subject role, List<String> relation, List<String> source) {
+    return !relation.equals(source)
+        && role.grants().stream()
+            .anyMatch(
+                grant ->
+                    grant.object().covers(relation) && grant.sources(relation).contains(source));
   }
 
   private static Optional<ClosedTable> findClosed(Subject role, RelationPolicy relation) {

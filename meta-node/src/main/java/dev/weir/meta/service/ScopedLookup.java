@@ -47,6 +47,9 @@ final class ScopedLookup {
     this.overlay = state.overlay();
     this.pending = pending;
     this.access = committed.after(overlay.moves());
+    overlay.changed().stream()
+        .filter(relation -> !CatalogOverlay.isMoved(relation))
+        .forEach(relation -> pending.addStaged(relation.getStaged()));
   }
 
   ResolveResponse.Builder resolve(ResolveRequest request) {

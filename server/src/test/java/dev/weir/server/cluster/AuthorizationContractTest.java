@@ -122,11 +122,17 @@ abstract class AuthorizationContractTest {
   }
 
   @Test
-  void shouldDenyAccessUnderAPolicyThatUsesTheCallersName() {
-    grant(select("people").setRowFilter("name <> current_user"));
-    assertFails("SELECT id FROM people", ErrorCode.PERMISSION_DENIED);
+  void shouldBindTheCallersNameInAPolicy() {
+    grant(
+        select("people")
+            .setRowFilter("name <> current_user AND id = ('1')")
+            .putColumnMasks("name", "session_user()"));
+    assertThat(rows("SELECT name FROM people")).isEqualTo("[['" + user.principal() + "']]");
 
-    grant(select("people").putColumnMasks("name", "session_user()"));
+    grant(select("people").setRowFilter("NOT coalesce(team = user_attribute('team'), false)"));
+    assertThat(rows("SELECT id FROM people")).isEqualTo("[]");
+
+    grant(select("people").putColumnMasks("name", "current_role"));
     assertFails("SELECT name, current_user FROM people", ErrorCode.PERMISSION_DENIED);
   }
 
@@ -207,9 +213,9 @@ abstract class AuthorizationContractTest {
 
   @Test
   void shouldDenyAccessWhenAPolicyIsInvalid() {
-    grant(select("people").setRowFilter("team IN (SELECT 'x')"));
+    grant(select("people").setRowFilter("team IN (SELECT team FROM absent)"));
     assertFails("SELECT id FROM people", ErrorCode.PERMISSION_DENIED);
-    grant(select("people").putColumnMasks("salary", "(SELECT 1)"));
+    grant(select("people").putColumnMasks("salary", "(SELECT 1 FROM absent)"));
     assertFails("SELECT id FROM people", ErrorCode.PERMISSION_DENIED);
   }
 

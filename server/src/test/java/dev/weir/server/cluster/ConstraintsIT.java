@@ -317,7 +317,7 @@ class ConstraintsIT {
     warehouse.putRole("tellers", teller, grant.putColumnMasks("pin", "pin::INT"));
     assertThat(session.fails(insert + "pin", ErrorCode.VALUE_ERROR)).doesNotContain("secret");
     warehouse.putRole(
-        "tellers", teller, grant.putColumnMasks("pin", "if(current_user = '', '', pin)"));
+        "tellers", teller, grant.putColumnMasks("pin", "if(current_role = '', '', pin)"));
     session.fails(insert + "pin", ErrorCode.PERMISSION_DENIED);
     assertThat(admin.rows("SELECT count(*) FROM cards")).isEqualTo("[[1]]");
   }

@@ -164,12 +164,13 @@ class IcebergConnectionIT {
             TestingQueryRunner.json(
                 local.run(TestingQueryRunner.request(user, "FROM staff.staff.t " + clause)));
     assertThatThrownBy(() -> read.apply("")).hasMessageContaining("does not exist");
+    local.run("CREATE TABLE staff_readers AS SELECT 1 AS id, 'reader' AS name");
     local.putRole(
         "readers",
         user,
         TestingWarehouse.select("t")
             .setObject("staff.staff.t")
-            .setRowFilter("id = 1")
+            .setRowFilter("id IN (SELECT id FROM default.staff_readers WHERE name = current_user)")
             .putColumnMasks("note", "'*'"));
     assertThat(read.apply("")).isEqualTo("[[1,1,\"*\"]]");
 

@@ -128,14 +128,25 @@ public interface SessionOpener {
    * Returns the SQL predicate over the table's columns that selects the rows visible under the
    * policy; empty if all rows are visible.
    *
-   * @throws dev.weir.contracts.error.WeirException PERMISSION_DENIED if a row filter is invalid
+   * @throws dev.weir.contracts.error.WeirException PERMISSION_DENIED if a row filter is invalid or
+   *     has a subquery
    */
   String rowFilter(TableIdentifier table, Policy policy);
 
   /**
+   * Opens a session whose SQL is {@code SELECT predicate}, for row filters with subqueries. The
+   * session reads their tables without restrictions, so it must run no text of the caller, and its
+   * errors must not reach the caller.
+   *
+   * @throws dev.weir.contracts.error.WeirException PERMISSION_DENIED if a row filter is invalid
+   */
+  SqlSession openRowFilter(QueryContext context, TableIdentifier table, Policy policy);
+
+  /**
    * Returns the SQL expression of each masked column, by its name in any case.
    *
-   * @throws dev.weir.contracts.error.WeirException PERMISSION_DENIED if a mask is invalid
+   * @throws dev.weir.contracts.error.WeirException PERMISSION_DENIED if a mask is invalid or has a
+   *     subquery
    */
   Map<String, String> masks(TableIdentifier table, Policy policy);
 

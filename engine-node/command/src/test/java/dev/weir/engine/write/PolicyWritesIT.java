@@ -50,7 +50,7 @@ class PolicyWritesIT {
     grant(SAM, policy().addRowFilters("region = 'south'"));
     grant(BOTH, policy().addRowFilters("region = 'north'").addRowFilters("region = 'south'"));
     grant(MASKED, policy().putColumnMasks("salary", "0"));
-    grant(BROKEN, policy().addRowFilters("region IN (SELECT 'north')"));
+    grant(BROKEN, policy().addRowFilters("region IN (SELECT region FROM t)"));
   }
 
   @AfterEach

@@ -3,6 +3,7 @@ package dev.weir.engine.planner;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.engine.analyzer.resolve.PolicySources;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSource;
@@ -53,6 +54,7 @@ public final class StatementColumns {
     StatementColumns reader = new StatementColumns(resolution, policyParser);
     reader.readAll(statement, defaultNamespace);
     reader.readRestrictions(filters);
+    PolicySources.forEachQuery(resolution, policyParser, reader::read);
     return reader.columns;
   }
 

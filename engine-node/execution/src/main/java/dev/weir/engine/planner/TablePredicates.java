@@ -4,6 +4,7 @@ import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.parse.MacroSignature;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.engine.analyzer.resolve.PolicySources;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
@@ -68,6 +69,7 @@ public final class TablePredicates {
     TablePredicates reader = new TablePredicates(resolution, parameters, policyParser);
     reader.read(
         statement, table -> resolution.key(table, defaultNamespace, resolution.defaultPin()));
+    PolicySources.forEachQuery(resolution, policyParser, reader::read);
     for (ResolvedView view : resolution.views()) {
       MacroSignature macro = view.definition().macro();
       reader.macroParameters = macro == null ? List.of() : macro.names();

@@ -13,6 +13,8 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryStatus;
 import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +37,22 @@ public final class OutputGuard {
   /** Maximum number of table and view names in one Resolve call to the meta service. */
   private static final int NAMES_MAX = 1_000;
 
+  /**
+   * How long a query's own user may fetch its result although a table that a policy's subquery read
+   * has changed. Otherwise any commit during the query would make the result unreadable.
+   */
+  private static final Duration FETCH_PERIOD = Duration.ofMinutes(1);
+
   private final MetaServiceBlockingStub meta;
+  private final InstantSource clock;
 
   public OutputGuard(MetaServiceBlockingStub meta) {
+    this(meta, InstantSource.system());
+  }
+
+  public OutputGuard(MetaServiceBlockingStub meta, InstantSource clock) {
     this.meta = meta;
+    this.clock = clock;
   }
 
   /** Returns the checker for one request by {@code viewer}. */
@@ -65,6 +79,10 @@ public final class OutputGuard {
      * @throws WeirException UNAVAILABLE
      */
     public boolean allows(@Nullable OutputAccess access) {
+      return allows(access, false);
+    }
+
+    private boolean allows(@Nullable OutputAccess access, boolean fetching) {
       if (viewer.admin()) {
         return true;
       }
@@ -72,7 +90,7 @@ public final class OutputGuard {
         return false;
       }
       resolve(access.sources().stream().map(OutputGuard::name).toList());
-      return access.sources().stream().allMatch(this::mayRead);
+      return access.sources().stream().allMatch(source -> mayRead(source, fetching));
     }
 
     /**
@@ -84,7 +102,9 @@ public final class OutputGuard {
      */
     public boolean allows(QueryStatus status, String producerId) {
       if (status.access() != null || viewer.admin()) {
-        return allows(status.access());
+        long endMillis = status.submittedEpochMillis() + status.stats().totalMicros() / 1_000;
+        boolean recent = clock.millis() - endMillis < FETCH_PERIOD.toMillis();
+        return allows(status.access(), recent && viewer.id().equals(producerId));
       }
       if (!viewer.id().equals(producerId)) {
         return false;
@@ -100,14 +120,20 @@ public final class OutputGuard {
       return allows(access) ? error : hidden(error);
     }
 
-    private boolean mayRead(OutputAccess.Source source) {
+    private boolean mayRead(OutputAccess.Source source, boolean fetching) {
       Relation relation = resolved.get(name(source));
       if (relation == null || !isSelectable(relation)) {
         return false;
       }
       String restriction = OutputAccess.Source.restrictionOf(relation.getPolicy());
+      // The part after the slash stands for the snapshots that the policy's subqueries read.
+      int slash = restriction.indexOf('/');
+      boolean same =
+          fetching && slash > 0
+              ? restriction.regionMatches(0, source.restriction(), 0, slash + 1)
+              : restriction.equals(source.restriction());
       return relation.getUuid().equals(source.uuid())
-          && (restriction.isEmpty() || restriction.equals(source.restriction()))
+          && (restriction.isEmpty() || same)
           && mayReadColumns(relation, source.version());
     }
 

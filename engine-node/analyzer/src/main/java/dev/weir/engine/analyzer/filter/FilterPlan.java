@@ -95,7 +95,7 @@ public final class FilterPlan {
     Optional<Expansion.Tree> tree = Expansion.of(statement, namespace, resolution);
     List<TableRoles> described = new ArrayList<>();
     for (RelationName table :
-        resolution.relations().keySet().stream()
+        resolution.visible().keySet().stream()
             .map(RelationKey::name)
             .filter(name -> !MacroNames.isStored(name.name()))
             .distinct()

@@ -48,7 +48,7 @@ public record QuerySources(
 
   /** Returns the tables and views that a statement reads, directly or through views. */
   static List<String> names(Resolution resolution) {
-    return names(resolution.relations().values().stream());
+    return names(resolution.visible().values().stream());
   }
 
   private static List<String> names(Stream<? extends @Nullable ResolvedRelation> relations) {

@@ -51,8 +51,9 @@ public final class PinnedRelations implements RelationSource {
    */
   public static List<Relation> of(Resolution resolution) {
     Map<Reader, Relation> pinned = new LinkedHashMap<>();
+    // Each policy carries its own sources.
     resolution
-        .relations()
+        .visible()
         .forEach(
             (key, relation) -> {
               if (!(relation instanceof ResolvedSchemaView)) {

@@ -302,6 +302,11 @@ public final class RelationResolver {
       boolean limited = !key.authors().isEmpty();
       Relation relation = limited ? authors.apply(own, scope.view()) : own;
       SnapshotPolicy.requireOpen(key.name(), relation.getPolicy());
+      for (Relation source : relation.getPolicy().getSourcesList()) {
+        relations.computeIfAbsent(
+            RelationKey.policySource(RelationName.of(source.getName())),
+            absent -> rows(absent, source, reference));
+      }
       if (relation.getKind() == RelationKind.TABLE || isExternal(relation)) {
         ResolvedRelation table = rows(key, relation, reference);
         ResolvedRelation unlimited = limited ? rows(key, own, reference) : table;

@@ -15,6 +15,7 @@ import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import dev.weir.engine.analyzer.syntax.Node;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * All relations that a statement reads, with views expanded, from one consistent state of the
  * catalog. Immutable.
  *
- * @param relations the relations referenced by the statement or its views
+ * @param relations the relations referenced by the statement, its views or their policies
  * @param defaultPin selects the snapshot of tables that have no AT clause
  * @param spellings maps each name as written to its spelling in the catalog
  * @param sources the relations' catalog identities, for {@link #access}
@@ -44,6 +45,24 @@ public record Resolution(
   /** Creates a resolution whose references are all spelled as in the catalog. */
   public Resolution(Map<RelationKey, ResolvedRelation> relations, Pin general) {
     this(relations, general, Map.of(), List.of(), Set.of(), false);
+  }
+
+  /**
+   * Returns the relations without the tables that only policies read, which are hidden from the
+   * caller.
+   */
+  public Map<RelationKey, ResolvedRelation> visible() {
+    if (!hasPolicySources()) {
+      return relations;
+    }
+    Map<RelationKey, ResolvedRelation> visible = new LinkedHashMap<>(relations);
+    visible.keySet().removeIf(RelationKey::isPolicySource);
+    return visible;
+  }
+
+  /** Returns whether a row filter or mask reads a table. */
+  public boolean hasPolicySources() {
+    return relations.keySet().stream().anyMatch(RelationKey::isPolicySource);
   }
 
   /** Returns the nodes of a type in a statement and in the views that it reads. */
@@ -74,12 +93,13 @@ public record Resolution(
   }
 
   /**
-   * Returns whether any row filter applies, in which case the tables' row counts must be hidden
-   * too.
+   * Returns whether any row filter applies or a mask reads a table, in which case the tables' row
+   * counts must be hidden too.
    */
   public boolean hasRowFilter() {
-    return relations.values().stream()
-        .anyMatch(relation -> relation.policy().getRowFiltersCount() > 0);
+    return hasPolicySources()
+        || relations.values().stream()
+            .anyMatch(relation -> relation.policy().getRowFiltersCount() > 0);
   }
 
   /**
@@ -108,7 +128,7 @@ public record Resolution(
    */
   public List<RelationName> caseVariants(RelationName name) {
     RelationName folded = name.folded();
-    return relations.keySet().stream()
+    return visible().keySet().stream()
         .map(RelationKey::name)
         .filter(other -> other.folded().equals(folded))
         .distinct()
@@ -232,7 +252,7 @@ public record Resolution(
    */
   public List<PinnedTable> pinned() {
     Stream<PinnedTable> iceberg =
-        tables().stream()
+        withRelations(visible()).tables().stream()
             .map(
                 table ->
                     new PinnedTable(

@@ -130,7 +130,7 @@ public final class DuckSession implements SqlSession {
 
   @Override
   public boolean reads(TableIdentifier relation) {
-    return plan.resolution().relations().values().stream()
+    return plan.resolution().visible().values().stream()
         .anyMatch(read -> read.name().toString().equalsIgnoreCase(relation.toString()));
   }
 

@@ -9,8 +9,10 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.BucketConnections;
+import dev.weir.engine.analyzer.resolve.EnumOrder;
 import dev.weir.engine.analyzer.resolve.NativeQueries;
 import dev.weir.engine.analyzer.resolve.Pin;
+import dev.weir.engine.analyzer.resolve.PinnedRelations;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.RelationResolver;
@@ -192,12 +194,45 @@ public final class DuckSessions implements SessionOpener {
 
   @Override
   public String rowFilter(TableIdentifier table, Policy policy) {
-    return policies.predicate(RelationName.parse(table.toString(), ""), policy);
+    return policies.predicate(
+        RelationName.parse(table.toString(), ""),
+        policy,
+        PolicyExpressions.withoutSubqueries(
+            "you cannot stream changes to "
+                + table
+                + ", because your row filter on it has a subquery",
+            "Write with INSERT, UPDATE, DELETE, MERGE or COPY."));
+  }
+
+  @Override
+  public SqlSession openRowFilter(QueryContext context, TableIdentifier table, Policy policy) {
+    RelationName name = RelationName.parse(table.toString(), "");
+    ParsedStatement filter = policies.filterQuery(name, policy);
+    // The request's filters and timestamp must not apply to the policy's tables.
+    QueryContext plain =
+        context.withRequest(
+            context.request().withFilters(List.of()).withAsOf(null).withParameters(List.of()));
+    Resolution sources = resolve(new PinnedRelations(policy.getSourcesList(), null), plain, filter);
+    sources
+        .tables()
+        .forEach(
+            source ->
+                policies.requireEnumOrder(name, policy, () -> new EnumOrder(source, sources)));
+    DuckSession session = openUnbound(plain, filter, sources, false);
+    session.claim(engine.budget().claimWithin(context.queryId()));
+    return session;
   }
 
   @Override
   public Map<String, String> masks(TableIdentifier table, Policy policy) {
-    return policies.masks(RelationName.parse(table.toString(), ""), policy);
+    return policies.masks(
+        RelationName.parse(table.toString(), ""),
+        policy,
+        PolicyExpressions.withoutSubqueries(
+            "you cannot use RETURNING on "
+                + table
+                + ", because your column masks on it depend on a subquery",
+            "Remove RETURNING, and read the rows with SELECT."));
   }
 
   @Override

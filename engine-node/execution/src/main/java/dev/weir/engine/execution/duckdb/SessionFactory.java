@@ -200,6 +200,16 @@ final class SessionFactory {
     } catch (SQLException e) {
       WeirException failure = DuckErrors.plain(e);
       List<ResolvedView> views = plan.resolution().views();
+      if (plan.resolution().hasPolicySources() && failure.code() == ErrorCode.COLUMN_NOT_FOUND) {
+        // DuckDB's message would list the columns of tables that the caller may not know.
+        throw new WeirException(
+            ErrorCode.PERMISSION_DENIED,
+            "access is denied because a row filter or column mask"
+                + (views.isEmpty() ? "" : ", or a view,")
+                + " uses an unknown column",
+            "Ask an administrator to check the role. A subquery must write a column of the filtered table as table.column.",
+            e);
+      }
       if (!views.isEmpty() && BINDER_ERRORS.contains(failure.code())) {
         throw ViewColumns.outOfDate(views, String.valueOf(failure.getMessage()), e);
       }

@@ -58,9 +58,11 @@ final class ViewSetSql implements FilterEdits.Views {
   private final ZoneId zone;
   private final FilterPlan filters;
   private final PolicyExpressions policies;
+  private final PolicySql policySql;
   private final ParquetScans scans;
   private final SchemaViewSql schemaViews;
   private final DataFileLocator.Lease lease;
+  private final Set<String> checks = new TreeSet<>();
   private final Set<RelationKey> written = new HashSet<>();
   private final StringBuilder sql = new StringBuilder();
 
@@ -88,6 +90,11 @@ final class ViewSetSql implements FilterEdits.Views {
     this.scans = scans;
     this.schemaViews = schemaViews;
     this.lease = lease;
+    this.policySql =
+        new PolicySql(
+            policies,
+            key -> tableBody(key, (ResolvedTable) resolution.relations().get(key)),
+            checks::add);
   }
 
   /**
@@ -103,7 +110,7 @@ final class ViewSetSql implements FilterEdits.Views {
     Set<String> namespaces = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     namespaces.add(defaultNamespace);
     resolution
-        .relations()
+        .visible()
         .forEach(
             (key, relation) -> {
               if (!(relation instanceof ResolvedSchemaView)) {
@@ -118,10 +125,12 @@ final class ViewSetSql implements FilterEdits.Views {
     }
     // Sort, so that the same views always produce the same SQL and can be shared between
     // statements.
-    resolution.relations().keySet().stream()
+    resolution.visible().keySet().stream()
         .sorted(Comparator.comparing(RelationKey::toString))
         .forEach(key -> writeView(key, arguments));
-    return sql.append(variantSql).toString();
+    sql.append(variantSql);
+    checks.forEach(query -> sql.append("DESCRIBE ").append(query).append(";\n"));
+    return sql.toString();
   }
 
   /** Writes a view after its dependencies, because DuckDB binds a view when it is created. */
@@ -219,10 +228,7 @@ final class ViewSetSql implements FilterEdits.Views {
     HotScan hot = plan.hot().get(key);
     StreamedScan streamed = plan.streamed().get(key);
     Map<String, String> masks =
-        MaskConstants.cast(
-            policies.masks(table.name(), table.policy()),
-            table.types(),
-            table.schema()::findColumnName);
+        MaskConstants.cast(policySql.masks(table), table.types(), table.schema()::findColumnName);
     List<String> columns = new ArrayList<>();
     List<NestedField> read = new ArrayList<>();
     for (NestedField field : table.schema().columns()) {
@@ -240,10 +246,10 @@ final class ViewSetSql implements FilterEdits.Views {
           "table " + table.name() + " has no columns",
           "Add a column with ALTER TABLE.");
     }
-    return "SELECT "
-        + String.join(", ", columns)
-        + " FROM "
-        + table
+    return policySql.select(
+        table,
+        String.join(", ", columns),
+        table
             .types()
             .decodeRows(
                 read,
@@ -253,8 +259,7 @@ final class ViewSetSql implements FilterEdits.Views {
                         ? hot.relation()
                         : streamed != null
                             ? streamed.relation()
-                            : scans.scan(lease, table, planned, planned.files()))
-        + policies.rowFilter(table.name(), table.policy());
+                            : scans.scan(lease, table, planned, planned.files())));
   }
 
   /**
@@ -263,7 +268,7 @@ final class ViewSetSql implements FilterEdits.Views {
    */
   private String externalBody(RelationKey key, ResolvedExternalTable table) {
     HotScan fetched = plan.hot().get(key);
-    Map<String, String> masks = policies.masks(table.name(), table.policy());
+    Map<String, String> masks = policySql.masks(table);
     String columns =
         table.schema().columns().stream()
             .filter(field -> fetched == null || fetched.columns().contains(field.fieldId()))
@@ -275,11 +280,7 @@ final class ViewSetSql implements FilterEdits.Views {
                       : mask + " AS " + SqlText.name(field.name());
                 })
             .collect(Collectors.joining(", "));
-    return "SELECT "
-        + columns
-        + " FROM "
-        + (fetched == null ? noRows(table) : fetched.relation())
-        + policies.rowFilter(table.name(), table.policy());
+    return policySql.select(table, columns, fetched == null ? noRows(table) : fetched.relation());
   }
 
   private static String noRows(ResolvedSource table) {
@@ -297,7 +298,7 @@ final class ViewSetSql implements FilterEdits.Views {
     ViewDefinition definition = view.definition();
     Map<String, String> masks =
         MaskConstants.cast(
-            policies.masks(view.name(), view.policy()),
+            policySql.masks(view),
             definition.types(),
             id -> id >= 1 && id <= view.columns().size() ? view.columns().get(id - 1) : "");
     String columns =
@@ -310,14 +311,10 @@ final class ViewSetSql implements FilterEdits.Views {
         masks.entrySet().stream()
             .map(mask -> mask.getValue() + " AS " + SqlText.name(mask.getKey()))
             .collect(Collectors.joining(", "));
-    return "SELECT *"
-        + (replaced.isEmpty() ? "" : " REPLACE (" + replaced + ")")
-        + " FROM ("
-        + query
-        + "\n) AS "
-        + SqlText.name(view.name().name())
-        + columns
-        + policies.rowFilter(view.name(), view.policy());
+    return policySql.select(
+        view,
+        replaced.isEmpty() ? "*" : "* REPLACE (" + replaced + ")",
+        "(" + query + "\n) AS " + SqlText.name(view.name().name()) + columns);
   }
 
   /**
@@ -425,7 +422,7 @@ final class ViewSetSql implements FilterEdits.Views {
 
   /** Returns the keys that differ only in their authors, starting with the caller's own. */
   private List<RelationKey> policyVariants(RelationKey key) {
-    return resolution.relations().keySet().stream()
+    return resolution.visible().keySet().stream()
         .filter(other -> other.name().equals(key.name()) && other.pin().equals(key.pin()))
         .sorted(Comparator.comparing(other -> String.join("\n", other.authors())))
         .toList();
@@ -439,7 +436,7 @@ final class ViewSetSql implements FilterEdits.Views {
       RelationName name = RelationName.parse(filter.table(), defaultNamespace);
       List<RelationName> variants = resolution.caseVariants(name);
       List<RelationName> targets = variants.contains(name) ? List.of(name) : variants;
-      for (Map.Entry<RelationKey, ResolvedRelation> entry : resolution.relations().entrySet()) {
+      for (Map.Entry<RelationKey, ResolvedRelation> entry : resolution.visible().entrySet()) {
         if (targets.contains(entry.getKey().name())) {
           if (entry.getValue() instanceof ResolvedSchemaView) {
             throw new WeirException(

@@ -121,7 +121,7 @@ class PolicyTranslatorTest {
           substring(name, 0, 1) = 'a'    | integer literal from 1
           md5(DISTINCT name) = 'a'       | modifiers
           name = 1                       | from INTEGER to VARCHAR
-          i = '1'                        | from VARCHAR to INTEGER
+          i = '1.5'                      | from VARCHAR to INTEGER
           i                              | from INTEGER to BOOLEAN
           i % i = 0                      | not a positive literal
           i // 0 = 0                     | not a positive literal

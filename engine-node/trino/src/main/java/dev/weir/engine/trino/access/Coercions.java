@@ -2,6 +2,7 @@ package dev.weir.engine.trino.access;
 
 import dev.weir.types.SqlTypeNames;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -22,6 +23,7 @@ final class Coercions {
   /** Every decimal number of this many digits converts to the same DOUBLE on both engines. */
   private static final int DOUBLE_DIGITS_MAX = 15;
 
+  private static final Pattern INTEGER = Pattern.compile("0|-?[1-9]\\d{0,18}");
   private static final Pattern UUID =
       Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
   private static final Pattern TEMPORAL =
@@ -115,6 +117,13 @@ final class Coercions {
   private static String parse(String text, Type target) {
     if (target.typeId() == TypeID.UUID && UUID.matcher(text).matches()) {
       return "UUID '" + text + "'";
+    }
+    // User attributes are strings, and often identify rows by an integer.
+    if ((target.typeId() == TypeID.INTEGER || target.typeId() == TypeID.LONG)
+        && INTEGER.matcher(text).matches()
+        && new BigInteger(text).bitLength()
+            < (target.typeId() == TypeID.LONG ? Long.SIZE : Integer.SIZE)) {
+      return "CAST('" + text + "' AS " + trinoName(target) + ")";
     }
     Matcher parts = TEMPORAL.matcher(text);
     if (!parts.matches()) {

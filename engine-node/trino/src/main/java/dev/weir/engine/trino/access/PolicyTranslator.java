@@ -92,6 +92,10 @@ final class PolicyTranslator {
     if (policy.getRowFiltersCount() == 0 && policy.getColumnMasksCount() == 0) {
       return TrinoPolicy.UNRESTRICTED;
     }
+    if (policy.getSourcesCount() > 0) {
+      // Trino would run the subquery as the caller, who would then need access to its tables.
+      throw closed(table, "its policy", "a subquery", null);
+    }
     return translated.get(
         new Key(policy, schema.asStruct()),
         key -> new TrinoPolicy(rowFilter(table, policy, schema), masks(table, policy, schema)));

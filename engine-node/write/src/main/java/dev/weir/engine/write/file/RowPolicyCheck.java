@@ -4,33 +4,45 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.session.SqlSession;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.ColumnReferences;
+import dev.weir.sql.PolicySubqueries;
 import dev.weir.sql.SqlText;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks written rows against the caller's policy. A caller with a row filter may write only rows
  * that pass it, and may not replace rows that could be hidden.
  *
  * @param table the target table
- * @param filter a SQL predicate over its columns; empty if the caller can see all rows
+ * @param filter a SQL predicate over its columns; empty if the caller can see all rows, or if it
+ *     has subqueries
  * @param masked the names of the columns that are masked for the caller
  * @param validator throws PERMISSION_DENIED if the filter cannot be applied to the table's columns
+ * @param subqueries opens the session of a filter with subqueries; otherwise null
  */
 public record RowPolicyCheck(
-    TableIdentifier table, String filter, Set<String> masked, Consumer<TableLayout> validator) {
+    TableIdentifier table,
+    String filter,
+    Set<String> masked,
+    Consumer<TableLayout> validator,
+    @Nullable Function<QueryContext, SqlSession> subqueries) {
   /** Returns the check for a caller without a row filter or mask. */
   public static RowPolicyCheck unrestricted(TableIdentifier table) {
-    return new RowPolicyCheck(table, "", Set.of(), layout -> {});
+    return new RowPolicyCheck(table, "", Set.of(), layout -> {}, null);
   }
 
   /**
@@ -39,11 +51,13 @@ public record RowPolicyCheck(
   public static RowPolicyCheck of(Relation relation, SessionOpener sessions) {
     TableIdentifier table = TableAccess.identifier(relation);
     Policy filters = relation.getPolicy().toBuilder().clearColumnMasks().build();
+    boolean nested = filters.getRowFiltersList().stream().anyMatch(PolicySubqueries::occurIn);
     return new RowPolicyCheck(
         table,
-        sessions.rowFilter(table, filters),
+        nested ? "" : sessions.rowFilter(table, filters),
         relation.getPolicy().getColumnMasksMap().keySet(),
-        layout -> sessions.requireApplicable(table, filters, layout.schema(), layout.types()));
+        layout -> sessions.requireApplicable(table, filters, layout.schema(), layout.types()),
+        nested ? context -> sessions.openRowFilter(context, table, filters) : null);
   }
 
   boolean isMasked(String column) {
@@ -73,17 +87,19 @@ public record RowPolicyCheck(
   /**
    * Checks that all written rows pass the row filter.
    *
+   * @param predicate the row filter as SQL for the connection
    * @param key the columns that identify a row in the error message
    * @throws WeirException PERMISSION_DENIED if a row would be hidden from the caller
    */
   void require(
       CancellableSqlRunner run,
       DuckDBConnection connection,
+      String predicate,
       List<WrittenFile> files,
       TableLayout layout,
       List<String> key)
       throws SQLException, InterruptedException {
-    if (filter.isEmpty() || files.isEmpty()) {
+    if (files.isEmpty()) {
       return;
     }
     validator.accept(layout);
@@ -91,17 +107,21 @@ public record RowPolicyCheck(
         files.stream()
             .map(file -> SqlText.string(file.path().toString()))
             .collect(Collectors.joining(", "));
+    String rows =
+        layout.types().decodeRows(layout.schema().columns(), "read_parquet([" + paths + "])");
+    if (subqueries != null) {
+      run.execute(connection, "DESCRIBE " + PolicySubqueries.scopeCheck(predicate, rows));
+      rows = "(SELECT * FROM " + rows + ") AS " + PolicySubqueries.ROW;
+    }
     KeyCheck.first(
             run,
             connection,
             "SELECT "
                 + SqlText.names(key)
                 + " FROM "
-                + layout
-                    .types()
-                    .decodeRows(layout.schema().columns(), "read_parquet([" + paths + "])")
+                + rows
                 + " WHERE NOT coalesce(("
-                + filter
+                + predicate
                 + "\n), false) LIMIT 1",
             key)
         .ifPresent(
@@ -112,5 +132,36 @@ public record RowPolicyCheck(
                   "Nothing was written. Write only rows that pass your role's row filter.",
                   new DuplicateKey.Found(row));
             });
+  }
+
+  /**
+   * Like {@link #require}, for a filter with subqueries. They read their tables as of the start of
+   * the statement.
+   */
+  void requireWithSubqueries(
+      CancellableSqlRunner run,
+      QueryContext context,
+      List<WrittenFile> files,
+      TableLayout layout,
+      List<String> key)
+      throws InterruptedException {
+    try (SqlSession session = Objects.requireNonNull(subqueries).apply(context)) {
+      require(
+          run,
+          session.connection(),
+          session.sql().substring("SELECT ".length()),
+          files,
+          layout,
+          key);
+    } catch (SQLException e) {
+      WeirException failure = HiddenValues.translate(e);
+      throw failure.code() != ErrorCode.COLUMN_NOT_FOUND
+          ? failure
+          : new WeirException(
+              ErrorCode.PERMISSION_DENIED,
+              "your row filter on " + table + " uses an unknown column",
+              "Nothing was written. Ask an administrator to check the role.",
+              e);
+    }
   }
 }

@@ -117,21 +117,20 @@ public record RowStager(TableWriter writer) {
   public void requireVisible(
       RowPolicyCheck check, List<WrittenFile> files, TableLayout layout, QueryContext context)
       throws InterruptedException {
-    if (check.filter().isEmpty()) {
+    if (check.filter().isEmpty() && check.subqueries() == null) {
       return;
     }
     List<String> named =
         layout.keyColumns().isEmpty()
             ? List.of(layout.schema().columns().getFirst().name())
             : layout.keyColumns();
+    CancellableSqlRunner run = new CancellableSqlRunner(context, (rows, bytes, percent) -> {});
+    if (check.subqueries() != null) {
+      check.requireWithSubqueries(run, context, files, layout, named);
+      return;
+    }
     try (WriteEnginePool.Lease lease = writer.engine().lease()) {
-      DuckDBConnection connection = lease.connection();
-      check.require(
-          new CancellableSqlRunner(context, (rows, bytes, percent) -> {}),
-          connection,
-          files,
-          layout,
-          named);
+      check.require(run, lease.connection(), check.filter(), files, layout, named);
     } catch (SQLException failure) {
       throw HiddenValues.mayBeQuotedBy(failure)
           ? HiddenValues.translate(failure)

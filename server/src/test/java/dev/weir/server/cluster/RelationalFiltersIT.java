@@ -1,0 +1,381 @@
+package dev.weir.server.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.meta.v1.PutPrincipalRequest;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.OutputGuard;
+import dev.weir.contracts.meta.UserDirectory;
+import dev.weir.contracts.meta.v1.Grant;
+import dev.weir.contracts.meta.v1.Principal;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.SqlDialect;
+import dev.weir.contracts.query.TableFilter;
+import dev.weir.contracts.query.UserAttributes;
+import dev.weir.server.testing.TestingQueryRunner;
+import io.prometheus.client.CollectorRegistry;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Row filters and masks with the user's name, attributes and subqueries, on a compute node. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RelationalFiltersIT {
+  private static final String[] TABLES = {
+    "CREATE TABLE items AS SELECT range::INT AS id, nullif(range % 7, 6)::INT AS order_id, '/a/v' || range AS note FROM range(20)",
+    "CREATE TABLE orders AS SELECT range::INT AS order_id, ['de', 'fr', 'o''x'][range % 3 + 1] AS country, (range - 2)::INT AS parent FROM range(6)",
+    "CREATE TABLE acl AS FROM (VALUES ('ann', 'de'), ('bob', 'fr'), ('bob', NULL)) t(\"user\", country)"
+  };
+  private static final String GERMAN =
+      "order_id IN (SELECT order_id FROM orders WHERE country = 'de')";
+  private static final String GERMAN_IDS = "[[0],[3],[7],[10],[14],[17]]";
+  private static final String IDS = "SELECT id FROM items ORDER BY id";
+
+  private TestingRestWarehouse warehouse;
+  private TestingRestWarehouse.Gateway requests;
+  private TestingDynamicGateway gateway;
+  private Connection duck;
+  private Caller ann;
+  private Caller bob;
+
+  @BeforeAll
+  void start(@TempDir Path root) throws Exception {
+    warehouse = DynamicTableIT.newWarehouse(root);
+    requests = warehouse.startCluster(new CollectorRegistry());
+    gateway = new TestingDynamicGateway(warehouse, root.resolve("remote"), true);
+    gateway.run(TABLES);
+    gateway.run("CREATE NAMESPACE lab", "CREATE VIEW lab.listed AS FROM items");
+    duck = DriverManager.getConnection("jdbc:duckdb:");
+    try (Statement statement = duck.createStatement()) {
+      statement.execute(String.join(";", TABLES));
+    }
+    ann = createUser("ann", Map.of("one", List.of("3"), "many", List.of("fr", "o'x")));
+    bob = createUser("bob", Map.of("one", List.of("4"), "many", List.of("de') OR ('1' = '1")));
+  }
+
+  @AfterAll
+  void stop() throws Exception {
+    duck.close();
+    gateway.close();
+    warehouse.close();
+  }
+
+  private Caller createUser(String name, Map<String, List<String>> attributes) {
+    var unused =
+        warehouse
+            .meta()
+            .putPrincipal(
+                PutPrincipalRequest.newBuilder().setPrincipal(Principal.newBuilder()
+                    .setTenant("default")
+                    .setName(name)
+                    .putAllAssignedAttributes(UserAttributes.encode(attributes)))
+                    .build());
+    return new UserDirectory(warehouse.meta()).findByName("default", name).orElseThrow();
+  }
+
+  private static Grant.Builder on(String table, String filter) {
+    return Grant.newBuilder()
+        .setObject("default." + table)
+        .setRowFilter(filter)
+        .addAllPrivileges(EnumSet.range(Privilege.SELECT, Privilege.DELETE));
+  }
+
+  private void grant(Grant.Builder... grants) {
+    Role.Builder role =
+        Role.newBuilder().setTenant("default").setName("r").addMembers("ann").addMembers("bob");
+    role.addGrantsBuilder()
+        .setObject("lab")
+        .addAllPrivileges(EnumSet.range(Privilege.SELECT, Privilege.DROP));
+    Stream.of(grants).forEach(role::addGrants);
+    var unused = warehouse.meta().putRole(role.build());
+  }
+
+  /** Restricts the items to those that a new table lists, at first only item 1. */
+  private void entitleBy(String table) {
+    gateway.run("CREATE TABLE " + table + " AS SELECT 1 AS id, 2 AS other");
+    grant(on("items", "id IN (SELECT id FROM items WHERE id IN (SELECT id FROM " + table + "))"));
+    assertThat(gateway.rows(ann, IDS)).isEqualTo("[[1]]");
+  }
+
+  private void assertDenied(String sql, String message) {
+    assertThatThrownBy(() -> gateway.rows(ann, sql))
+        .hasMessageContaining(message)
+        .isInstanceOfSatisfying(
+            WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.PERMISSION_DENIED));
+  }
+
+  private String run(QueryRequest request) {
+    return TestingQueryRunner.json(requests.sql().run(request));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "order_id = user_attribute('one') OR current_user = 'bob' AND id < 2",
+        "order_id IN (SELECT order_id FROM ORDERS WHERE country IN (user_attribute('many'))) -- end",
+        "order_id NOT IN (SELECT o.order_id FROM orders o JOIN acl USING (country) WHERE user = current_user)",
+        "EXISTS (SELECT 1 FROM orders o, acl a WHERE o.order_id = items.order_id AND a.country = o.country AND a.user = current_user)",
+        "order_id IN (FROM orders SELECT order_id WHERE country NOT IN (SELECT country FROM acl WHERE user = current_user))",
+        "id = (SELECT max(i.id) FROM items i WHERE i.order_id IS NOT DISTINCT FROM items.order_id)",
+        "id IN (SELECT items.id + 1 FROM (items JOIN orders USING (order_id)) WHERE country = 'fr')",
+        "order_id IN (WITH RECURSIVE tree(n) AS (SELECT user_attribute('one')::INT UNION SELECT parent FROM orders, tree WHERE order_id = n) FROM tree)"
+      })
+  void shouldShowTheRowsThatDuckDbSelects(String filter) throws Exception {
+    grant(on("items", filter));
+    for (Caller user : List.of(ann, bob)) {
+      boolean first = user.equals(ann);
+      String condition =
+          filter
+              .replace("current_user", first ? "'ann'" : "'bob'")
+              .replace("user_attribute('one')", first ? "3" : "4")
+              .replace("user_attribute('many')", first ? "'fr', 'o''x'" : "'none'");
+      try (Statement statement = duck.createStatement();
+          ResultSet expected =
+              statement.executeQuery(
+                  "SELECT to_json(coalesce(list([id] ORDER BY id), [])) FROM items WHERE "
+                      + condition)) {
+        assertThat(expected.next()).isTrue();
+        assertThat(gateway.rows(user, IDS)).isEqualTo(expected.getString(1));
+      }
+    }
+  }
+
+  @Test
+  void shouldShowNothingForAMissingAttribute() {
+    grant(
+        on("items", "true OR NOT coalesce(note = user_attribute('absent'), false)"),
+        on("orders", "").putColumnMasks("country", "coalesce(user_attribute('absent'), country)"));
+    assertThat(gateway.rows(ann, IDS)).isEqualTo("[]");
+    assertThat(gateway.rows(ann, "SELECT count(country), count(*) FROM orders"))
+        .isEqualTo("[[0,6]]");
+    assertDenied("INSERT INTO items VALUES (99, 0, '')", "would be hidden");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "note <> user_attribute('many') | several values",
+        "note = user_attribute(note) | one string literal",
+        "id IN (SELECT id FROM orders) | unknown column",
+        "id IN (SELECT id FROM absent) | does not exist",
+        "id IN (SELECT id FROM lab.listed) | is a view",
+        "id IN (SELECT parent FROM orders AT (VERSION => 1)) | invalid",
+        "id IN (SELECT 1 FROM glob('none')) | invalid"
+      })
+  void shouldCloseTheTableUnderAnInvalidFilter(String filter, String reason) {
+    grant(on("items", filter));
+    assertDenied(IDS, reason);
+    assertDenied("INSERT INTO items VALUES (99, 0, '')", reason);
+  }
+
+  @Test
+  void shouldHideTheSubquerysTableFromTheCaller() {
+    grant(on("items", GERMAN));
+    Caller session = ann.withSession("shadow");
+    String own = "SELECT 1 AS order_id, 'de' AS country";
+    gateway.rows(session, "CREATE TEMP TABLE orders AS " + own);
+
+    assertThat(gateway.rows(session, "SELECT id FROM items, orders ORDER BY 1"))
+        .isEqualTo(GERMAN_IDS);
+    assertThat(gateway.rows(ann, "WITH orders AS (" + own + ") " + IDS)).isEqualTo(GERMAN_IDS);
+    assertThatThrownBy(() -> gateway.rows(ann, "FROM items, orders"))
+        .hasMessageContaining("does not exist");
+    assertThat(gateway.rows(ann, "EXPLAIN ANALYZE " + IDS))
+        .contains("items")
+        .doesNotContain("orders");
+    TableFilter french =
+        new TableFilter("orders", "country", TableFilter.Operator.EQ, List.of("fr"));
+    assertThat(run(TestingQueryRunner.request(ann, IDS).withFilters(List.of(french))))
+        .isEqualTo(GERMAN_IDS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CASE WHEN id = 1 THEN error(note) ELSE true END",
+        "if(id = 1, note, '1')::INT = 1",
+        "ln(abs(id - 1)) >= 0",
+        "if(order_id = 1, 'x', '1')::INT = 1"
+      })
+  void shouldNotEvaluateTheCallersConditionOnHiddenRows(String condition) {
+    grant(on("items", GERMAN));
+    assertThat(gateway.rows(ann, "SELECT id FROM items WHERE " + condition + " ORDER BY 1"))
+        .isEqualTo(GERMAN_IDS);
+  }
+
+  @Test
+  void shouldApplyPoliciesThatReferToEachOther() {
+    grant(
+        on("items", GERMAN),
+        on("orders", "order_id IN (SELECT order_id FROM items WHERE id = 1)")
+            .putColumnMasks("country", "'*'"));
+    assertThat(
+            gateway.rows(
+                ann,
+                "SELECT count(*), min(o.order_id), min(country) FROM items, orders o WHERE o.parent < 0"))
+        .isEqualTo("[[6,1,*]]");
+  }
+
+  @Test
+  void shouldUnmaskOnlyTheRowsOfAnotherGrantAndFilterViews() {
+    gateway.run("CREATE VIEW notes AS FROM items");
+    grant(on("items", GERMAN), on("", "").setObject("default").putColumnMasks("note", "'*'"));
+    assertThat(gateway.rows(ann, "SELECT note FROM items WHERE id < 2 ORDER BY id"))
+        .isEqualTo("[[/a/v0],[*]]");
+    assertDenied("INSERT INTO items VALUES (99, 0, '') RETURNING note", "RETURNING");
+
+    grant(
+        on("items", ""),
+        on("notes", "EXISTS (FROM orders WHERE order_id = notes.order_id AND country = 'de')"));
+    assertThat(gateway.rows(ann, "SELECT id FROM notes ORDER BY 1")).isEqualTo(GERMAN_IDS);
+  }
+
+  @Test
+  void shouldCheckWrittenRows() {
+    gateway.run(
+        "CREATE TABLE lines PRIMARY KEY (id) AS SELECT id, order_id FROM items WHERE id < 4");
+    grant(
+        on(
+            "lines",
+            "EXISTS (FROM default.orders o JOIN acl USING (country) WHERE o.order_id = lines.order_id AND user = current_user)"));
+
+    assertThat(gateway.rows(ann, "INSERT INTO lines VALUES (10, 3) RETURNING id"))
+        .isEqualTo("[[10]]");
+    assertDenied("INSERT INTO lines VALUES (11, 1)", "would be hidden");
+    assertDenied("INSERT INTO lines SELECT id + 20, NULL FROM lines", "would be hidden");
+    assertDenied("UPDATE lines SET order_id = 1", "would be hidden");
+    assertDenied(
+        "MERGE INTO lines USING (SELECT 12 AS id) s USING (id) WHEN NOT MATCHED THEN INSERT VALUES (12, 1)",
+        "would be hidden");
+    gateway.rows(ann, "UPDATE lines SET order_id = 0");
+    gateway.rows(bob, "DELETE FROM lines");
+    assertThat(gateway.rows("FROM lines ORDER BY 1")).isEqualTo("[[0,0],[2,2],[3,0],[10,0]]");
+  }
+
+  @Test
+  void shouldApplyCurrentEntitlementsToCachesHistoryTransactionsAndStoredOutput() {
+    entitleBy("revoked");
+    Instant before = Instant.now();
+    QueryStatus stored = requests.sql().run(TestingQueryRunner.request(ann, IDS)).status();
+    OutputGuard guard = new OutputGuard(warehouse.meta());
+    assertThat(stored.relationsRead()).containsExactly("default.items");
+    assertThat(guard.forViewer(bob).allows(stored.access())).isTrue();
+    Caller open = begin();
+    assertThat(gateway.rows(open, IDS)).isEqualTo("[[1]]");
+
+    gateway.run("UPDATE revoked SET id = 5");
+
+    assertThat(gateway.rows(ann, IDS)).isEqualTo("[[5]]");
+    assertThat(gateway.rows(open, IDS)).isEqualTo("[[5]]");
+    gateway.rows(open, "ROLLBACK");
+    assertThat(run(TestingQueryRunner.request(ann, IDS).withAsOf(before))).isEqualTo("[[5]]");
+    assertThat(guard.forViewer(ann).allows(stored.access())).isFalse();
+    assertThat(guard.forViewer(bob).allows(stored, ann.id())).isFalse();
+    assertThat(guard.forViewer(ann).allows(stored, ann.id())).as("still being fetched").isTrue();
+    OutputGuard later = new OutputGuard(warehouse.meta(), () -> Instant.now().plusSeconds(120));
+    assertThat(later.forViewer(ann).allows(stored, ann.id())).isFalse();
+  }
+
+  private Caller begin() {
+    return ann.withTransaction(gateway.rows(ann, "BEGIN").replaceAll("[\\[\\]]", ""));
+  }
+
+  @Test
+  void shouldSeeTheTransactionsOwnChanges() {
+    grant(on("items", GERMAN), on("orders", "country = 'de'"));
+    Caller open = begin();
+    gateway.rows(open, "INSERT INTO orders VALUES (50, 'de', 0)");
+    gateway.rows(open, "INSERT INTO items VALUES (50, 50, '')");
+    assertThat(gateway.rows(open, "SELECT max(id) FROM items")).isEqualTo("[[50]]");
+    gateway.rows(open, "ROLLBACK");
+  }
+
+  @Test
+  void shouldRenameOnlyTheFilteredTablesColumnsForAnEarlierSnapshot() {
+    gateway.run("CREATE TABLE old AS SELECT id, order_id AS parent FROM items");
+    long snapshot = warehouse.table("old").currentSnapshot().snapshotId();
+    gateway.run("ALTER TABLE old RENAME COLUMN parent TO order_id", "DELETE FROM old");
+    grant(on("old", GERMAN + " AND EXISTS (FROM orders WHERE order_id = old.order_id)"));
+    assertThat(gateway.rows(ann, "SELECT id FROM old AT (VERSION => " + snapshot + ") ORDER BY 1"))
+        .isEqualTo(GERMAN_IDS);
+  }
+
+  @Test
+  void shouldLimitUnattendedWorkToTheAuthorsEntitlements() {
+    entitleBy("authors");
+    gateway.rows(ann, "CREATE VIEW lab.hers AS FROM items");
+    gateway.rows(ann, "CREATE DYNAMIC TABLE lab.kept TARGET_LAG = '1 day' AS SELECT id FROM items");
+
+    gateway.run("INSERT INTO authors VALUES (2, 0)");
+
+    assertThat(gateway.refresh("lab.kept")).contains("FULL");
+    assertThat(gateway.rows("FROM lab.kept ORDER BY 1")).isEqualTo("[[1],[2]]");
+    assertThat(
+            gateway.rows(
+                TestingQueryRunner.ADMIN.asUnattended(),
+                "SELECT count(*), count(h.id) FROM items LEFT JOIN lab.hers h USING (id)"))
+        .isEqualTo("[[20,2]]");
+  }
+
+  @Test
+  void shouldCloseTheTableWhenTheSubquerysTableNoLongerFits() {
+    entitleBy("moving");
+    gateway.run("DROP TABLE moving");
+    assertDenied(IDS, "does not exist");
+    gateway.run("CREATE TABLE moving AS SELECT 3 AS other");
+    assertDenied(IDS, "dropped or renamed");
+    gateway.run("DROP TABLE moving", "CREATE TABLE moving AS SELECT 3 AS id, 4 AS other");
+    assertThat(gateway.rows(ann, IDS)).isEqualTo("[[3]]");
+
+    QueryRequest rename =
+        TestingQueryRunner.request(
+            TestingQueryRunner.ADMIN, "ALTER TABLE moving RENAME COLUMN id TO former");
+    assertThat(requests.sql().run(rename).status().warnings())
+        .anyMatch(warning -> warning.contains("default.items"));
+    assertDenied(IDS, "dropped or renamed");
+    gateway.run("ALTER TABLE moving RENAME COLUMN other TO id");
+    assertDenied(IDS, "passed to another column");
+    grant(on("items", "id IN (SELECT id FROM moving)"));
+    assertThat(gateway.rows(ann, IDS)).isEqualTo("[[4]]");
+  }
+
+  @Test
+  void shouldNotLetAMemberSupplyTheMissingTable() {
+    grant(on("items", "id IN (SELECT id FROM lab.vacant)"));
+    gateway.rows(ann, "CREATE TABLE lab.vacant AS SELECT 1 AS id");
+    assertDenied(IDS, "newer than the policy");
+  }
+
+  @Test
+  void shouldKeepItsMeaningInPostgresDialect() {
+    grant(on("items", "id IN (SELECT order_id FROM orders WHERE order_id / 2 = 0.5)"));
+    assertThat(
+            run(
+                TestingQueryRunner.request(ann, "SELECT id, id / 2 FROM items")
+                    .withDialect(SqlDialect.POSTGRESQL)))
+        .isEqualTo("[[1,0]]");
+  }
+}
