@@ -23,6 +23,7 @@ import dev.weir.bench.measurement.PeersBenchmark;
 import dev.weir.bench.measurement.PlanningBenchmark;
 import dev.weir.bench.measurement.PostgresProtocolBenchmark;
 import dev.weir.bench.measurement.RestartBenchmark;
+import dev.weir.bench.measurement.RowFilterBenchmark;
 import dev.weir.bench.measurement.SmallCacheBenchmark;
 import dev.weir.bench.measurement.StreamBenchmark;
 import dev.weir.bench.measurement.SustainedIngestBenchmark;
@@ -86,6 +87,7 @@ public final class WeirBench implements Callable<Integer> {
           new BucketBenchmark(),
           new SmallCacheBenchmark(),
           new ForeignBenchmark(),
+          new RowFilterBenchmark(),
           new FairnessBenchmark(),
           new TrinoBenchmark(),
           new IdleBenchmark(),

@@ -107,6 +107,11 @@ class BenchSmokeIT {
   }
 
   @Test
+  void shouldRunRowFilterBenchmark() throws Exception {
+    assertResultsAreEqual(measure("row-filter"), 1);
+  }
+
+  @Test
   void shouldRunFairnessBenchmark() throws Exception {
     assertThat(measure("fairness").lines())
         .extracting(BenchResult::description)

@@ -66,7 +66,7 @@ public final class PolicySubqueries {
     TokenSpan inside = tokens.inside(open);
     return inside.is(0, "FROM")
         || inside.is(0, "WITH")
-        || inside.topLevel().anyMatch(i -> inside.is(i, "SELECT"));
+        || inside.topLevel().anyMatch(i -> inside.is(i, "SELECT") && !inside.is(i - 1, "."));
   }
 
   /**

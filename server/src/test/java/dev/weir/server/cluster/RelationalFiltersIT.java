@@ -3,7 +3,6 @@ package dev.weir.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.OutputGuard;
@@ -11,6 +10,7 @@ import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
@@ -86,10 +86,12 @@ class RelationalFiltersIT {
         warehouse
             .meta()
             .putPrincipal(
-                PutPrincipalRequest.newBuilder().setPrincipal(Principal.newBuilder()
-                    .setTenant("default")
-                    .setName(name)
-                    .putAllAssignedAttributes(UserAttributes.encode(attributes)))
+                PutPrincipalRequest.newBuilder()
+                    .setPrincipal(
+                        Principal.newBuilder()
+                            .setTenant("default")
+                            .setName(name)
+                            .putAllAssignedAttributes(UserAttributes.encode(attributes)))
                     .build());
     return new UserDirectory(warehouse.meta()).findByName("default", name).orElseThrow();
   }
@@ -215,7 +217,14 @@ class RelationalFiltersIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "CASE WHEN id = 1 THEN error(note) ELSE true END",
+        "strptime(if(id = 1, note, '2026'), '%Y') IS NOT NULL",
+        "json_type(if(id = 1, note, '1')) <> ''",
+        "regexp_matches(note, if(id = 1, note || '(', 'v'))",
+        "to_date(if(id = 1, note, '2026'), 'YYYY') IS NOT NULL",
+        "timezone(if(id = 1, note, 'UTC'), TIMESTAMP '2026-01-01') IS NOT NULL",
+        "chr(if(id = 1, -1, 65)) = 'A'",
+        "if(id = 1, note, '1')::INT IN (SELECT range FROM range(2))",
+        "EXISTS (FROM range(1) r WHERE r.range = if(id = 1, note, '0')::BIGINT)",
         "if(id = 1, note, '1')::INT = 1",
         "ln(abs(id - 1)) >= 0",
         "if(order_id = 1, 'x', '1')::INT = 1"
@@ -300,7 +309,8 @@ class RelationalFiltersIT {
   }
 
   private Caller begin() {
-    return ann.withTransaction(gateway.rows(ann, "BEGIN").replaceAll("[\\[\\]]", ""));
+    Caller session = ann.withSession("open");
+    return session.withTransaction(gateway.rows(session, "BEGIN").replaceAll("[\\[\\]]", ""));
   }
 
   @Test

@@ -10,15 +10,19 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryState;
+import dev.weir.engine.analyzer.resolve.MetaClient;
+import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.testing.TestingNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.iceberg.types.Types;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -222,6 +226,20 @@ class ExternalTablesIT {
         "does not exist");
     node.warehouse().meta().grant("ada", "crm.public.airlines", some);
     assertThat(rows("SELECT code, name FROM crm.public.airlines")).isEqualTo("[[\"AA\",\"***\"]]");
+    Relation flights =
+        new MetaClient(node.warehouse().meta().stub())
+            .resolve(request("").caller(), List.of(new RelationName("default", "flights")))
+            .getRelations(0);
+    node.warehouse()
+        .meta()
+        .grant(
+            "ada",
+            "crm.public.airlines",
+            some.toBuilder()
+                .setRowFilters(0, "code IN (SELECT carrier FROM default.flights WHERE late < 5)")
+                .addSources(flights)
+                .build());
+    assertThat(rows("SELECT code FROM crm.public.airlines LIMIT 1")).isEqualTo("[[\"WN\"]]");
     node.warehouse().meta().grant("ada", "crm.public.airlines", EVERYTHING);
     assertFails(() -> rows("SELECT * FROM crm.public.closed"), ErrorCode.TABLE_NOT_FOUND, "closed");
     assertFails(

@@ -8,6 +8,7 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
+import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.resolve.Pin;
@@ -86,6 +87,15 @@ class PolicyTranslatorTest {
                         null)));
     assertThat(filtered.apply("name <> 's'").rowFilter()).contains("'s'");
     assertThatThrownBy(() -> filtered.apply("name <= 's'")).hasMessageContaining("ENUM");
+  }
+
+  @Test
+  void shouldCloseATableWithSourcesEvenIfNoMaskApplies() {
+    assertClosed(
+        Policy.newBuilder()
+            .putColumnMasks("dropped", "(FROM sales.other)")
+            .addSources(Relation.getDefaultInstance()),
+        "a subquery");
   }
 
   @Test
