@@ -22,7 +22,7 @@ metadata:
   namespace: default
 spec:
   warehouseRef: { name: local }
-  members: [linus]
+  members: [linus, etl]
   grants:
     - object: "*"
       privileges: [Select]

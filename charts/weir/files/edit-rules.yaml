@@ -6,6 +6,7 @@
   - "connections"
   - "tables"
   - "streams"
+  - "serviceusers"
   - "warehouseroles"
   - "models"
   - "dashboards"

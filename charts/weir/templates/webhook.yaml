@@ -66,7 +66,7 @@ webhooks:
       - apiGroups: [weir.dev]
         apiVersions: [v1alpha1]
         operations: [CREATE, UPDATE]
-        resources: [warehouses, computeclusters, connections, tables, streams, warehouseroles, models, dashboards, notebooks, reports, backups]
+        resources: [warehouses, computeclusters, connections, tables, streams, serviceusers, warehouseroles, models, dashboards, notebooks, reports, backups]
         scope: Namespaced
     matchConditions:
       # Skip metadata-only updates and resources that are being deleted.

@@ -40,5 +40,6 @@ data:
   resource.customizations.health.weir.dev_Report: *health
   resource.customizations.health.weir.dev_Connection: *health
   resource.customizations.health.weir.dev_Stream: *health
+  resource.customizations.health.weir.dev_ServiceUser: *health
   resource.customizations.health.weir.dev_WarehouseRole: *health
   resource.customizations.health.weir.dev_Backup: *health

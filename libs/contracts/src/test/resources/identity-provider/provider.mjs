@@ -23,6 +23,7 @@ function startWithNewKey(issuer) {
     clients: ['weir', 'other'].map((id) => ({
       client_id: id,
       client_secret: 'client-secret',
+      grant_types: ['authorization_code', 'refresh_token'],
       redirect_uris: ['http://127.0.0.1/callback'],
     })),
     jwks: { keys: [{ ...key.privateKey.export({ format: 'jwk' }), kid: key.id, use: 'sig' }] },
@@ -33,8 +34,10 @@ function startWithNewKey(issuer) {
       groups: ['groups', 'realm_access'],
     },
     pkce: { required: () => true },
-    ttl: { AccessToken: 3600, Grant: 3600, IdToken: 3600, Interaction: 3600, Session: 3600 },
-    findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub, ...users.get(sub) }) }),
+    ttl: { AccessToken: 3600, Grant: 3600, IdToken: 3600, Interaction: 3600, RefreshToken: 3600, Session: 3600 },
+    rotateRefreshToken: true,
+    findAccount: (_, sub) =>
+      users.get(sub)?.blocked ? undefined : { accountId: sub, claims: () => ({ sub, ...users.get(sub) }) },
     extraTokenClaims: (_, token) => (token.resourceServer ? users.get(token.accountId) : undefined),
     features: {
       devInteractions: { enabled: false },

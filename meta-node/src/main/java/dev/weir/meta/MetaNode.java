@@ -70,6 +70,7 @@ public final class MetaNode implements AutoCloseable {
   private final MetadataCache metadata;
   private final TablePurger purges;
   private final ScopeCleaner cleaner;
+  private final SignInService signIn;
   private final TenantStore tenants;
   private final MetaServiceEndpoint service;
   private final IcebergRestRouter rest;
@@ -88,10 +89,11 @@ public final class MetaNode implements AutoCloseable {
     AccessDirectory directory = new AccessDirectory(raft, raft.store(), clock);
     this.cleaner = ScopeCleaner.start(raft, store, clock);
     ScopeStore scopes = new ScopeStore(raft, directory, this::context, cleaner, clock);
+    this.signIn =
+        new SignInService(raft, directory, config.bootstrap(), new SecretFolder(secrets), clock);
     this.service =
         new MetaServiceEndpoint(
-            new SignInService(
-                raft, directory, config.bootstrap(), new SecretFolder(secrets), clock),
+            signIn,
             new RelationLookup(raft, directory, scopes, this::context),
             new PrincipalStore(raft, directory),
             new TokenStore(raft, clock),
@@ -118,6 +120,7 @@ public final class MetaNode implements AutoCloseable {
             new MetaStreamEndpoint(raft, raft.store().watches(), raft.store().journal(), clock),
             new MetaBackupEndpoint(raft, config.bootstrap().tenant()));
     this.bootstrap = TenantBootstrap.start(tenants, config);
+    signIn.startRenewal(() -> raft.status().leaderId().equals(raft.status().nodeId()));
   }
 
   /**
@@ -295,6 +298,7 @@ public final class MetaNode implements AutoCloseable {
   @Override
   public void close() {
     bootstrap.close();
+    signIn.close();
     cleaner.close();
     purges.close();
     boolean unused = raft.transferLeadership();

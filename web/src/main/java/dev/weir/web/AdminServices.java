@@ -13,11 +13,15 @@ import dev.weir.web.role.RoleService;
 import dev.weir.web.user.DirectoryService;
 import dev.weir.web.user.InvitationMail;
 import dev.weir.web.user.InvitationService;
+import dev.weir.web.user.ScheduleWarnings;
+import dev.weir.web.user.ServiceUserService;
 import dev.weir.web.user.UserService;
 
 /** The services behind the administration pages. */
 public record AdminServices(
     UserService users,
+    ServiceUserService serviceUsers,
+    ScheduleWarnings scheduleWarnings,
     InvitationService invitations,
     DirectoryService directory,
     RoleService roles,
@@ -31,8 +35,11 @@ public record AdminServices(
     MetaServiceCalls meta = shared.meta();
     AuditLog audit = ports.audit();
     InvitationRepository invitations = new InvitationRepository(ports.database());
+    UserService users = new UserService(meta, ports.database(), audit, shared.clock());
     return new AdminServices(
-        new UserService(meta, ports.database(), audit, shared.clock()),
+        users,
+        new ServiceUserService(meta, users, audit, shared.clock()),
+        new ScheduleWarnings(shared.users(), shared.repository()),
         new InvitationService(
             meta,
             invitations,

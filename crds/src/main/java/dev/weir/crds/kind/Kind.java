@@ -11,6 +11,7 @@ import dev.weir.crds.report.Report;
 import dev.weir.crds.role.WarehouseRole;
 import dev.weir.crds.stream.Stream;
 import dev.weir.crds.table.Table;
+import dev.weir.crds.user.ServiceUser;
 import dev.weir.crds.warehouse.Warehouse;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.Arrays;
@@ -40,6 +41,10 @@ public enum Kind {
       Stream.class,
       true,
       "A continuous load of tables from Kafka, PostgreSQL or a prefix of the object store."),
+  SERVICE_USER(
+      ServiceUser.class,
+      true,
+      "A user for a program, whose token Weir stores in a Secret and rotates."),
   WAREHOUSE_ROLE(
       WarehouseRole.class,
       true,

@@ -21,6 +21,7 @@ import dev.weir.crds.schedule.CronSchedule;
 import dev.weir.crds.schedule.Schedule;
 import dev.weir.crds.stream.Stream;
 import dev.weir.crds.table.Table;
+import dev.weir.crds.user.ServiceUser;
 import dev.weir.crds.warehouse.Warehouse;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ public final class ContentRules {
           CalendarRules.check("spec.calendar", warehouse.getSpec().calendar());
       case Backup backup -> checkSchedule(backup.getSpec().schedule());
       case Table table -> TableRules.check(table.getSpec());
+      case ServiceUser user -> ServiceUserRules.check(user);
       case Stream stream -> StreamRules.check(stream);
       case ComputeCluster cluster -> TrinoRules.check(cluster.getSpec());
       default -> List.of();

@@ -240,6 +240,7 @@ public final class AccessDirectory {
             .putAllAssignedAttributes(
                 UserAttributes.encode(StoredAttributes.read(record.getAttributesMap())))
             .setSingleSignOn(record.hasAccount())
+            .setService(record.getService())
             .setAdminGranted(record.getAdmin());
     if (record.getDisabled()) {
       return new Loaded(
@@ -254,8 +255,7 @@ public final class AccessDirectory {
     claimed.keySet().removeAll(record.getAttributesMap().keySet());
     user.putAllAttributes(user.getAssignedAttributesMap())
         .putAllAttributes(UserAttributes.encode(groups.expired() ? Map.of() : claimed));
-    boolean groupsExpired =
-        groups.expired() && (groups.admin() || (!claimed.isEmpty() && !record.getAdmin()));
+    boolean needsProvider = groups.admin() || (!claimed.isEmpty() && !record.getAdmin());
     List<String> roles = new ArrayList<>();
     Map<String, Long> revisions = new HashMap<>();
     List<ResolvedGrant> grants = new ArrayList<>();
@@ -267,13 +267,16 @@ public final class AccessDirectory {
         roles.add(name);
         revisions.put(Ids.of(name, role.getGeneration()), role.getRevision());
         role.getGrantsList().forEach(grant -> grants.add(ResolvedGrant.of(name, grant)));
-      } else {
-        groupsExpired |= byGroup;
       }
+      needsProvider |= byGroup && !role.getMembersList().contains(principal);
+    }
+    if (needsProvider && (groups.expired() || !signInPolicy(view).renews(record.getAccount()))) {
+      user.setGroupsExpiryMillis(groups.expiresMillis())
+          .setRenewalFailure(record.getAccount().getRenewalFailure());
     }
     Principal loaded =
         user.setAdmin(record.getAdmin() || (groups.admin() && !groups.expired()))
-            .setGroupsExpired(groupsExpired)
+            .setGroupsExpired(needsProvider && groups.expired())
             .addAllRoles(roles)
             .putAllRoleRevisions(revisions)
             .build();

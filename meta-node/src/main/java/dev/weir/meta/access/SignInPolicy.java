@@ -1,6 +1,7 @@
 package dev.weir.meta.access;
 
 import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.meta.OidcScopes;
 import dev.weir.contracts.meta.v1.OidcSettings;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.meta.state.RecordParser;
@@ -45,6 +46,14 @@ public record SignInPolicy(
     long groups = configured > 0 ? configured : session;
     return new SignInPolicy(
         settings.hasOidc() ? settings.getOidc() : null, Math.min(session, groups), groups, version);
+  }
+
+  /** Returns whether an account's groups are expected to be renewed before they expire. */
+  boolean renews(ProviderAccount account) {
+    return oidc != null
+        && OidcScopes.isOffline(oidc)
+        && !account.getSealedRefreshToken().isEmpty()
+        && account.getRenewalFailure().isEmpty();
   }
 
   /** Returns an account's groups; none if its issuer is no longer the configured one. */

@@ -23,6 +23,7 @@ import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
+import com.nimbusds.openid.connect.sdk.Prompt;
 import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
@@ -32,12 +33,15 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.OidcScopes;
 import dev.weir.contracts.meta.v1.BeginSignInResponse;
 import dev.weir.contracts.meta.v1.CompleteSignInRequest;
+import dev.weir.contracts.meta.v1.OidcSettings;
 import dev.weir.meta.access.Tokens;
 import java.net.URI;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The authorization code flow with PKCE. The state and the nonce are hashes of the code verifier,
@@ -54,8 +58,22 @@ public final class CodeFlow {
    */
   private static final String RESTARTABLE = "~";
 
+  /**
+   * The issuer of Microsoft Entra ID, whose path is a tenant ID. The specification requires a
+   * consent prompt for offline access, but there it locks out users who may not give consent.
+   */
+  private static final Pattern ENTRA =
+      Pattern.compile(".*/\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}/(v2\\.0/?)?");
+
   private final IdentityProvider provider;
   private final ScopeProbe probe;
+
+  /**
+   * A completed sign-in.
+   *
+   * @param sealedRefreshToken for {@link RefreshFlow}; empty if there is none
+   */
+  public record SignIn(VerifiedIdentity identity, String sealedRefreshToken) {}
 
   public CodeFlow(IdentityProvider provider) {
     this.provider = provider;
@@ -104,8 +122,17 @@ public final class CodeFlow {
 
   private AuthenticationRequest request(
       OIDCProviderMetadata metadata, URI redirect, List<String> scopes, CodeVerifier verifier) {
-    return new AuthenticationRequest.Builder(
-            ResponseType.CODE, Scope.parse(scopes), provider.clientId(), redirect)
+    AuthenticationRequest.Builder request =
+        new AuthenticationRequest.Builder(
+            ResponseType.CODE, Scope.parse(scopes), provider.clientId(), redirect);
+    OidcSettings settings = provider.settings();
+    if (OidcScopes.isOffline(settings) && OidcScopes.isGoogle(settings)) {
+      request.customParameter("access_type", "offline").prompt(new Prompt(Prompt.Type.CONSENT));
+    } else if (scopes.contains(OidcScopes.OFFLINE)
+        && !ENTRA.matcher(settings.getIssuerUrl()).matches()) {
+      request.prompt(new Prompt(Prompt.Type.CONSENT));
+    }
+    return request
         .endpointURI(metadata.getAuthorizationEndpointURI())
         .state(new State(derive("state", verifier)))
         .nonce(new Nonce(derive("nonce", verifier)))
@@ -119,7 +146,7 @@ public final class CodeFlow {
    *
    * @throws WeirException UNAUTHENTICATED, SCOPE_REFUSED, UNAVAILABLE, INVALID_CONFIGURATION
    */
-  public VerifiedIdentity complete(CompleteSignInRequest request) {
+  public SignIn complete(CompleteSignInRequest request) {
     URI redirectUri = URI.create(request.getRedirectUri());
     CodeVerifier verifier;
     AuthorizationResponse callback;
@@ -134,7 +161,8 @@ public final class CodeFlow {
     try {
       OIDCTokens tokens =
           redeem(new AuthorizationCodeGrant(code(callback, verifier), redirectUri, verifier));
-      IDTokenClaimsSet idToken = validate(tokens.getIDToken(), verifier);
+      IDTokenClaimsSet idToken =
+          validate(provider, tokens.getIDToken(), new Nonce(derive("nonce", verifier)));
       Map<String, Object> claims = new HashMap<>(idToken.toJSONObject());
       String accessToken = tokens.getAccessToken().getValue();
       Map<String, Object> access = readableClaims(accessToken);
@@ -144,12 +172,21 @@ public final class CodeFlow {
               : null;
       IdentityProvider.addMissing(claims, access);
       provider.addUserInfo(claims, accessToken);
-      return VerifiedIdentity.of(
-              provider.settings(),
-              new VerifiedIdentity.Source(true, provider.settings().getClientId()),
-              claims,
-              idToken.getIssueTime().getTime())
-          .withLogin(login);
+      VerifiedIdentity identity =
+          VerifiedIdentity.of(
+                  provider.settings(),
+                  new VerifiedIdentity.Source(true, provider.settings().getClientId()),
+                  claims,
+                  idToken.getIssueTime().getTime())
+              .withLogin(login);
+      return new SignIn(
+          identity,
+          OidcScopes.isOffline(provider.settings()) && tokens.getRefreshToken() != null
+              ? new RefreshTokenCipher(provider)
+                  .seal(
+                      new RefreshTokenCipher.Grant(
+                          idToken.getSubject().getValue(), tokens.getRefreshToken()))
+              : "");
     } catch (ParseException e) {
       throw provider.malformedResponse();
     }
@@ -213,7 +250,7 @@ public final class CodeFlow {
     }
   }
 
-  private IDTokenClaimsSet validate(JWT idToken, CodeVerifier verifier) {
+  static IDTokenClaimsSet validate(IdentityProvider provider, JWT idToken, @Nullable Nonce nonce) {
     String hint = "Check the client's settings at the provider, and the clocks of both servers.";
     if (!(idToken instanceof SignedJWT)) {
       throw refused("The identity provider returned no signed ID token.", hint);
@@ -224,7 +261,7 @@ public final class CodeFlow {
               provider.clientId(),
               provider.discovery().keys(),
               null)
-          .validate(idToken, new Nonce(derive("nonce", verifier)));
+          .validate(idToken, nonce);
     } catch (BadJOSEException e) {
       throw refused("The ID token is invalid: " + e.getMessage() + ".", hint);
     } catch (JOSEException e) {
@@ -236,7 +273,7 @@ public final class CodeFlow {
    * Returns the claims of an access token, or none if it is opaque. The token needs no verification
    * because it came directly from the token endpoint. Keycloak puts roles only there by default.
    */
-  private static Map<String, Object> readableClaims(String accessToken) {
+  static Map<String, Object> readableClaims(String accessToken) {
     try {
       return SignedJWT.parse(accessToken).getJWTClaimsSet().toJSONObject();
     } catch (java.text.ParseException opaque) {

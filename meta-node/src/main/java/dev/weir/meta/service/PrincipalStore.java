@@ -78,11 +78,12 @@ public final class PrincipalStore {
           record
               .setGeneration(before.getGeneration())
               .setEmail(before.getEmail())
+              .setService(before.getService())
               .putAllAttributes(before.getAttributesMap())
               .build());
     }
     UserRules.requireFreeEmail(view, tenant, principal.getName(), principal.getEmail());
-    record.setEmail(principal.getEmail());
+    record.setEmail(principal.getEmail()).setService(principal.getService());
     record.putAllAttributes(
         StoredAttributes.change(Map.of(), principal.getAssignedAttributesMap()));
     // A new user with a reused name gets the next generation, and thus a new ID. The built-in

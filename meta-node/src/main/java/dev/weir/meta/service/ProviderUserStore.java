@@ -89,7 +89,7 @@ final class ProviderUserStore {
     return unchanged && newerBy < groupsMillis / CONFIRMATIONS_PER_LIFETIME ? before : stated;
   }
 
-  private static ProviderAccount restate(
+  static ProviderAccount restate(
       ProviderAccount before, VerifiedIdentity identity, long confirmedMillis) {
     return before.toBuilder()
         .setUsername(Objects.requireNonNullElse(identity.username(), before.getUsername()))

@@ -18,18 +18,19 @@ import dev.weir.meta.access.Tokens;
 import dev.weir.meta.oidc.AccessTokenVerifier;
 import dev.weir.meta.oidc.CodeFlow;
 import dev.weir.meta.oidc.IdentityProvider;
-import dev.weir.meta.oidc.VerifiedIdentity;
+import dev.weir.meta.oidc.RefreshFlow;
 import dev.weir.meta.raft.MetaLog;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates the bearer tokens of every API, and signs users in through the identity provider.
  * Weir's own tokens never depend on the provider. Thread-safe.
  */
-public final class SignInService {
+public final class SignInService implements AutoCloseable {
   /** The token ID of a caller who presented an access token of the provider. */
   private static final String ACCESS_TOKEN_ID = "oidc";
 
@@ -39,9 +40,14 @@ public final class SignInService {
   private final TokenStore tokens;
   private final SecretFolder secrets;
   private final Clock clock;
+  private final GroupRenewal renewal;
   private @Nullable Client client;
 
-  private record Client(OidcSettings settings, CodeFlow flow, AccessTokenVerifier accessTokens) {}
+  private record Client(
+      OidcSettings settings,
+      CodeFlow flow,
+      RefreshFlow refresh,
+      AccessTokenVerifier accessTokens) {}
 
   /**
    * Creates the service.
@@ -61,6 +67,19 @@ public final class SignInService {
     this.tokens = new TokenStore(log, clock);
     this.secrets = secrets;
     this.clock = clock;
+    this.renewal =
+        new GroupRenewal(
+            log, directory, bootstrap.tenant(), policy -> client(policy).refresh(), clock);
+  }
+
+  /** Starts to renew the groups of absent users whenever this node is the leader. */
+  public void startRenewal(BooleanSupplier isLeader) {
+    renewal.start(isLeader);
+  }
+
+  @Override
+  public void close() {
+    renewal.close();
   }
 
   /**
@@ -108,8 +127,9 @@ public final class SignInService {
 
   CreateTokenResponse complete(CompleteSignInRequest request) {
     SignInPolicy policy = log.read(directory::signInPolicy);
-    VerifiedIdentity identity = client(policy).flow().complete(request);
-    Principal user = users.signIn(identity, clock.millis()).principal();
+    CodeFlow.SignIn signIn = client(policy).flow().complete(request);
+    Principal user = users.signIn(signIn.identity(), clock.millis()).principal();
+    renewal.store(user.getId(), signIn.sealedRefreshToken());
     return tokens.createToken(
         CreateTokenRequest.newBuilder()
             .setTenant(user.getTenant())
@@ -151,7 +171,11 @@ public final class SignInService {
     if (client == null || !client.settings().equals(settings)) {
       IdentityProvider provider = new IdentityProvider(settings, secrets);
       client =
-          new Client(settings, new CodeFlow(provider), new AccessTokenVerifier(provider, clock));
+          new Client(
+              settings,
+              new CodeFlow(provider),
+              new RefreshFlow(provider),
+              new AccessTokenVerifier(provider, clock));
     }
     return client;
   }

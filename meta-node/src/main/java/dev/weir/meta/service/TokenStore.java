@@ -66,7 +66,7 @@ public final class TokenStore {
           "a token's label must have at most " + LABEL_LENGTH_MAX + " characters",
           "Shorten the label.");
     }
-    requireEnabled(tenant, principal);
+    requireEligible(tenant, principal, !request.getParentTokenId().isEmpty());
     long now = clock.millis();
     String token = Tokens.create();
     String id = Tokens.createId();
@@ -92,10 +92,20 @@ public final class TokenStore {
         .build();
   }
 
-  private void requireEnabled(String tenant, String principal) {
+  private void requireEligible(String tenant, String principal, boolean byUser) {
     Versioned<byte[]> found = log.read(view -> view.find(StateKeys.principal(tenant, principal)));
-    if (found != null
-        && RecordParser.parse(found.value(), PrincipalRecord.parser()).getDisabled()) {
+    if (found == null) {
+      return;
+    }
+    PrincipalRecord user = RecordParser.parse(found.value(), PrincipalRecord.parser());
+    // The holder of a leaked token could otherwise outlast its rotation.
+    if (user.getService() && byUser) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "only its ServiceUser resource issues tokens for the user '" + principal + "'",
+          "Read the token from the resource's Secret.");
+    }
+    if (user.getDisabled()) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "the user '" + principal + "' is disabled",

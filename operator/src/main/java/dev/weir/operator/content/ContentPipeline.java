@@ -4,6 +4,7 @@ import dev.weir.client.RestClient;
 import dev.weir.client.apply.ApplyResult;
 import dev.weir.client.apply.ContentAppliers;
 import dev.weir.client.apply.ResourceLookup;
+import dev.weir.client.apply.TokenSecrets;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Reason;
@@ -142,6 +143,11 @@ public final class ContentPipeline {
 
   private ResourceLookup lookup(Warehouse warehouse) {
     return new ResourceLookup() {
+      @Override
+      public TokenSecrets tokenSecrets() {
+        return new KubernetesTokenSecrets(client);
+      }
+
       @Override
       public Optional<? extends WeirResource<?, ?>> find(Kind kind, String namespace, String name) {
         return switch (kind) {

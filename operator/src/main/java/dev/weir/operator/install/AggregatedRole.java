@@ -59,6 +59,7 @@ enum AggregatedRole {
           CONNECTION,
           TABLE,
           STREAM,
+          SERVICE_USER,
           MODEL,
           DASHBOARD,
           NOTEBOOK ->

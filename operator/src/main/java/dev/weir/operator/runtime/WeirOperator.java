@@ -22,6 +22,7 @@ import dev.weir.operator.content.DashboardReconciler;
 import dev.weir.operator.content.ModelReconciler;
 import dev.weir.operator.content.NotebookReconciler;
 import dev.weir.operator.content.ReportReconciler;
+import dev.weir.operator.content.ServiceUserReconciler;
 import dev.weir.operator.content.StreamReconciler;
 import dev.weir.operator.content.TableReconciler;
 import dev.weir.operator.content.WarehouseApis;
@@ -159,6 +160,7 @@ public final class WeirOperator implements AutoCloseable {
             new NotebookReconciler(apis, metrics.failedRuns()),
             new ConnectionReconciler(apis),
             new StreamReconciler(apis),
+            new ServiceUserReconciler(apis),
             new WarehouseRoleReconciler(apis),
             new ReportReconciler(apis, metrics.failedRuns()));
     this.namespaces =

@@ -451,6 +451,7 @@ class PermissionsIT {
                 + "spec: {warehouseRef: {name: team}, type: PostgreSQL, host: h, database: d,"
                 + " secretRef: {name: s}}",
             "kind: Stream\nspec: {warehouseRef: {name: team}, bucket: {prefix: in, table: a.one}}",
+            "kind: ServiceUser\nspec: {warehouseRef: {name: team}}",
             "kind: WarehouseRole\n"
                 + "spec: {warehouseRef: {name: team}, members: [ada], grants: [{object: a,"
                 + " privileges: [Select]}]}",

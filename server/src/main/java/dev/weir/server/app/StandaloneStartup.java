@@ -12,6 +12,7 @@ import dev.weir.crds.warehouse.OptionalComponent;
 import dev.weir.server.component.PodTraining;
 import dev.weir.server.resources.BackupDestinations;
 import dev.weir.server.resources.BackupScheduler;
+import dev.weir.server.resources.DirectoryTokenSecrets;
 import dev.weir.server.resources.ProcessResources;
 import dev.weir.server.resources.ResourceStore;
 import dev.weir.server.resources.SourceFiles;
@@ -154,7 +155,8 @@ public class StandaloneStartup {
     CollectorRegistry.defaultRegistry.register(new StandaloneBackupMetrics(store));
     return new StandaloneResources(
         store,
-        new StandaloneReconciler(api, store, filler, process, backups),
+        new StandaloneReconciler(
+            api, store, filler, process, backups, new DirectoryTokenSecrets(settings.secrets())),
         watched(settings.config()));
   }
 

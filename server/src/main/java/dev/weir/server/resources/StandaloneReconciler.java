@@ -8,6 +8,7 @@ import dev.weir.client.apply.ApplyResult;
 import dev.weir.client.apply.ContentAppliers;
 import dev.weir.client.apply.DriftDetector;
 import dev.weir.client.apply.InitialTableLoader;
+import dev.weir.client.apply.TokenSecrets;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.crds.WeirResource;
@@ -55,9 +56,10 @@ public final class StandaloneReconciler implements ResourceReconciler {
       ResourceStore store,
       InitialTableLoader filler,
       ProcessResources process,
-      BackupScheduler backups) {
+      BackupScheduler backups,
+      TokenSecrets secrets) {
     this.api = api;
-    this.lookup = new StoreLookup(store);
+    this.lookup = new StoreLookup(store, secrets);
     this.appliers = new ContentAppliers(api, lookup);
     this.filler = filler;
     this.process = process;
@@ -119,6 +121,13 @@ public final class StandaloneReconciler implements ResourceReconciler {
 
   @Override
   public List<ResourceKey> listDrifted(ManagedKind kind) {
+    if (kind == ManagedKind.USER) {
+      // No revision covers a Secret or a due rotation.
+      return lookup.store().list().stream()
+          .map(StoredResource::key)
+          .filter(key -> key.kind().equals(kind.resourceKind()))
+          .toList();
+    }
     if (!lookup.hasAny(kind.resourceKind())) {
       return List.of();
     }

@@ -1,13 +1,14 @@
 package dev.weir.server.resources;
 
 import dev.weir.client.apply.ResourceLookup;
+import dev.weir.client.apply.TokenSecrets;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.kind.Kind;
 import java.util.List;
 import java.util.Optional;
 
 /** Looks up resources in standalone mode, where all namespaces share one warehouse. */
-record StoreLookup(ResourceStore store) implements ResourceLookup {
+record StoreLookup(ResourceStore store, TokenSecrets tokenSecrets) implements ResourceLookup {
   @Override
   public Optional<? extends WeirResource<?, ?>> find(Kind kind, String namespace, String name) {
     return store

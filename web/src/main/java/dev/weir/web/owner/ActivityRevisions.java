@@ -49,7 +49,7 @@ public record ActivityRevisions(
       case STREAM -> listStreams(tenant);
       case NOTEBOOK -> toRevisions(notebookRuns.listEndTimes(tenant));
       case REPORT -> toRevisions(reportRuns.listEndTimes(tenant));
-      case ROLE, MODEL, DASHBOARD, CONNECTION -> Map.of();
+      case USER, ROLE, MODEL, DASHBOARD, CONNECTION -> Map.of();
     };
   }
 

@@ -159,6 +159,9 @@ public final class OwnershipService {
           add.accept(stored.key().slug(), stored.version() + "@" + stored.updatedEpochMillis());
         }
       }
+      case USER -> {
+        // Reconcilers poll each service user together with its Secret.
+      }
       case CONNECTION, STREAM -> {
         // Only SQL statements change them, and those change the ownership record too.
       }

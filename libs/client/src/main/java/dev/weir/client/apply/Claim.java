@@ -69,6 +69,11 @@ final class Claim {
     update(stored -> stored.withObjectId(objectId).withReleased(false));
   }
 
+  /** Records that the resource leaves the object unchanged, so that edits get no warning. */
+  void unbind() {
+    update(stored -> stored.withReleased(true));
+  }
+
   /** Records the object that is about to be deleted, so that it can be recovered. */
   void bindDeleted(String objectId) {
     update(stored -> stored.withObjectId(objectId));

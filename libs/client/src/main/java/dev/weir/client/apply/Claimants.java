@@ -9,6 +9,7 @@ import dev.weir.crds.connection.Connection;
 import dev.weir.crds.role.WarehouseRole;
 import dev.weir.crds.stream.Stream;
 import dev.weir.crds.table.Table;
+import dev.weir.crds.user.ServiceUser;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class Claimants {
   static String objectOf(WeirResource<?, ?> resource) {
     return switch (resource) {
       case Table table -> TablePlan.appliedName(table);
+      case ServiceUser user -> user.userNameOrDefault();
       case WarehouseRole role -> RoleKind.name(role);
       case Connection connection -> ConnectionKind.name(connection);
       case Stream stream -> stream.getMetadata().getName();

@@ -23,6 +23,7 @@ import dev.weir.crds.stream.Stream;
 import dev.weir.crds.stream.StreamStatus;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.table.TableStatus;
+import dev.weir.crds.user.ServiceUser;
 import dev.weir.crds.yaml.ResourceWriter;
 import java.time.Instant;
 import java.util.List;
@@ -75,6 +76,7 @@ public final class ContentAppliers {
       case Model model -> MODELS.apply(api, model, lookup, now);
       case Dashboard dashboard -> DASHBOARDS.apply(api, dashboard, lookup, now);
       case Notebook notebook -> NOTEBOOKS.apply(api, notebook, lookup, now);
+      case ServiceUser user -> ServiceUserKind.applier(lookup, now).apply(api, user, lookup, now);
       case WarehouseRole role -> ROLES.apply(api, role, lookup, now);
       case Report report -> REPORTS.apply(api, report, lookup, now);
       case Connection connection -> CONNECTIONS.apply(api, connection, lookup, now);
@@ -102,6 +104,7 @@ public final class ContentAppliers {
       case Model model -> MODELS.check(api, model, lookup, now);
       case Dashboard dashboard -> DASHBOARDS.check(api, dashboard, lookup, now);
       case Notebook notebook -> NOTEBOOKS.check(api, notebook, lookup, now);
+      case ServiceUser user -> ServiceUserKind.applier(lookup, now).check(api, user, lookup, now);
       case WarehouseRole role -> ROLES.check(api, role, lookup, now);
       case Report report -> REPORTS.check(api, report, lookup, now);
       case Connection connection -> CONNECTIONS.check(api, connection, lookup, now);
@@ -147,6 +150,7 @@ public final class ContentAppliers {
       case Model model -> MODELS.postpone(model, reason, message, now);
       case Dashboard dashboard -> DASHBOARDS.postpone(dashboard, reason, message, now);
       case Notebook notebook -> NOTEBOOKS.postpone(notebook, reason, message, now);
+      case ServiceUser user -> ServiceUserKind.postpone(user, reason, message, now);
       case WarehouseRole role -> ROLES.postpone(role, reason, message, now);
       case Report report -> REPORTS.postpone(report, reason, message, now);
       case Connection connection -> CONNECTIONS.postpone(connection, reason, message, now);
@@ -168,6 +172,7 @@ public final class ContentAppliers {
       case Model model -> MODELS.delete(api, model, lookup);
       case Dashboard dashboard -> DASHBOARDS.delete(api, dashboard, lookup);
       case Notebook notebook -> NOTEBOOKS.delete(api, notebook, lookup);
+      case ServiceUser user -> ServiceUserKind.deleteWithSecret(api, user, lookup);
       case WarehouseRole role -> ROLES.delete(api, role, lookup);
       case Report report -> REPORTS.delete(api, report, lookup);
       case Connection connection -> CONNECTIONS.delete(api, connection, lookup);

@@ -19,4 +19,9 @@ public interface ResourceLookup {
   default List<? extends WeirResource<?, ?>> listPeers(WeirResource<?, ?> resource) {
     return List.of();
   }
+
+  /** Returns the Secrets of service users. The default suits a caller that applies none. */
+  default TokenSecrets tokenSecrets() {
+    throw new UnsupportedOperationException();
+  }
 }

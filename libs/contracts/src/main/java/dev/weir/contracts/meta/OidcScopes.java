@@ -9,6 +9,9 @@ import java.util.regex.Pattern;
 
 /** The scopes that a client requests from the identity provider to use Weir. */
 public final class OidcScopes {
+  /** The scope that requests a refresh token. */
+  public static final String OFFLINE = "offline_access";
+
   private static final String OPENID = "openid";
   private static final List<String> NAME_SCOPES = List.of("profile", "email");
 
@@ -27,11 +30,7 @@ public final class OidcScopes {
    * @param offered whether the provider has a scope; not consulted for configured scopes
    */
   public static List<String> of(OidcSettings settings, Predicate<String> offered) {
-    List<String> configured =
-        settings.getScopesList().stream()
-            .flatMap(Pattern.compile("\\s+")::splitAsStream)
-            .filter(scope -> !scope.isEmpty())
-            .toList();
+    List<String> configured = configured(settings);
     Set<String> scopes = new LinkedHashSet<>(List.of(OPENID));
     if (!configured.contains(OPENID)
         && NAME_SCOPES.stream().noneMatch(configured::contains)
@@ -39,6 +38,26 @@ public final class OidcScopes {
       NAME_SCOPES.stream().filter(offered).forEach(scopes::add);
     }
     scopes.addAll(configured);
+    if (isGoogle(settings) || COGNITO.matcher(settings.getIssuerUrl()).matches()) {
+      // Both refuse the scope, and issue refresh tokens without it.
+      scopes.remove(OFFLINE);
+    }
     return List.copyOf(scopes);
+  }
+
+  /** Returns whether Weir stores refresh tokens, and renews the groups of absent users. */
+  public static boolean isOffline(OidcSettings settings) {
+    return configured(settings).contains(OFFLINE);
+  }
+
+  public static boolean isGoogle(OidcSettings settings) {
+    return settings.getIssuerUrl().equals("https://accounts.google.com");
+  }
+
+  private static List<String> configured(OidcSettings settings) {
+    return settings.getScopesList().stream()
+        .flatMap(Pattern.compile("\\s+")::splitAsStream)
+        .filter(scope -> !scope.isEmpty())
+        .toList();
   }
 }

@@ -104,16 +104,13 @@ public final class UserDirectory {
           "The job runs as " + user.get().getName() + ", who is disabled.",
           "Ask an administrator to enable that user, or take the job over by changing it.");
     }
-    if (user.isPresent() && user.get().getGroupsExpired()) {
-      throw new WeirException(
-          ErrorCode.PERMISSION_DENIED,
-          "The job runs as "
-              + user.get().getName()
-              + ", whose roles from the identity provider have expired.",
-          "The roles return when that user signs in. To let jobs run longer without a sign-in,"
-              + " raise spec.auth.oidc.rolesLifetime.");
-    }
+    user.ifPresent(RoleExpiry::requireCurrent);
     return user.map(Caller::of);
+  }
+
+  /** Returns a warning if the schedules of the user with this ID depend on a sign-in. */
+  public Optional<String> findScheduleWarning(String tenant, String userId) {
+    return findPrincipal(tenant, userId).flatMap(RoleExpiry::findWarning);
   }
 
   private Optional<Principal> findPrincipal(String tenant, String userId) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 /** The kinds of object that a resource can manage. */
 public enum ManagedKind {
   TABLE("Table"),
+  USER("ServiceUser"),
   ROLE("WarehouseRole"),
   CONNECTION("Connection"),
   STREAM("Stream"),

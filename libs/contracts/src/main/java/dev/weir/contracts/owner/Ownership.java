@@ -57,7 +57,9 @@ public record Ownership(
     String effect =
         kind == ManagedKind.TABLE
             ? "A manual change of what it declares is reverted within 30 seconds. After a drop, a rename or a change that cannot be reverted without losing data, the resource is not ready."
-            : "A manual change or deletion is reverted within 30 seconds.";
+            : kind == ManagedKind.USER
+                ? "Within 30 seconds it is created or enabled again, and is no administrator."
+                : "A manual change or deletion is reverted within 30 seconds.";
     return "The %s '%s' is managed by the resource %s %s. %s Change the resource instead."
         .formatted(kind.label(), object, kind.resourceKind(), owner, effect);
   }

@@ -11,6 +11,7 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.Provider;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public class ManualEditFilter implements ContainerResponseFilter {
   private static final Logger LOG = LoggerFactory.getLogger(ManualEditFilter.class);
   private static final Pattern OBJECT =
-      Pattern.compile("/api/v1/(dashboard|notebook|model|report|role|connection)s/([^/]+)/?");
+      Pattern.compile("/api/v1/(dashboard|notebook|model|report|user|role|connection)s/([^/]+)/?");
 
   // Resolved lazily because JAX-RS filters are created before Weir's components start.
   private final Instance<LibraryServices> library;
@@ -35,7 +36,7 @@ public class ManualEditFilter implements ContainerResponseFilter {
 
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-    if (!(request.getMethod().equals("PUT") || request.getMethod().equals("DELETE"))
+    if (!Set.of("PUT", "PATCH", "DELETE").contains(request.getMethod())
         || response.getStatusInfo().getFamily() != Response.Status.Family.SUCCESSFUL) {
       return;
     }

@@ -37,7 +37,7 @@ public sealed interface AccessCommand extends WarehouseCommand {
   record DropUser(String user, boolean ifExists) implements AccessCommand {
     @Override
     public Descriptor descriptor() {
-      return Descriptor.immediateDdl("DROP USER", Audit.TEXT, Target.NONE);
+      return Descriptor.immediateDdl("DROP USER", Audit.TEXT, Target.named(ManagedKind.USER, user));
     }
   }
 

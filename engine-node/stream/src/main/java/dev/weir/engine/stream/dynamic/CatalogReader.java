@@ -4,9 +4,11 @@ import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
+import dev.weir.contracts.meta.RoleExpiry;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.ListDroppedTablesRequest;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
+import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.ResolveRequest;
@@ -77,6 +79,18 @@ final class CatalogReader {
         .anyMatch(dropped -> dropped.getUuid().equals(uuid));
   }
 
+  /** Returns a warning if the refreshes of a user's tables depend on a sign-in. */
+  Optional<String> findScheduleWarning(Caller user) {
+    ListPrincipalsRequest request =
+        ListPrincipalsRequest.newBuilder()
+            .setTenant(user.tenant())
+            .setName(user.principal())
+            .build();
+    return meta.call(stub -> stub.listPrincipals(request)).getPrincipalsList().stream()
+        .findFirst()
+        .flatMap(RoleExpiry::findWarning);
+  }
+
   /**
    * Returns an author with the roles that the user has now.
    *
@@ -88,10 +102,9 @@ final class CatalogReader {
             .setTenant(service.tenant())
             .setName(author.name())
             .build();
-    Caller user =
+    Principal stored =
         meta.call(stub -> stub.listPrincipals(request)).getPrincipalsList().stream()
-            .map(Caller::of)
-            .filter(each -> each.id().equals(author.id()))
+            .filter(each -> Caller.of(each).id().equals(author.id()))
             .findFirst()
             .orElseThrow(
                 () ->
@@ -101,6 +114,8 @@ final class CatalogReader {
                             + author.name()
                             + ", who defined the dynamic table, no longer exists",
                         "Review the query with SHOW CREATE TABLE, then take the table over with CREATE OR REPLACE DYNAMIC TABLE."));
+    RoleExpiry.requireCurrent(stored);
+    Caller user = Caller.of(stored);
     return new Caller(
             user.tenant(),
             user.principal(),

@@ -98,6 +98,7 @@ final class DynamicTableStatements {
                     "The table is recomputed twice per target lag, even if no source has changed, because "
                         + reason
                         + "."));
+    catalog.findScheduleWarning(context.caller()).ifPresent(progress::warn);
     // The definition is stored first, so that a committed table always has one.
     store.create(definition);
     RefreshTask.Creation creation =
