@@ -2,6 +2,7 @@ package dev.weir.web;
 
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.meta.TeamDirectory;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.session.GuestTokenRepository;
 import dev.weir.database.session.SessionRepository;
@@ -20,6 +21,7 @@ public record AccessServices(
     TokenService tokens,
     GuestService guests,
     ViewAsService viewAs,
+    TeamDirectory teams,
     SignInLinkService signInLinks) {
 
   static AccessServices create(WebConfig config, WebNode.Ports ports, SharedServices shared) {
@@ -40,6 +42,7 @@ public record AccessServices(
             config.publicUrl(),
             clock),
         new ViewAsService(shared.users(), audit, clock),
+        new TeamDirectory(shared.meta()),
         new SignInLinkService(
             config,
             new SignInLinkService.Ports(

@@ -4,6 +4,7 @@ import dev.weir.content.dependency.DependencyFinder;
 import dev.weir.contracts.config.SearchConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.MetaStreamCalls;
+import dev.weir.contracts.meta.TeamDirectory;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.console.ConsoleRepository;
 import dev.weir.database.content.CertificationRepository;
@@ -27,6 +28,7 @@ import dev.weir.web.owner.ActivityRevisions;
 import dev.weir.web.owner.OwnershipService;
 import dev.weir.web.owner.QueryProblems;
 import dev.weir.web.owner.ResourceWarnings;
+import dev.weir.web.owner.TeamHandover;
 import dev.weir.web.sample.SampleDataService;
 import dev.weir.web.search.SearchServer;
 import dev.weir.web.search.SearchService;
@@ -80,6 +82,7 @@ public record LibraryServices(
         new QueryProblems(
             ports.gateway(),
             definitions,
+            new TeamDirectory(shared.meta()),
             shared.repository(),
             Map.of(
                 ContentKind.DASHBOARD, content.dashboards().service()::listQueryProblems,
@@ -120,7 +123,13 @@ public record LibraryServices(
             shared.repository(),
             stores.managed(),
             problems,
-            activity),
+            activity,
+            new TeamHandover(
+                shared.repository(),
+                stores.changes(),
+                definitions,
+                new MetaStreamCalls(ports.meta()),
+                ports.audit())),
         new ResourceWarnings(
             ports.gateway(),
             catalog,

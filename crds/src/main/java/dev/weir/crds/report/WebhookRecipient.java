@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Teams;
 import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.SecretKeyRef;
 import io.fabric8.generator.annotation.Default;
@@ -30,8 +31,8 @@ public record WebhookRecipient(
             "URL that the report is posted to. Mutually exclusive with `urlSecretRef`.")
         @Nullable String url,
     @JsonPropertyDescription(
-            "Secret key that holds the URL, for URLs that are confidential. Only reports last "
-                + "changed by an administrator may use it.")
+            "Secret key that holds the URL, for URLs that are confidential. Only the reports of teams, and those last "
+                + "changed by an administrator, may use it.")
         @Nullable SecretKeyRef urlSecretRef) {
 
   public WebhookRecipient {
@@ -39,13 +40,14 @@ public record WebhookRecipient(
   }
 
   /**
-   * Checks that the author may use this webhook. Secrets belong to the installation, so only an
-   * administrator's report may reference one.
+   * Checks that the author may use this webhook. Only the report of an administrator, or of the
+   * team of its namespace, may reference a Secret.
    *
+   * @param namespace the report's namespace
    * @throws WeirException PERMISSION_DENIED
    */
-  public void requireUsableBy(Caller author) {
-    if (urlSecretRef != null && !author.admin()) {
+  public void requireUsableBy(Caller author, String namespace) {
+    if (urlSecretRef != null && !author.admin() && !author.id().equals(Teams.id(namespace))) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "urlSecretRef is allowed only in reports that were last changed by an "

@@ -9,6 +9,7 @@ import dev.weir.contracts.config.ApiHeaders;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.TeamToken;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -106,6 +107,15 @@ public final class RestClient implements AutoCloseable {
             Map.of(ApiHeaders.RECONCILER, "true"),
             "Check that the warehouse is running. The request will be retried.",
             ApiErrors::codeOfStatus));
+  }
+
+  /**
+   * Returns a client that acts as a team. This client must have the built-in administrator's token.
+   * The two share their connections, so close only this one.
+   */
+  public RestClient asTeam(String namespace) {
+    return new RestClient(
+        baseUrl, () -> new TeamToken(namespace, token.get()).format(), transport, profile);
   }
 
   public JsonNode get(String path) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.ExecutableSpec.Difference;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Teams;
 import dev.weir.crds.ApiGroup;
 import dev.weir.database.content.Authorship;
 import dev.weir.database.content.ContentSummary;
@@ -27,16 +28,24 @@ record AuthorRule(UserDirectory users, ContentSummary old, ObjectNode before) {
    * @param change the users who made the change, and its time
    */
   Authorship apply(Caller caller, ObjectNode after, Sharing sharing, Authorship change) {
+    Authorship authors = decide(caller, after, sharing, change);
+    // An administrator's manual edit must not lift the limits of a team's remaining queries.
+    return Teams.isTeam(old.ownerId()) && old.identity().declared()
+        ? new Authorship(union(authors.userIds(), List.of(old.ownerId())), authors.epochMillis())
+        : authors;
+  }
+
+  private Authorship decide(Caller caller, ObjectNode after, Sharing sharing, Authorship change) {
     Authorship stored = old.authorship();
-    boolean byAdmin = caller.admin() && change.userIds().equals(List.of(caller.id()));
+    boolean byApplier = Teams.mayDeclare(caller) && change.userIds().equals(List.of(caller.id()));
     // Any user can write the annotation, and an administrator's edit would carry it along.
     boolean declared =
-        byAdmin && isMarked(after) && (old.identity().declared() || !isMarked(before));
+        byApplier && isMarked(after) && (old.identity().declared() || !isMarked(before));
     Difference difference = ExecutableSpec.compare(before, after);
     return switch (difference) {
       case NONE -> stored;
       case OPTIONS -> {
-        if (byAdmin) {
+        if (byApplier) {
           boolean reverts = declared && stored.userIds().contains(caller.id());
           yield reverts ? new Authorship(change.userIds(), stored.epochMillis()) : stored;
         }

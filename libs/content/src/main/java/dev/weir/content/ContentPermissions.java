@@ -3,6 +3,7 @@ package dev.weir.content;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Teams;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Problems;
 import dev.weir.database.content.ContentSummary;
@@ -85,7 +86,8 @@ public final class ContentPermissions {
     if (expectedVersion.isEmpty() && old.isHiddenFrom(caller)) {
       throw nameUnavailable(ErrorCode.PERMISSION_DENIED, old.key());
     }
-    if (!old.mayEdit(caller)) {
+    // A team's resource never replaces a user's object, even one that its role may edit.
+    if (!old.mayEdit(caller) || Teams.isTeam(caller.id())) {
       checkOwner(caller, old);
     }
     if (!creating && !old.isOwnedBy(caller) && !old.sharing().names().equals(wanted)) {

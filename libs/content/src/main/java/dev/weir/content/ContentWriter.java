@@ -6,6 +6,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Teams;
 import dev.weir.contracts.task.Retries;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.WeirResource;
@@ -295,7 +296,7 @@ public final class ContentWriter {
     DeclaredCertification.check(caller, key.kind(), submitted, old);
     // An applier that reverts a manual edit confirms the object by its UID instead.
     boolean reverts =
-        caller.admin()
+        Teams.mayDeclare(caller)
             && submitted.at("/metadata/annotations").has(ApiGroup.MANAGED_BY)
             && old.map(stored -> ResourceDocument.read(stored.resource()).at("/metadata/uid"))
                 .filter(submitted.at("/metadata/uid")::equals)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Teams;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Problems;
@@ -60,19 +61,19 @@ final class DeclaredCertification {
     }
   }
 
-  /** Updates the mark after an administrator has stored a managed resource. */
+  /** Updates the mark of a managed resource. A team can only remove it. */
   static void store(Caller caller, StoredContent stored, CertificationRepository marks) {
     ContentSummary summary = stored.summary();
-    if (!caller.admin() || !summary.identity().declared()) {
+    if (!Teams.mayDeclare(caller) || !summary.identity().declared()) {
       return;
     }
     ObjectId id = new ObjectId(summary.key().kind(), summary.id());
     Optional<String> note = findNote(ResourceDocument.read(stored.resource()));
-    if (note.isPresent()) {
+    if (note.isPresent() && caller.admin()) {
       marks.put(
           caller.tenant(),
           new Certification(id, caller.id(), summary.updatedEpochMillis(), note.get(), true));
-    } else {
+    } else if (note.isEmpty()) {
       boolean unused = marks.deleteDeclared(caller.tenant(), id);
     }
   }

@@ -6,6 +6,7 @@ import dev.weir.contracts.meta.v1.AttributeValues;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.query.Teams;
 import dev.weir.contracts.query.UserAttributes;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.RecordParser;
@@ -153,6 +154,11 @@ public final class AccessDirectory {
         found == null && principal.startsWith(Caller.ROLE_PREFIX) ? guestSubject(view, key) : null;
     if (role != null) {
       return role;
+    }
+    if (found == null && principal.startsWith(Teams.PREFIX)) {
+      Subject team = TeamSubjects.load(view, tenant, principal);
+      putBounded(subjects, key, new Loaded(team, GroupMembership.NONE));
+      return team;
     }
     if (found == null) {
       throw new WeirException(

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
 import dev.weir.contracts.meta.v1.Principal;
+import dev.weir.contracts.query.Teams;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.access.StoredAttributes;
 import dev.weir.meta.raft.ConditionalWrite;
@@ -81,6 +82,12 @@ public final class PrincipalStore {
               .setService(before.getService())
               .putAllAttributes(before.getAttributesMap())
               .build());
+    }
+    if (principal.getName().startsWith(Teams.PREFIX)) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "names that start with '" + Teams.PREFIX + "' are reserved for teams",
+          "Choose another name.");
     }
     UserRules.requireFreeEmail(view, tenant, principal.getName(), principal.getEmail());
     record.setEmail(principal.getEmail()).setService(principal.getService());

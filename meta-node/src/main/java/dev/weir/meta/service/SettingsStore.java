@@ -63,10 +63,16 @@ public final class SettingsStore {
    */
   public boolean put(WarehouseSettings settings) {
     validate(settings);
-    if (settings.equals(load())) {
+    WarehouseSettings stored = load();
+    if (settings.equals(stored)) {
       return false;
     }
-    ConditionalWrite.of(NO_TENANT).put(StateKeys.warehouseSettings(), settings).commit(log);
+    // The permissions of teams are cached like those of users.
+    ConditionalWrite write =
+        settings.getTeamsList().equals(stored.getTeamsList())
+            ? ConditionalWrite.of(NO_TENANT)
+            : ConditionalWrite.of(Bootstrap.standard(null).tenant()).changesAccess();
+    write.put(StateKeys.warehouseSettings(), settings).commit(log);
     return true;
   }
 

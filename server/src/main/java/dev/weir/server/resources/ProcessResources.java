@@ -39,7 +39,7 @@ public final class ProcessResources {
           OptionalComponent.MAIL, PodEnvironment.MAIL_SERVER + " and " + PodEnvironment.MAIL_FROM);
 
   private static final String WAREHOUSE_FIELDS =
-      "; of the specification, only defaultComputeClusterRef, pricing, calendar, gateway.resultCacheBytesMax, the gateway's transaction settings, web.mcp, auth.oidc and auth.sessionLifetime apply in standalone mode";
+      "; of the specification, only defaultComputeClusterRef, pricing, calendar, teams, gateway.resultCacheBytesMax, the gateway's transaction settings, web.mcp, auth.oidc and auth.sessionLifetime apply in standalone mode";
 
   private static final String RESTORE_REFUSED =
       "spec.restore requires a Kubernetes cluster, and nothing was restored: run ./weir restore"

@@ -43,6 +43,7 @@ public final class StandaloneReconciler implements ResourceReconciler {
   private final ProcessResources process;
   private final BackupScheduler backups;
   private final StandaloneStreams streams;
+  private final TeamChanges teams;
 
   /**
    * @param api a client of this process's REST API, with the administrator's token
@@ -64,6 +65,7 @@ public final class StandaloneReconciler implements ResourceReconciler {
     this.filler = filler;
     this.process = process;
     this.backups = backups;
+    this.teams = new TeamChanges(store);
     this.streams = new StandaloneStreams(appliers);
   }
 
@@ -71,6 +73,7 @@ public final class StandaloneReconciler implements ResourceReconciler {
   public void start(Consumer<ResourceKey> enqueue) {
     backups.start(enqueue);
     streams.start(enqueue);
+    teams.start(enqueue);
   }
 
   @Override
@@ -89,6 +92,9 @@ public final class StandaloneReconciler implements ResourceReconciler {
     }
     if (ProcessResources.covers(typed)) {
       WeirStatus status = process.apply(typed, Instant.now());
+      if (typed instanceof Warehouse warehouse) {
+        teams.update(resource.key(), warehouse.getSpec().teams());
+      }
       boolean probing = status instanceof WarehouseStatus own && own.storeCapabilities().isEmpty();
       return new Result(JSON.valueToTree(status), probing);
     }
@@ -152,6 +158,7 @@ public final class StandaloneReconciler implements ResourceReconciler {
       return appliers.delete(typed);
     }
     process.delete(typed);
+    teams.update(resource.key(), List.of());
     return resource.key() + " deleted; the standalone server keeps running";
   }
 

@@ -4,11 +4,13 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MacroNames;
 import dev.weir.contracts.meta.MetaServiceCalls;
+import dev.weir.contracts.meta.TeamDirectory;
 import dev.weir.contracts.meta.v1.DroppedTable;
 import dev.weir.contracts.meta.v1.ListClosedTablesRequest;
 import dev.weir.contracts.meta.v1.ListDroppedTablesRequest;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
+import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.owner.ManagedKind;
@@ -21,11 +23,13 @@ import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
+import dev.weir.sql.SqlText;
 import dev.weir.web.content.ManagedTrash;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -42,6 +46,7 @@ public final class OwnershipService {
   private final ManagedTrash trash;
   private final QueryProblems problems;
   private final ActivityRevisions activity;
+  private final TeamHandover handover;
 
   public OwnershipService(
       OwnershipStore owners,
@@ -49,7 +54,9 @@ public final class OwnershipService {
       ContentRepository content,
       ManagedTrash trash,
       QueryProblems problems,
-      ActivityRevisions activity) {
+      ActivityRevisions activity,
+      TeamHandover handover) {
+    this.handover = handover;
     this.problems = problems;
     this.activity = activity;
     this.owners = owners;
@@ -75,6 +82,12 @@ public final class OwnershipService {
   public void put(Caller caller, Ownership record) {
     if (record.kind() == ManagedKind.TABLE && record.released()) {
       deleteExpired(caller, record);
+    }
+    Ownership before = load(caller, record.kind(), record.object());
+    boolean moves = before.owner().isEmpty() || !Objects.equals(before.team(), record.team());
+    if (moves && !record.owner().isEmpty() && before.version() == record.version()) {
+      // First, because a failure must leave the record outdated, so that the applier tries again.
+      handover.apply(caller, before, record);
     }
     String tenant = caller.tenant();
     if (!(record.owner().isEmpty() ? owners.delete(tenant, record) : owners.put(tenant, record))) {
@@ -114,12 +127,17 @@ public final class OwnershipService {
     Map<String, String> versions = listVersions(caller, kind);
     activity.list(caller, kind).forEach((name, last) -> versions.merge(name, last, String::concat));
     UnaryOperator<String> dependencies = problems.loadRevisions(caller, kind);
+    Map<String, String> teams = new TeamDirectory(meta).listRevisions(caller.tenant());
     Map<String, String> revisions = new HashMap<>();
     for (Ownership record : records) {
       String object = Ownership.fold(record.object());
       revisions.put(
           object,
-          record.version() + ":" + versions.getOrDefault(object, "") + dependencies.apply(object));
+          record.version()
+              + ":"
+              + versions.getOrDefault(object, "")
+              + dependencies.apply(object)
+              + (record.team() == null ? "" : teams.getOrDefault(record.team(), "")));
     }
     return revisions;
   }
@@ -199,7 +217,31 @@ public final class OwnershipService {
   public void restore(Caller caller, ManagedKind kind, String object) {
     if (kind.isWebContent()) {
       trash.restore(caller, key(caller, kind, object));
+      handover.moveContent(caller, load(caller, kind, object));
     }
+  }
+
+  /** Lists the privileges that the caller's roles grant on a table, which need not exist. */
+  public List<String> listPrivileges(Caller caller, String namespace, String table) {
+    Set<String> covering = new HashSet<>(Set.of("*"));
+    for (String outer : spellings(namespace)) {
+      covering.add(outer);
+      spellings(table).forEach(inner -> covering.add(outer + "." + inner));
+    }
+    ListRolesRequest request = ListRolesRequest.newBuilder().setTenant(caller.tenant()).build();
+    return meta.call(stub -> stub.listRoles(request)).getRolesList().stream()
+        .filter(role -> caller.hasRole(role.getId()))
+        .flatMap(role -> role.getGrantsList().stream())
+        .filter(grant -> covering.contains(grant.getObject()))
+        .flatMap(grant -> grant.getPrivilegesList().stream())
+        .map(Privilege::name)
+        .distinct()
+        .toList();
+  }
+
+  /** A grant may quote a level that needs no quotes. */
+  private static List<String> spellings(String level) {
+    return List.of(SqlText.grantObject(List.of(level)), SqlText.name(level));
   }
 
   private List<Relation> listRelations(Caller caller) {

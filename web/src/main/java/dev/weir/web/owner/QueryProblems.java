@@ -4,10 +4,13 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.error.StatusText;
+import dev.weir.contracts.meta.TeamDirectory;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.Teams;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.validation.Problem;
 import dev.weir.database.content.ContentRepository;
@@ -30,8 +33,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds the queries of managed objects that no longer match their tables. It only describes them,
- * and reuses a result until the object or a definition changes. Callers must be administrators.
- * Thread-safe.
+ * and reuses a result until the object or a definition changes. Callers must be administrators or
+ * teams. Thread-safe.
  */
 public final class QueryProblems {
   private static final long OBJECTS_MAX = 10_000;
@@ -41,6 +44,7 @@ public final class QueryProblems {
 
   private final QueryGateway gateway;
   private final CatalogDefinitions definitions;
+  private final TeamDirectory teams;
   private final ContentRepository contents;
   private final Map<ContentKind, BiFunction<Caller, StoredContent, List<Problem>>> checks;
   private final long recheckMillis;
@@ -66,12 +70,14 @@ public final class QueryProblems {
   public QueryProblems(
       QueryGateway gateway,
       CatalogDefinitions definitions,
+      TeamDirectory teams,
       ContentRepository contents,
       Map<ContentKind, BiFunction<Caller, StoredContent, List<Problem>>> checks,
       long recheckMillis,
       InstantSource clock) {
     this.gateway = gateway;
     this.definitions = definitions;
+    this.teams = teams;
     this.contents = contents;
     this.checks = checks;
     this.recheckMillis = recheckMillis;
@@ -138,38 +144,43 @@ public final class QueryProblems {
    *
    * @throws WeirException if the queries cannot be checked at present
    */
-  public List<Problem> list(Caller admin, ManagedKind kind, String object) {
+  public List<Problem> list(Caller caller, ManagedKind kind, String object) {
     if (kind == ManagedKind.TABLE) {
       return definitions
-          .findDynamicTable(admin, object)
-          .map(table -> checkIfChanged(admin, kind, object, table.id(), () -> check(admin, table)))
+          .findDynamicTable(administrator(caller), object)
+          .map(
+              table -> checkIfChanged(caller, kind, object, table.id(), () -> check(caller, table)))
           .orElse(List.of());
     }
     if (!kind.isWebContent() || !checks.containsKey(ContentKind.valueOf(kind.name()))) {
       return List.of();
     }
-    ContentKey key = new ContentKey(admin.tenant(), ContentKind.valueOf(kind.name()), object);
+    ContentKey key = new ContentKey(caller.tenant(), ContentKind.valueOf(kind.name()), object);
     return contents
         .find(key)
         .map(
             stored ->
                 checkIfChanged(
-                    admin,
+                    caller,
                     kind,
                     object,
                     version(stored.summary()),
-                    () -> checks.get(key.kind()).apply(admin, stored)))
+                    () -> checks.get(key.kind()).apply(caller, stored)))
         .orElse(List.of());
   }
 
   private List<Problem> checkIfChanged(
-      Caller admin,
+      Caller caller,
       ManagedKind kind,
       String object,
       String version,
       Supplier<List<Problem>> check) {
-    List<Object> key = List.of(admin.tenant(), admin.id(), kind, object);
-    String revision = version + ":" + loadRevision(admin, kind);
+    List<Object> key = List.of(caller.tenant(), caller.id(), kind, object);
+    String role =
+        Teams.findNamespace(caller.id())
+            .map(team -> teams.listRevisions(caller.tenant()).get(team))
+            .orElse("");
+    String revision = version + ":" + loadRevision(administrator(caller), kind) + role;
     Result known = results.getIfPresent(key);
     boolean same = known != null && known.revision().equals(revision);
     if (same && known.settled()) {
@@ -182,13 +193,20 @@ public final class QueryProblems {
     return problems;
   }
 
-  private List<Problem> check(Caller admin, DynamicTableDefinition table) {
+  /** All callers share the cached definitions, so a team's view of them must not be stored. */
+  private static Caller administrator(Caller caller) {
+    return caller.admin()
+        ? caller
+        : new Caller(caller.tenant(), Ids.BUILT_IN_ADMIN, "", List.of(), true);
+  }
+
+  private List<Problem> check(Caller caller, DynamicTableDefinition table) {
     String path = "spec.dynamic.query";
     String cluster = table.schedule().cluster();
     QueryChecks queries =
         new QueryChecks(
             gateway::describe,
-            admin,
+            caller,
             table.query().defaultNamespace(),
             cluster == null ? null : new ObjectRef(cluster),
             Origin.of(Origin.Kind.SYSTEM));

@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Warns of the content that applying a changed Table or Model would break. It runs no query.
- * Callers must be administrators. Thread-safe.
+ * Callers must be administrators or teams. Thread-safe.
  */
 public record ResourceWarnings(
     QueryGateway gateway,
@@ -42,9 +42,12 @@ public record ResourceWarnings(
    * @param object the name of the resource's object
    * @param json the resource
    */
-  public List<String> list(Caller admin, ManagedKind kind, String object, String json) {
+  public List<String> list(Caller caller, ManagedKind kind, String object, String json) {
     return switch (kind) {
-      case MODEL -> models.changes().listWarnings(admin, object, json, ResourceWarnings::isVisible);
+      case MODEL ->
+          models
+              .changes()
+              .listWarnings(caller, object, json, content -> isVisible(caller, content));
       case TABLE -> {
         DynamicSpec dynamic =
             ResourceParser.parseOne(Table.class, "request", json).getSpec().dynamic();
@@ -53,13 +56,13 @@ public record ResourceWarnings(
             ? List.of()
             : DependencyWarnings.list(
                 () ->
-                    findRemoval(admin, object, dynamic)
+                    findRemoval(caller, object, dynamic)
                         .map(
                             removal ->
                                 dependents.list(
-                                    admin, removal, DependencyWarnings.RESOURCE_TIMEOUT))
+                                    caller, removal, DependencyWarnings.RESOURCE_TIMEOUT))
                         .orElse(List.of()),
-                ResourceWarnings::isVisible,
+                content -> isVisible(caller, content),
                 DependencyWarnings.RESOURCE_TIMEOUT);
       }
       default -> List.of();
@@ -67,31 +70,34 @@ public record ResourceWarnings(
   }
 
   /** The warnings reach the author of the resource, who need not be a user of the warehouse. */
-  private static boolean isVisible(ContentSummary content) {
+  private static boolean isVisible(Caller caller, ContentSummary content) {
+    if (!caller.admin()) {
+      return content.isOwnedBy(caller);
+    }
     return content.identity().declared()
         || (content.key().kind() != ContentKind.REPORT
             && content.sharing().audience() == Sharing.Audience.EVERYONE);
   }
 
   /** Compares the columns of a dynamic table with those of its new query. */
-  private Optional<Removal> findRemoval(Caller admin, String object, DynamicSpec dynamic) {
+  private Optional<Removal> findRemoval(Caller caller, String object, DynamicSpec dynamic) {
     TableName table = TableName.of(object, "");
     List<Removal.Column> current =
-        catalog.findColumns(admin, table.namespace(), table.name()).orElse(List.of()).stream()
+        catalog.findColumns(caller, table.namespace(), table.name()).orElse(List.of()).stream()
             .map(column -> new Removal.Column(column.name(), column.type()))
             .toList();
-    List<Removal.Column> next = current.isEmpty() ? List.of() : describe(admin, dynamic);
+    List<Removal.Column> next = current.isEmpty() ? List.of() : describe(caller, dynamic);
     return next.isEmpty()
         ? Optional.empty()
         : Removal.ofReplacement(
-            catalog.findName(admin, table.namespace(), table.name()), current, next);
+            catalog.findName(caller, table.namespace(), table.name()), current, next);
   }
 
   /** Returns no columns for an invalid query, which leaves the table unchanged. */
-  private List<Removal.Column> describe(Caller admin, DynamicSpec dynamic) {
+  private List<Removal.Column> describe(Caller caller, DynamicSpec dynamic) {
     return new QueryChecks(
             gateway::describe,
-            admin,
+            caller,
             ApiGroup.DEFAULT_NAMESPACE,
             dynamic.computeClusterRef(),
             Origin.of(Origin.Kind.SYSTEM))

@@ -145,7 +145,7 @@ final class ReportValidator implements ContentStore.Validator<Report> {
     for (int i = 0; i < spec.recipients().size(); i++) {
       WebhookRecipient webhook = spec.recipients().get(i).webhook();
       if (webhook != null) {
-        webhook.requireUsableBy(caller);
+        webhook.requireUsableBy(caller, slug.namespace());
       }
       checkRecipient("spec.recipients[" + i + "]", spec.recipients().get(i), problems);
     }

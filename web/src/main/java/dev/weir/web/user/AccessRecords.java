@@ -10,6 +10,7 @@ import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TokenInfo;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Teams;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,6 +30,7 @@ final class AccessRecords {
   Optional<Principal> findUser(String tenant, String name) {
     return principals(tenant, name).stream()
         .filter(user -> user.getName().equals(name) && !Caller.of(user).hasGuestName())
+        .filter(user -> !Teams.isTeam(user.getId()))
         .findFirst();
   }
 

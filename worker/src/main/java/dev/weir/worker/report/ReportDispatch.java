@@ -6,6 +6,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.crds.report.WebhookRecipient;
 import dev.weir.report.document.Document;
 import dev.weir.report.rows.ReportRows;
+import dev.weir.worker.run.TeamContent;
 import dev.weir.worker.run.Worker;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ final class ReportDispatch {
   private final Audience audience;
   private final ReportRunner.Dependencies dependencies;
   private final ReportSender sender;
+  private final TeamContent teams;
   private final Map<Caller, ReportRows> rows = new HashMap<>();
   private final Map<ReportRows, Document> files = new HashMap<>();
   private final List<WeirException> deferred = new ArrayList<>();
@@ -39,7 +41,9 @@ final class ReportDispatch {
       ReportAttempt attempt,
       Audience audience,
       ReportRunner.Dependencies dependencies,
-      ReportSender sender) {
+      ReportSender sender,
+      TeamContent teams) {
+    this.teams = teams;
     this.attempt = attempt;
     this.audience = audience;
     this.dependencies = dependencies;
@@ -86,7 +90,7 @@ final class ReportDispatch {
     // secrets exist.
     WebhookRecipient webhook = delivery.recipient().webhook();
     if (webhook != null) {
-      webhook.requireUsableBy(audience.author());
+      webhook.requireUsableBy(audience.author(), attempt.report.namespaceOrDefault());
     }
     ReportRows seen;
     try {
@@ -105,7 +109,12 @@ final class ReportDispatch {
             seen,
             one -> dependencies.writer().writeForDelivery(one, attempt.report.getSpec().format()));
     try {
-      sender.send(delivery, attempt.envelope(attempt.alertText(delivery)), seen, file);
+      sender.send(
+          delivery,
+          attempt.envelope(attempt.alertText(delivery)),
+          seen,
+          file,
+          secret -> teams.resolveSecret(audience.author(), secret));
     } catch (WeirException e) {
       if (e.code() != ErrorCode.UNAVAILABLE) {
         throw e;

@@ -207,7 +207,7 @@ public final class ReportRunner implements JobHandler {
       attempt.linkNote = ReportLink.describe(snapshots.retain(tables, asOf));
     }
     int failedCharts =
-        new ReportDispatch(attempt, audience, dependencies, sender)
+        new ReportDispatch(attempt, audience, dependencies, sender, authors.teams())
             .sendAll(Delivery.of(spec.recipients(), users), clock);
     if (attempt.delivered.size() > 0) {
       recordRun(

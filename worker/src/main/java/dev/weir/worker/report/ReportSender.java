@@ -2,6 +2,7 @@ package dev.weir.worker.report;
 
 import dev.weir.contracts.config.SecretFolder;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.crds.reference.SecretKeyRef;
 import dev.weir.crds.report.BucketRecipient;
 import dev.weir.crds.report.MailRecipient;
 import dev.weir.crds.report.WebhookRecipient;
@@ -16,6 +17,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -54,9 +56,15 @@ final class ReportSender {
   /**
    * Sends the report to one destination.
    *
+   * @param locate finds a webhook's Secret in the secret folder
    * @throws WeirException UNAVAILABLE if the failure is temporary
    */
-  void send(Delivery delivery, Envelope envelope, ReportRows rows, Document file) {
+  void send(
+      Delivery delivery,
+      Envelope envelope,
+      ReportRows rows,
+      Document file,
+      UnaryOperator<SecretKeyRef> locate) {
     String id = envelope.id() + "." + delivery.key();
     MailRecipient mail = delivery.recipient().mail();
     WebhookRecipient webhook = delivery.recipient().webhook();
@@ -74,10 +82,12 @@ final class ReportSender {
         sendToUser(message, delivery.subscriber().name());
       }
     } else if (webhook != null) {
+      SecretKeyRef secret =
+          webhook.urlSecretRef() == null ? null : locate.apply(webhook.urlSecretRef());
       String url =
-          webhook.urlSecretRef() == null
+          secret == null
               ? Objects.requireNonNull(webhook.url())
-              : secrets.require(webhook.urlSecretRef().name(), webhook.urlSecretRef().key());
+              : secrets.require(secret.name(), secret.key());
       ReportLink link = new ReportLink(publicUrl + rows.link(), envelope.linkNote());
       webhooks.post(
           url,

@@ -21,10 +21,12 @@ import java.util.List;
 public final class JobAuthorResolver {
   private final UserDirectory users;
   private final OutputGuard guard;
+  private final TeamContent teams;
 
   public JobAuthorResolver(MetaServiceBlockingStub meta) {
     this.users = new UserDirectory(meta);
     this.guard = new OutputGuard(meta);
+    this.teams = new TeamContent(meta);
   }
 
   /**
@@ -58,6 +60,7 @@ public final class JobAuthorResolver {
    *     object
    */
   public Caller load(JobRun run, ContentSummary content, List<ContentSummary> referenced) {
+    teams.requireActive(content);
     List<Caller> authors = new ArrayList<>();
     for (String id : content.authorship().userIds()) {
       Caller author = author(content, id, content);
@@ -87,6 +90,10 @@ public final class JobAuthorResolver {
   /** Returns the directory used to look up users. */
   public UserDirectory users() {
     return users;
+  }
+
+  public TeamContent teams() {
+    return teams;
   }
 
   /** Returns the guard that decides which outputs a recipient may receive. */

@@ -12,11 +12,14 @@ import dev.weir.queue.ContentJobs;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.NewJob;
+import dev.weir.worker.run.TeamContent;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * each scheduled run creates only one job, even with concurrent or interrupted schedulers.
  *
  * <p>All runs that were missed while no scheduler was running are replaced by a single job. A run
- * is skipped if the previous job is still running. Not thread-safe.
+ * is skipped if the previous job is still running, or if its team is suspended. Not thread-safe.
  */
 final class ScheduleTicker {
   private static final Logger LOG = LoggerFactory.getLogger(ScheduleTicker.class);
@@ -36,6 +39,8 @@ final class ScheduleTicker {
   private final ScheduleRepository states;
   private final SnapshotWatch snapshots;
   private final JobQueue queue;
+  private final ContentRepository contents;
+  private final TeamContent teams;
   private final RunAnnouncer announcer;
 
   /** The states of the scheduled objects, by ID. */
@@ -44,16 +49,25 @@ final class ScheduleTicker {
   /** The first scheduled time after the last tick, by ID. Evaluating a cron expression is slow. */
   private final Map<String, Long> nextTimes = new HashMap<>();
 
+  /** The IDs of the objects that were suspended when last due. They start no cluster. */
+  private final Set<String> suspended = new HashSet<>();
+
   private Instant lastTick = Instant.MIN;
   private List<SchedulePlan> lastPlans = List.of();
 
   ScheduleTicker(
-      MetadataDatabase database, SnapshotWatch snapshots, JobQueue queue, QueryGateway gateway) {
+      MetadataDatabase database,
+      SnapshotWatch snapshots,
+      TeamContent teams,
+      JobQueue queue,
+      QueryGateway gateway) {
     this.plans = new SchedulePlanCache(database);
     this.states = new ScheduleRepository(database);
     this.snapshots = snapshots;
     this.queue = queue;
-    this.announcer = new RunAnnouncer(new ContentRepository(database), snapshots, gateway);
+    this.teams = teams;
+    this.contents = new ContentRepository(database);
+    this.announcer = new RunAnnouncer(contents, snapshots, gateway);
   }
 
   /** Clears the cached schedule states, which another leader may have changed. */
@@ -73,6 +87,7 @@ final class ScheduleTicker {
       cachedStates
           .keySet()
           .retainAll(current.stream().map(SchedulePlan::id).collect(Collectors.toSet()));
+      suspended.retainAll(cachedStates.keySet());
     }
     announcer.beginTick(cachedStates.keySet());
     lastPlans = current;
@@ -109,11 +124,12 @@ final class ScheduleTicker {
       return;
     }
     Long due = state.nextEpochMillis();
-    if (due != null && due > now.toEpochMilli()) {
+    if (due != null && due > now.toEpochMilli() && !suspended.contains(plan.id())) {
       announcer.beforeRun(plan, Instant.ofEpochMilli(due), now);
     }
     if (due != null && due <= now.toEpochMilli()) {
-      String job = isBusy(state) ? state.lastJob() : submit(plan, "at " + due);
+      String job =
+          isBusy(state) || checkSuspended(plan) ? state.lastJob() : submit(plan, "at " + due);
       saveState(plan, new ScheduleState(plan.definition(), next, state.snapshots(), job));
     } else if (due != null && next != null && next < due) {
       // The stored due time is later than the next scheduled time, so the system clock was set
@@ -122,7 +138,10 @@ final class ScheduleTicker {
           plan, new ScheduleState(plan.definition(), next, state.snapshots(), state.lastJob()));
     } else if (checkTables && !plan.after().isEmpty()) {
       String fingerprint = snapshots.fingerprint(plan);
-      if (!fingerprint.isEmpty() && !fingerprint.equals(state.snapshots()) && !isBusy(state)) {
+      if (!fingerprint.isEmpty()
+          && !fingerprint.equals(state.snapshots())
+          && !isBusy(state)
+          && !checkSuspended(plan)) {
         String job =
             submit(
                 plan,
@@ -131,6 +150,18 @@ final class ScheduleTicker {
         saveState(plan, new ScheduleState(plan.definition(), due, fingerprint, job));
       }
     }
+  }
+
+  private boolean checkSuspended(SchedulePlan plan) {
+    if (contents
+        .find(plan.key())
+        .filter(stored -> teams.isSuspended(stored.summary()))
+        .isPresent()) {
+      suspended.add(plan.id());
+      return true;
+    }
+    suspended.remove(plan.id());
+    return false;
   }
 
   private boolean isBusy(ScheduleState state) {

@@ -7,6 +7,7 @@ import dev.weir.database.MetadataDatabase;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.Locks;
 import dev.weir.worker.maintenance.MaintenancePlanner;
+import dev.weir.worker.run.TeamContent;
 import java.time.Duration;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,8 @@ public final class Scheduler implements AutoCloseable {
     this.maintenance = maintenance;
     this.locks = coordination.locks();
     this.ticker =
-        new ScheduleTicker(database, new SnapshotWatch(meta), coordination.jobs(), gateway);
+        new ScheduleTicker(
+            database, new SnapshotWatch(meta), new TeamContent(meta), coordination.jobs(), gateway);
     this.clock = clock;
     this.task = PeriodicTask.every("scheduler", TICK, this::tick).startNow();
   }

@@ -29,6 +29,7 @@ import dev.weir.queue.JobFilter;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.database.DatabaseCoordination;
+import dev.weir.worker.run.TeamContent;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -112,7 +113,11 @@ class ScheduleTickerIT {
 
   private ScheduleTicker ticker() {
     return new ScheduleTicker(
-        database, new SnapshotWatch(MetaServiceGrpc.newBlockingStub(unconnected)), queue, gateway);
+        database,
+        new SnapshotWatch(MetaServiceGrpc.newBlockingStub(unconnected)),
+        new TeamContent(MetaServiceGrpc.newBlockingStub(unconnected)),
+        queue,
+        gateway);
   }
 
   private void store(long version, String schedule) {
@@ -344,7 +349,11 @@ class ScheduleTickerIT {
     ManagedChannel channel = InProcessChannelBuilder.forName(folder.toString()).build();
     ScheduleTicker ticker =
         new ScheduleTicker(
-            database, new SnapshotWatch(MetaServiceGrpc.newBlockingStub(channel)), queue, gateway);
+            database,
+            new SnapshotWatch(MetaServiceGrpc.newBlockingStub(channel)),
+            new TeamContent(MetaServiceGrpc.newBlockingStub(channel)),
+            queue,
+            gateway);
     try {
       server.start();
 

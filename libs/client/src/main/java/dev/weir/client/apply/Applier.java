@@ -1,12 +1,15 @@
 package dev.weir.client.apply;
 
 import dev.weir.client.RestClient;
+import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.WeirStatus;
+import dev.weir.crds.attachment.WarehouseKey;
 import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.condition.Reason;
+import dev.weir.crds.kind.Kind;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Problems;
 import dev.weir.crds.validation.ResourceValidator;
@@ -35,18 +38,49 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
   }
 
   ApplyResult apply(RestClient api, R resource, ResourceLookup lookup, Instant now) {
-    return attempt(resource, lookup, now, desired -> claimAndApply(api, desired, lookup));
+    return attemptAs(api, resource, lookup, now, actor -> claimAndApply(actor, resource, lookup));
   }
 
-  private ApplyOutcome<T> claimAndApply(RestClient api, R resource, ResourceLookup lookup) {
-    Claim claim = new Claim(api, resource, lookup);
+  /** Runs the pipeline as the principal that the Warehouse assigns to the resource. */
+  private ApplyResult attemptAs(
+      RestClient admin,
+      R resource,
+      ResourceLookup lookup,
+      Instant now,
+      Function<Actor, ApplyOutcome<T>> applyStep) {
+    Actor actor = Actor.of(admin, resource, lookup);
+    if (actor.refusal() != null && hasWarehouse(resource, lookup)) {
+      return postpone(resource, Reason.NOT_ALLOWED, actor.refusal(), now);
+    }
+    ApplyResult result = attempt(resource, lookup, now, desired -> applyStep.apply(actor));
+    // The role may still be created, or receive the privilege.
+    return actor.isTeam() && result.hasReason(Reason.PERMISSION_DENIED)
+        ? new ApplyResult(result.status(), true)
+        : result;
+  }
+
+  private boolean hasWarehouse(R resource, ResourceLookup lookup) {
+    WarehouseKey key = WarehouseKey.of(resource);
+    return lookup.find(Kind.WAREHOUSE, key.namespace(), key.name()).isPresent();
+  }
+
+  private void authorize(Actor actor, R resource) {
+    if (actor.isTeam()) {
+      kind.authorize(actor.api(), resource);
+    }
+  }
+
+  private ApplyOutcome<T> claimAndApply(Actor actor, R resource, ResourceLookup lookup) {
+    Claim claim = new Claim(actor, resource, lookup);
+    claim.handOver();
+    authorize(actor, resource);
     Optional<String> other = claim.findOtherOwner();
     if (other.isPresent()) {
       return alreadyOwned(resource, other.get());
     }
     claim.acquire();
-    ApplyOutcome<T> outcome = kind.apply(api, resource, claim);
-    releaseFormerName(api, resource, lookup);
+    ApplyOutcome<T> outcome = kind.apply(actor.api(), resource, claim);
+    releaseFormerName(actor, resource, lookup);
     return outcome;
   }
 
@@ -58,23 +92,28 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
         ownership + "; this resource changes nothing, and adopts it when that resource is deleted");
   }
 
-  private void releaseFormerName(RestClient api, R resource, ResourceLookup lookup) {
+  private void releaseFormerName(Actor actor, R resource, ResourceLookup lookup) {
     String former = kind.findAppliedName(resource).orElse(null);
     if (former != null && !former.equalsIgnoreCase(Claimants.objectOf(resource))) {
       String unused =
-          new Claim(api, resource, lookup, former).release(() -> kind.deleteNamed(api, former));
+          new Claim(actor, resource, lookup, former)
+              .release(() -> kind.deleteNamed(actor.api(), former));
     }
   }
 
-  private ApplyOutcome<T> checkClaimAndSpec(RestClient api, R resource, ResourceLookup lookup) {
-    Claim claim = new Claim(api, resource, lookup);
+  private ApplyOutcome<T> checkClaimAndSpec(Actor actor, R resource, ResourceLookup lookup) {
+    authorize(actor, resource);
+    Claim claim = new Claim(actor, resource, lookup);
     Optional<String> other = claim.isContested() ? claim.findOtherOwner() : Optional.empty();
-    return other.isPresent() ? alreadyOwned(resource, other.get()) : kind.check(api, resource);
+    return other.isPresent()
+        ? alreadyOwned(resource, other.get())
+        : kind.check(actor.api(), resource);
   }
 
   /** Predicts the result of {@link #apply} as far as possible without writing. */
   ApplyResult check(RestClient api, R resource, ResourceLookup lookup, Instant now) {
-    return attempt(resource, lookup, now, desired -> checkClaimAndSpec(api, desired, lookup));
+    return attemptAs(
+        api, resource, lookup, now, actor -> checkClaimAndSpec(actor, resource, lookup));
   }
 
   /** Runs the pipeline with {@code applyStep} as its apply step. */
@@ -87,7 +126,7 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
     }
     for (Reference reference : kind.references(resource)) {
       Optional<? extends WeirResource<?, ?>> referenced =
-          lookup.find(reference.kind(), resource.namespaceOrDefault(), reference.name());
+          lookup.find(reference.kind(), WarehouseKey.of(resource).namespace(), reference.name());
       String subject =
           reference.path() + ": " + reference.kind().text() + " \"" + reference.name() + "\"";
       if (referenced.isEmpty()) {
@@ -230,8 +269,21 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
   }
 
   String delete(RestClient api, R resource, ResourceLookup lookup) {
-    releaseFormerName(api, resource, lookup);
-    Claim claim = new Claim(api, resource, lookup);
-    return claim.release(() -> kind.delete(api, resource, claim));
+    Actor actor = Actor.of(api, resource, lookup);
+    releaseFormerName(actor, resource, lookup);
+    Claim claim = new Claim(actor, resource, lookup);
+    if (actor.refusal() != null || (claim.team() != null && !hasWarehouse(resource, lookup))) {
+      return claim.abandon("its team is suspended");
+    }
+    try {
+      claim.handOver();
+      return claim.release(() -> kind.delete(actor.api(), resource, claim));
+    } catch (WeirException e) {
+      if (!actor.isTeam() || e.code() != ErrorCode.PERMISSION_DENIED) {
+        throw e;
+      }
+      // A retry would block the deletion of the resource, and of its namespace.
+      return claim.abandon(String.valueOf(e.getMessage()));
+    }
   }
 }

@@ -9,8 +9,10 @@ import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.owner.MissingObject;
 import dev.weir.contracts.owner.Ownership;
 import dev.weir.crds.WeirResource;
+import dev.weir.crds.condition.Reason;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Claim {
   static final String OWNERS = "/api/v1/owners";
 
-  private final RestClient api;
+  private final Actor actor;
   private final WeirResource<?, ?> resource;
   private final ResourceLookup lookup;
   private final boolean storable;
@@ -30,12 +32,12 @@ final class Claim {
   private boolean retainRecord;
 
   /** Reads the record of the object that the resource declares. */
-  Claim(RestClient api, WeirResource<?, ?> resource, ResourceLookup lookup) {
-    this(api, resource, lookup, Claimants.objectOf(resource));
+  Claim(Actor actor, WeirResource<?, ?> resource, ResourceLookup lookup) {
+    this(actor, resource, lookup, Claimants.objectOf(resource));
   }
 
-  Claim(RestClient api, WeirResource<?, ?> resource, ResourceLookup lookup, String object) {
-    this.api = api;
+  Claim(Actor actor, WeirResource<?, ?> resource, ResourceLookup lookup, String object) {
+    this.actor = actor;
     this.resource = resource;
     this.lookup = lookup;
     this.record = Ownership.none(ManagedKind.find(resource.getKind()).orElseThrow(), object);
@@ -49,9 +51,10 @@ final class Claim {
     if (isRecorded()) {
       return Optional.empty();
     }
-    return Claimants.elect(record.owner(), listClaimants())
+    return Claimants.elect(
+            record.owner(), listClaimants(peer -> Claimants.nameOf(peer).equals(record.owner())))
         .filter(owner -> !owner.equals(self()))
-        .map(owner -> subject() + " is managed by " + resource.getKind() + " " + owner);
+        .map(owner -> subject() + " is managed by " + describe(owner));
   }
 
   /** Returns whether the record names another resource, which may no longer exist. */
@@ -61,7 +64,28 @@ final class Claim {
 
   /** Records the resource as the owner. Requires that {@link #findOtherOwner} found none. */
   void acquire() {
-    update(stored -> stored.withOwner(self()));
+    update(stored -> stored.withOwner(self()).withTeam(actor.team()));
+  }
+
+  /** Makes an object that the resource already owns run as its current principal. */
+  void handOver() {
+    if (isRecorded()) {
+      acquire();
+    }
+  }
+
+  /** Ends the claim without changing the object, and describes the outcome. */
+  String abandon(String cause) {
+    if (!isRecorded()) {
+      return subject() + " was not managed by this resource";
+    }
+    update(stored -> objectId() == null ? stored.withOwner("") : stored.withReleased(true));
+    return subject() + " was kept: " + cause;
+  }
+
+  /** Returns the namespace of the team as which the object runs; null for the administrator. */
+  @Nullable String team() {
+    return record.team();
   }
 
   /** Records the object that the resource has applied. */
@@ -106,13 +130,17 @@ final class Claim {
     if (other.isPresent()) {
       return other.get() + " and was not changed";
     }
-    if (isContested() && isReleased()) {
+    // Neither a team nor the administrator prunes an object that only the other has applied.
+    boolean ofTeam = actor.isTeam() || team() != null;
+    if ((isContested() && isReleased()) || (ofTeam && !isRecorded())) {
       return subject() + " was not managed by this resource";
     }
-    Optional<String> successor = Claimants.findSuccessor(resource, listClaimants());
+    Optional<String> successor =
+        Claimants.findSuccessor(
+            resource, listClaimants(peer -> ApplyResult.hasReason(peer, Reason.ALREADY_OWNED)));
     if (successor.isPresent()) {
       update(stored -> stored.withOwner(successor.get()));
-      return subject() + " was kept: " + resource.getKind() + " " + successor.get() + " adopts it";
+      return subject() + " was kept: " + describe(successor.get()) + " adopts it";
     }
     update(stored -> stored.withOwner(self()).withReleased(true));
     String outcome = deletion.get();
@@ -126,12 +154,13 @@ final class Claim {
   MissingObject locate(String objectId) {
     return storable
         ? JsonMappers.LENIENT.convertValue(
-            api.get(path("/location") + "&id=" + RestClient.encode(objectId)), MissingObject.class)
+            actor.api().get(path("/location") + "&id=" + RestClient.encode(objectId)),
+            MissingObject.class)
         : MissingObject.UNKNOWN;
   }
 
   void restoreFromTrash() {
-    JsonNode unused = api.post(path("/restore"), RestClient.object());
+    JsonNode unused = actor.api().post(path("/restore"), RestClient.object());
   }
 
   /** Changes the record, unless its owner has changed since it was read. */
@@ -146,22 +175,43 @@ final class Claim {
             "try again");
       }
       JsonNode unused =
-          api.put(
-              OWNERS,
-              JsonMappers.LENIENT.valueToTree(change.apply(current.withOwner(record.owner()))));
+          actor
+              .admin()
+              .put(
+                  OWNERS,
+                  JsonMappers.LENIENT.valueToTree(change.apply(current.withOwner(record.owner()))));
     }
     record = change.apply(record);
   }
 
-  private List<WeirResource<?, ?>> listClaimants() {
+  /**
+   * Lists the resources that compete for the object. Any team can name any table, so a resource
+   * across a team's boundary counts only if it is known to have been authorized.
+   */
+  private List<WeirResource<?, ?>> listClaimants(Predicate<WeirResource<?, ?>> authorized) {
     // A slug is derived from the resource's name, so no other resource can declare it.
     return record.kind().isWebContent()
         ? List.of()
-        : Claimants.of(record.object(), lookup.listPeers(resource));
+        : Claimants.of(record.object(), lookup.listPeers(resource)).stream()
+            .filter(peer -> !isForeign(peer) || authorized.test(peer))
+            .toList();
+  }
+
+  private boolean isForeign(WeirResource<?, ?> peer) {
+    return !peer.namespaceOrDefault().equals(resource.namespaceOrDefault())
+        && (actor.isTeam() || Actor.isAttached(peer));
+  }
+
+  private String describe(String owner) {
+    return actor.isTeam() && !owner.startsWith(actor.team() + "/")
+        ? "a resource in another namespace"
+        : resource.getKind() + " " + owner;
   }
 
   private Optional<Ownership> load() {
-    return api.find(path(""))
+    return actor
+        .admin()
+        .find(path(""))
         .map(found -> JsonMappers.LENIENT.convertValue(found, Ownership.class));
   }
 

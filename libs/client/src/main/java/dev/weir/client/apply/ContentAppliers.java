@@ -62,6 +62,19 @@ public final class ContentAppliers {
   }
 
   /**
+   * Returns the client that acts as the resource's principal: its team, or the administrator.
+   *
+   * @throws WeirException PERMISSION_DENIED if the Warehouse does not accept the resource
+   */
+  public RestClient clientOf(WeirResource<?, ?> resource) {
+    return actorOf(api, resource).api();
+  }
+
+  Actor actorOf(RestClient admin, WeirResource<?, ?> resource) {
+    return Actor.of(admin, resource, lookup);
+  }
+
+  /**
    * Makes one attempt to apply a resource. Applying an unchanged resource again writes nothing and
    * returns an equal status.
    *
@@ -125,7 +138,8 @@ public final class ContentAppliers {
     ObjectNode desired = ResourceWriter.toTree(resource);
     desired.remove("status");
     try {
-      return api.post(Claim.path(resource, "warnings"), desired)
+      return clientOf(resource)
+          .post(Claim.path(resource, "warnings"), desired)
           .path("warnings")
           .valueStream()
           .map(JsonNode::asText)

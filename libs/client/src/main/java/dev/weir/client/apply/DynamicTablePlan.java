@@ -1,6 +1,7 @@
 package dev.weir.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.query.Teams;
 import dev.weir.crds.table.DynamicSpec;
 import dev.weir.crds.table.DynamicStatus;
 import dev.weir.crds.table.Table;
@@ -43,6 +44,17 @@ final class DynamicTablePlan {
   /** Returns the query as a warehouse stores it: without outer comments and final semicolons. */
   static String query(DynamicSpec spec) {
     return TokenSpan.of(spec.query()).withoutSemicolons().text();
+  }
+
+  /**
+   * Returns whether a dynamic table must be replaced because it moves to or from a team.
+   *
+   * @param team null for the administrator
+   */
+  static boolean hasOtherAuthor(JsonNode table, @Nullable String team) {
+    String author = table.at("/dynamic/author").textValue();
+    return author != null
+        && (team == null ? author.startsWith(Teams.PREFIX) : !author.equals(Teams.principal(team)));
   }
 
   /** Returns the statements that change the schedule of an existing dynamic table. */

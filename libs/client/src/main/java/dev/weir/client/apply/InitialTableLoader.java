@@ -15,6 +15,7 @@ import dev.weir.crds.table.Table;
 import dev.weir.crds.table.TableLoad;
 import dev.weir.crds.table.TableLoads;
 import dev.weir.crds.table.TableStatus;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InitialTableLoader {
   private final LoadFileFetcher sources;
-  private final TableUpload upload;
+  private final RestClient api;
 
   /**
    * Creates a loader.
@@ -38,7 +39,7 @@ public final class InitialTableLoader {
    */
   public InitialTableLoader(LoadFileFetcher sources, RestClient api) {
     this.sources = sources;
-    this.upload = new TableUpload(api);
+    this.api = api;
   }
 
   /**
@@ -57,6 +58,7 @@ public final class InitialTableLoader {
       ContentAppliers appliers,
       Consumer<WeirStatus> statusListener) {
     TableStatus status = (TableStatus) applied.status();
+    Actor actor = appliers.actorOf(api, table);
     try {
       List<TableLoad> pending = TableLoads.pending(table.getSpec(), status);
       if (pending.isEmpty()) {
@@ -68,6 +70,7 @@ public final class InitialTableLoader {
         TableStatus soFar = status;
         List<String> warnings =
             load(
+                actor,
                 name,
                 load,
                 resourceFile,
@@ -83,7 +86,10 @@ public final class InitialTableLoader {
       // The Connection of a source may be applied after the Table.
       boolean retry =
           FailureClassifier.isRetryable(failure.code())
-              || failure.code() == ErrorCode.RESOURCE_NOT_FOUND;
+              || failure.code() == ErrorCode.RESOURCE_NOT_FOUND
+              || (actor.isTeam()
+                  && failure.code() == ErrorCode.PERMISSION_DENIED
+                  && isFromConnection(table, status));
       if (!retry) {
         conditions.markPermanent();
       }
@@ -92,11 +98,20 @@ public final class InitialTableLoader {
   }
 
   private List<String> load(
-      String table, TableLoad load, @Nullable String resourceFile, Consumer<JsonNode> progress) {
+      Actor actor,
+      String table,
+      TableLoad load,
+      @Nullable String resourceFile,
+      Consumer<JsonNode> progress) {
+    TableUpload upload = new TableUpload(actor.api());
     return switch (load.location()) {
       case LoadLocation.BucketObject object -> upload.copy(table, load, object, progress);
       case LoadLocation.External external -> {
         try (FetchedFile file = sources.fetch(external, load.source(), resourceFile)) {
+          if (actor.isTeam() && external instanceof LoadLocation.LocalFile) {
+            TeamTables.requireConfined(
+                load, file.path(), Path.of(Objects.requireNonNull(resourceFile)));
+          }
           if (external instanceof LoadLocation.LocalFile
               && LocalFiles.patternOf(file.path().toString()).isPresent()) {
             yield upload.loadAll(table, load, file.path(), progress);
@@ -106,6 +121,13 @@ public final class InitialTableLoader {
         }
       }
     };
+  }
+
+  /** A team's role may still be granted the connection, and a retry fetches no file. */
+  private static boolean isFromConnection(Table table, TableStatus status) {
+    return TableLoads.pending(table.getSpec(), status).stream()
+        .limit(1)
+        .anyMatch(load -> load.location() instanceof LoadLocation.BucketObject);
   }
 
   private static String describe(TableLoad load, JsonNode query) {

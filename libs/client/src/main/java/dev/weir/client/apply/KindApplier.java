@@ -15,6 +15,14 @@ interface KindApplier<R extends WeirResource<?, T>, T extends WeirStatus> {
   List<Reference> references(R resource);
 
   /**
+   * Checks that a team may claim the resource's object, so that it cannot block a name that is not
+   * its own. A slug needs no check, because it contains the team's namespace.
+   *
+   * @throws dev.weir.contracts.error.WeirException PERMISSION_DENIED
+   */
+  default void authorize(RestClient team, R resource) {}
+
+  /**
    * Applies a resource that owns its object. Writes nothing if the warehouse already matches it.
    *
    * @throws dev.weir.contracts.error.WeirException if the resource cannot be applied

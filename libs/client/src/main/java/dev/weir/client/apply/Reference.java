@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path path of the referencing field
  * @param kind kind of the referenced resource
- * @param name name of the referenced resource, in the same namespace
+ * @param name name of the referenced resource, in the Warehouse's namespace
  */
 record Reference(String path, Kind kind, String name) {
 

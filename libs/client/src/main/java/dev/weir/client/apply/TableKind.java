@@ -42,6 +42,11 @@ final class TableKind implements KindApplier<Table, TableStatus> {
   }
 
   @Override
+  public void authorize(RestClient team, Table resource) {
+    TeamTables.authorize(team, resource);
+  }
+
+  @Override
   public ApplyOutcome<TableStatus> apply(RestClient api, Table resource, Claim claim) {
     String path = path(resource);
     JsonNode stored =
@@ -54,6 +59,9 @@ final class TableKind implements KindApplier<Table, TableStatus> {
         stored == null ? TableLifecycle.findLoss(resource, claim) : Optional.empty();
     if (loss.isPresent()) {
       return new ApplyOutcome<>(resource.getStatus(), false, Reason.TABLE_MISSING, loss.get());
+    }
+    if (stored != null && DynamicTablePlan.hasOtherAuthor(stored, claim.team())) {
+      plan = TablePlan.create(resource, true);
     }
     for (String statement : plan.statements()) {
       if (resource.getSpec().dynamic() == null) {
@@ -127,7 +135,7 @@ final class TableKind implements KindApplier<Table, TableStatus> {
         String.join("\n", plan.problems()));
   }
 
-  private static TableStatus facts(Table resource, @Nullable JsonNode stored) {
+  static TableStatus facts(Table resource, @Nullable JsonNode stored) {
     JsonNode at = stored == null ? RestClient.object() : stored;
     return new TableStatus(
         List.of(),

@@ -87,7 +87,11 @@ final class TableLifecycle {
     JsonNode stored = api.find(TableKind.path(resource)).orElse(null);
     if (stored == null) {
       claim.retainRecord();
-      return "table " + name + " did not exist";
+      return "table "
+          + name
+          + (claim.team() == null
+              ? " did not exist"
+              : " did not exist, or is not visible to the team");
     }
     String uuid = stored.path("uuid").asText();
     boolean applied =

@@ -100,7 +100,7 @@ record TablePlan(List<String> statements, List<String> problems) {
   /**
    * @param replace whether to replace an existing dynamic table
    */
-  private static TablePlan create(Table table, boolean replace) {
+  static TablePlan create(Table table, boolean replace) {
     TableSpec spec = table.getSpec();
     List<String> statements = new ArrayList<>();
     if (!spec.namespace().equals(ApiGroup.DEFAULT_NAMESPACE)) {

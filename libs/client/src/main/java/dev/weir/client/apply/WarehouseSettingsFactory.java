@@ -2,8 +2,10 @@ package dev.weir.client.apply;
 
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.OidcSettings;
+import dev.weir.contracts.meta.v1.TeamDefinition;
 import dev.weir.contracts.meta.v1.TrinoCluster;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.cluster.QueryLimits;
@@ -12,6 +14,7 @@ import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.reference.SecretKeyRef;
 import dev.weir.crds.warehouse.Oidc;
 import dev.weir.crds.warehouse.Pricing;
+import dev.weir.crds.warehouse.Team;
 import dev.weir.crds.warehouse.Warehouse;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -95,6 +98,7 @@ public final class WarehouseSettingsFactory {
               millis(warehouse.getSpec().gateway().temporaryTableIdleTimeout()))
           .setMcpAllowWrites(warehouse.getSpec().web().allowsMcpWrites())
           .setSessionLifetimeMillis(millis(warehouse.getSpec().auth().sessionLifetime()));
+      warehouse.getSpec().teams().forEach(team -> settings.addTeams(team(team, warehouse)));
       Oidc oidc = warehouse.getSpec().auth().oidc();
       if (oidc != null) {
         settings.setOidc(oidc(oidc));
@@ -140,6 +144,18 @@ public final class WarehouseSettingsFactory {
                 .thenComparing(ObjectMeta::getName))
         .map(ObjectMeta::getName)
         .orElse(FALLBACK_CLUSTER);
+  }
+
+  private static TeamDefinition team(Team team, Warehouse warehouse) {
+    return TeamDefinition.newBuilder()
+        .setNamespace(team.namespace())
+        .setRole(team.role())
+        .addAllKinds(
+            team.kinds().stream()
+                .map(kind -> ManagedKind.valueOf(kind.name()).resourceKind())
+                .toList())
+        .setOwn(team.namespace().equals(warehouse.namespaceOrDefault()))
+        .build();
   }
 
   private static OidcSettings oidc(Oidc oidc) {

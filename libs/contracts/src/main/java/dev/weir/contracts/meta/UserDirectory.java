@@ -10,6 +10,7 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.query.Teams;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -48,7 +49,7 @@ public final class UserDirectory {
     return enabled(tenant, name)
         .filter(user -> user.getName().equals(name))
         .map(Caller::of)
-        .filter(user -> !user.hasGuestName())
+        .filter(user -> !user.hasGuestName() && !Teams.isTeam(user.id()))
         .findFirst();
   }
 

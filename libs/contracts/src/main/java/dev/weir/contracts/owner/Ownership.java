@@ -1,5 +1,6 @@
 package dev.weir.contracts.owner;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *     before the first successful apply
  * @param released whether an owner was deleted, and no resource has applied the object since
  * @param statementId the digest of the last SQL statement that changed the object's definition
+ * @param team the namespace of the team as which the object runs; null for the administrator
  * @param version for compare-and-set; 0 if the record is not stored
  */
 public record Ownership(
@@ -21,10 +23,11 @@ public record Ownership(
     @Nullable String objectId,
     boolean released,
     @Nullable String statementId,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String team,
     long version) {
   /** Returns the state of an object without a record. */
   public static Ownership none(ManagedKind kind, String object) {
-    return new Ownership(kind, object, "", null, false, null, 0);
+    return new Ownership(kind, object, "", null, false, null, null, 0);
   }
 
   /** Returns the form in which names of objects are compared. SQL ignores their case. */
@@ -33,23 +36,27 @@ public record Ownership(
   }
 
   public Ownership withOwner(String resource) {
-    return new Ownership(kind, object, resource, objectId, released, statementId, version);
+    return new Ownership(kind, object, resource, objectId, released, statementId, team, version);
   }
 
   public Ownership withObjectId(String id) {
-    return new Ownership(kind, object, owner, id, released, statementId, version);
+    return new Ownership(kind, object, owner, id, released, statementId, team, version);
   }
 
   public Ownership withReleased(boolean value) {
-    return new Ownership(kind, object, owner, objectId, value, statementId, version);
+    return new Ownership(kind, object, owner, objectId, value, statementId, team, version);
+  }
+
+  public Ownership withTeam(@Nullable String namespace) {
+    return new Ownership(kind, object, owner, objectId, released, statementId, namespace, version);
   }
 
   Ownership withStatementId(String id) {
-    return new Ownership(kind, object, owner, objectId, released, id, version);
+    return new Ownership(kind, object, owner, objectId, released, id, team, version);
   }
 
   Ownership withVersion(long stored) {
-    return new Ownership(kind, object, owner, objectId, released, statementId, stored);
+    return new Ownership(kind, object, owner, objectId, released, statementId, team, stored);
   }
 
   /** Returns the warning for a user who has changed or deleted the object. */

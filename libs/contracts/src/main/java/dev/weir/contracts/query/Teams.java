@@ -11,6 +11,11 @@ public final class Teams {
   /** The prefix of a team's principal: {@code team/sales}. */
   public static final String PREFIX = "team/";
 
+  /**
+   * The secret in the workers' secret folder that holds the teams' keys. No Secret has this name.
+   */
+  public static final String SECRETS = "_teams";
+
   /** No user has this generation, including one that an earlier release gave a team's name. */
   private static final int GENERATION = -1;
 
@@ -44,10 +49,10 @@ public final class Teams {
   }
 
   /**
-   * Returns the name that a Secret of a team's namespace has in the workers' secret folder. No
-   * Kubernetes name contains an underscore, so it is distinct from every other Secret's.
+   * Returns the key in {@link #SECRETS} for a key of a team's Secret. It is unambiguous, because no
+   * Kubernetes name contains an underscore.
    */
-  public static String secretName(String namespace, String secret) {
-    return "_" + namespace + "_" + secret;
+  public static String secretKey(String namespace, String secret, String key) {
+    return namespace + "_" + secret + "_" + key;
   }
 }

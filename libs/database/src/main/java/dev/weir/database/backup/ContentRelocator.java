@@ -47,7 +47,10 @@ final class ContentRelocator {
   void observe(ObjectNode content) {
     String slug = content.path("slug").asText();
     slugs.add(slug);
-    if (resourceOf(content).at("/metadata/annotations").has(MANAGED_BY)) {
+    JsonNode resource = resourceOf(content);
+    // The content of a team in another namespace does not move with the Warehouse.
+    String home = resource.at("/spec/warehouseRef/namespace").asText(namespaceOf(slug));
+    if (resource.at("/metadata/annotations").has(MANAGED_BY) && home.equals(namespaceOf(slug))) {
       managedNamespaces.add(namespaceOf(slug));
     }
   }

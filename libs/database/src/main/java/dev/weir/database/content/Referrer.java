@@ -2,6 +2,7 @@ package dev.weir.database.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Teams;
 import dev.weir.database.identity.ContentIdentity;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentName;
@@ -41,9 +42,9 @@ public record Referrer(
       Caller caller, ContentKey key, JsonNode resource, Optional<ContentSummary> stored) {
     Optional<ContentSummary> old = stored.filter(summary -> summary.mayRead(caller));
     Optional<ContentIdentity> identity = old.map(ContentSummary::identity);
-    // Any user can write the annotation, but only administrators apply resources.
+    // Any user can write the annotation, but only administrators and teams apply resources.
     boolean trusted =
-        caller.admin()
+        Teams.mayDeclare(caller)
             || old.filter(summary -> summary.identity().declared() && summary.mayEdit(caller))
                 .isPresent();
     return new Referrer(

@@ -5,6 +5,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.TeamToken;
 import dev.weir.web.AccessServices;
 import dev.weir.web.embed.GuestService;
 import dev.weir.web.server.http.Callers;
@@ -74,6 +75,11 @@ public class AuthFilter implements ContainerRequestFilter {
     String header = request.getHeaderString(HttpHeaders.AUTHORIZATION);
     if (header != null) {
       String token = BearerToken.parse(header);
+      TeamToken team = api ? TeamToken.parse(token).orElse(null) : null;
+      if (team != null) {
+        Caller reconciler = authenticator.get().authenticate(team.adminToken());
+        return access.get().teams().assume(reconciler, team.namespace());
+      }
       // Accept guest tokens only for the web API. A meta pod also runs this filter, but has no web
       // component that could look them up.
       return api && GuestService.isGuestToken(token)

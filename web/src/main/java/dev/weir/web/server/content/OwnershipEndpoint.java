@@ -6,6 +6,7 @@ import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.owner.MissingObject;
 import dev.weir.contracts.owner.Ownership;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Teams;
 import dev.weir.web.LibraryServices;
 import dev.weir.web.api.model.ChangeWarnings;
 import dev.weir.web.owner.OwnershipService;
@@ -26,6 +27,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +90,7 @@ public class OwnershipEndpoint {
       @PathParam("kind") ManagedKind kind,
       @QueryParam("object") @DefaultValue("") String object) {
     return owners
-        .findProblems(administrator(request), kind, object)
+        .findProblems(applier(request), kind, object)
         .map(message -> Map.of("message", message))
         .orElse(Map.of());
   }
@@ -102,7 +104,7 @@ public class OwnershipEndpoint {
       @PathParam("kind") ManagedKind kind,
       @QueryParam("object") @DefaultValue("") String object,
       String resource) {
-    return new ChangeWarnings(warnings.list(administrator(request), kind, object, resource));
+    return new ChangeWarnings(warnings.list(applier(request), kind, object, resource));
   }
 
   @GET
@@ -113,7 +115,7 @@ public class OwnershipEndpoint {
       @PathParam("kind") ManagedKind kind,
       @QueryParam("object") @DefaultValue("") String object,
       @QueryParam("id") @DefaultValue("") String id) {
-    return owners.locate(administrator(request), kind, object, id);
+    return owners.locate(applier(request), kind, object, id);
   }
 
   @POST
@@ -123,7 +125,25 @@ public class OwnershipEndpoint {
       @Context ContainerRequestContext request,
       @PathParam("kind") ManagedKind kind,
       @QueryParam("object") @DefaultValue("") String object) {
-    owners.restore(administrator(request), kind, object);
+    owners.restore(applier(request), kind, object);
+  }
+
+  @GET
+  @Path("/{kind}/privileges")
+  @Operation(hidden = true)
+  public List<String> listPrivileges(
+      @Context ContainerRequestContext request,
+      @PathParam("kind") ManagedKind kind,
+      @QueryParam("namespace") @DefaultValue("") String namespace,
+      @QueryParam("table") @DefaultValue("") String table) {
+    Caller caller = applier(request);
+    return kind == ManagedKind.TABLE ? owners.listPrivileges(caller, namespace, table) : List.of();
+  }
+
+  /** Admits a team too, as which only the holder of the administrator's token can act. */
+  private static Caller applier(ContainerRequestContext request) {
+    Caller caller = Callers.of(request);
+    return Teams.isTeam(caller.id()) ? caller : administrator(request);
   }
 
   private static Caller administrator(ContainerRequestContext request) {

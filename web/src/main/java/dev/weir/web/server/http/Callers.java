@@ -4,6 +4,7 @@ import dev.weir.contracts.config.ApiHeaders;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Teams;
 import jakarta.ws.rs.container.ContainerRequestContext;
 
 /** Provides endpoints with the caller that the authentication filter stored in the request. */
@@ -33,13 +34,13 @@ public final class Callers {
   /**
    * Returns whether the operator or the standalone reconciler sent the request, in which case reads
    * are not audited. Both identify themselves with a header and authenticate as the built-in
-   * administrator. The header is ignored for all other users, including other administrators, so
-   * that they cannot hide their reads from the audit log.
+   * administrator or a team. The header is ignored for all other users, including other
+   * administrators, so that they cannot hide their reads from the audit log.
    */
   public static boolean isReconciler(ContainerRequestContext request) {
     Caller caller = of(request);
     return request.getHeaderString(ApiHeaders.RECONCILER) != null
-        && caller.admin()
-        && caller.principal().equals(BUILT_IN_ADMIN);
+        && (Teams.isTeam(caller.id())
+            || (caller.admin() && caller.principal().equals(BUILT_IN_ADMIN)));
   }
 }

@@ -6,6 +6,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.RoleExpiry;
 import dev.weir.contracts.meta.Scopes;
+import dev.weir.contracts.meta.TeamDirectory;
 import dev.weir.contracts.meta.v1.ListDroppedTablesRequest;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.Principal;
@@ -97,6 +98,7 @@ final class CatalogReader {
    * @throws WeirException PERMISSION_DENIED if the user was dropped
    */
   Caller loadAuthor(DynamicTableDefinition.Author author) {
+    new TeamDirectory(meta).requireActive(service.tenant(), author.id(), "table");
     ListPrincipalsRequest request =
         ListPrincipalsRequest.newBuilder()
             .setTenant(service.tenant())
