@@ -16,6 +16,8 @@ export const loadReportFile = (slug: string) => callForFile('GET /reports/{slug}
 export const loadReportingSettings = () => call('GET /reporting/settings', {});
 export const listNextRuns = (cron: string, timeZone: string, signal?: AbortSignal) =>
   call('GET /reporting/next-runs', { query: { cron, timeZone }, signal });
+export const listScheduleWarnings = (query: { report?: string; notebook?: string }) =>
+  call('GET /schedule-warnings', { query });
 export const checkSubscribers = (body: SubscriberCheck) =>
   call('POST /reporting/subscribers/check', { body });
 export const loadChartValues = (body: ChartValuesRequest, signal?: AbortSignal) =>

@@ -9,6 +9,7 @@ import { FormDialog, FormSection } from '../schedules/FormDialog.tsx';
 import { RunsTable } from '../schedules/RunsTable.tsx';
 import { describeTriggers, type Triggers } from '../schedules/recurrence.ts';
 import { defaultSchedule, ScheduleFields } from '../schedules/ScheduleFields.tsx';
+import { SignInWarning } from '../schedules/SignInWarning.tsx';
 import { resourceOf } from './notebook.ts';
 
 interface NotebookScheduleProps {
@@ -73,6 +74,7 @@ export function NotebookSchedule({
       }
     >
       <FormSection title="When">
+        <SignInWarning of={{ notebook: slug }} editing={change !== null} />
         {change ? (
           <ScheduleFields value={triggers} onChange={setTriggers} />
         ) : (

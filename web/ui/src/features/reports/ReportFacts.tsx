@@ -5,6 +5,7 @@ import { dateTime, zone } from '../../ui/format.ts';
 import { Database, Link2, Mail, Users } from '../../ui/icons.ts';
 import { Sql } from '../../ui/Sql.tsx';
 import { describeTriggers } from '../schedules/recurrence.ts';
+import { SignInWarning } from '../schedules/SignInWarning.tsx';
 import { CostNote } from '../usage/CostNote.tsx';
 import { describeDates } from './DateFields.tsx';
 import { describeValues } from './FilterFields.tsx';
@@ -78,6 +79,7 @@ export function ReportFacts({ report }: { report: ReportResponse }) {
         {spec.failuresTo && <dt>Failures to</dt>}
         {spec.failuresTo && <dd>{spec.failuresTo}</dd>}
       </dl>
+      <SignInWarning of={{ report: report.slug }} />
       {report.contentError && <ErrorNote error={new Error(report.contentError)} />}
       {source.error && <ErrorNote error={source.error} />}
     </>

@@ -6,6 +6,7 @@ import { isSame } from '../resources/changes.ts';
 import { metadataOf } from '../resources/names.ts';
 import { FormDialog, FormSection } from '../schedules/FormDialog.tsx';
 import { ScheduleFields } from '../schedules/ScheduleFields.tsx';
+import { SignInWarning } from '../schedules/SignInWarning.tsx';
 import { ConditionFields } from './ConditionFields.tsx';
 import { ChartOptions, contentOf, SourceSelect, SqlField } from './ContentFields.tsx';
 import { DateFields } from './DateFields.tsx';
@@ -143,6 +144,7 @@ export function ReportForm({ label, initial, stored, notes, onSaved, onClose }: 
         />
       </FormSection>
       <FormSection title="Schedule">
+        <SignInWarning editing />
         <ScheduleFields
           value={spec}
           onChange={({ schedule, after }) => change({ schedule, after: after?.length ? after : undefined })}

@@ -1,0 +1,105 @@
+package dev.weir.server.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.client.testing.TestingApi;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.meta.v1.OidcSettings;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.testing.TestingIdentityProvider;
+import dev.weir.crds.yaml.ResourceParser;
+import dev.weir.crds.yaml.ResourceWriter;
+import io.quarkus.test.common.WithTestResource;
+import io.quarkus.test.common.http.TestHTTPResource;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests how authors learn that their schedules depend on a sign-in. */
+@QuarkusTest
+@WithTestResource(TestingProcess.class)
+@Timeout(300)
+class ScheduleWarningsIT {
+  private static final String WARNINGS = "/api/v1/schedule-warnings";
+
+  @TestHTTPResource("/")
+  URI base;
+
+  @Inject StandaloneNode node;
+
+  @Test
+  void shouldWarnAndThenRefuseToRefreshWithFewerRoles() throws IOException {
+    MetaServiceBlockingStub meta = node.meta();
+    WarehouseSettings before = new WarehouseSettingsCache(meta).load();
+    TestingApi admin = new TestingApi(base, node.adminToken());
+    try (TestingIdentityProvider provider = TestingIdentityProvider.start(Map.of())) {
+      OidcSettings.Builder oidc =
+          OidcSettings.newBuilder()
+              .setIssuerUrl(provider.issuer())
+              .setClientId(TestingIdentityProvider.CLIENT_ID)
+              .setRolesClaim("groups");
+      meta.putWarehouseSettings(before.toBuilder().setOidc(oidc).build());
+      for (String sql :
+          List.of(
+              "CREATE SCHEMA absent",
+              "CREATE TABLE absent.source AS SELECT 1 AS id",
+              "CREATE ROLE absentees",
+              "GRANT ALL ON SCHEMA absent TO ROLE absentees")) {
+        admin.succeed(sql);
+      }
+      provider.putUser("absentee", "absentees");
+      TestingApi author = new TestingApi(base, provider.accessToken("absentee"));
+
+      put(author, "Notebook", "cells: [{name: one, type: Query, sql: SELECT 1}]");
+      put(
+          admin,
+          "Report",
+          "suspend: true, schedule: {cron: '0 7 * * *'}, content: {notebookRef: {name: absent}}, recipients: [{bucket: {prefix: reports/absent}}]");
+      assertThat(
+              List.of(
+                  author.get(WARNINGS).body(),
+                  author.get(WARNINGS + "?notebook=absent").body(),
+                  admin.get(WARNINGS + "?report=absent").body(),
+                  author
+                      .succeed(
+                          "CREATE DYNAMIC TABLE absent.derived TARGET_LAG = '1 hour' AS FROM absent.source")
+                      .path("warnings")
+                      .toString()))
+          .allSatisfy(text -> assertThat(text).contains("schedules of absentee stop at"));
+      assertThat(admin.get(WARNINGS).body()).isEqualTo("[]");
+      assertThat(author.get(WARNINGS + "?report=absent").body()).isEqualTo("[]");
+
+      meta.putWarehouseSettings(before.toBuilder().setOidc(oidc.setRolesLifetimeMillis(1)).build());
+
+      assertThat(admin.get(WARNINGS + "?report=absent").body()).contains("stopped at");
+      assertThat(admin.fail("ALTER DYNAMIC TABLE absent.derived REFRESH").toString())
+          .contains("have expired");
+    } finally {
+      meta.putWarehouseSettings(before);
+      admin.delete("/api/v1/reports/absent");
+      admin.delete("/api/v1/notebooks/absent");
+      admin.succeed("DROP SCHEMA IF EXISTS absent CASCADE");
+    }
+  }
+
+  private static void put(TestingApi user, String kind, String spec) {
+    String yaml =
+        "apiVersion: weir.dev/v1alpha1\nkind: %s\nmetadata: {name: absent}\nspec: {warehouseRef: {name: local}, title: Absent, %s}"
+            .formatted(kind, spec);
+    String json =
+        ResourceWriter.toTree(ResourceParser.parse("test", yaml).getFirst().resource()).toString();
+    TestingAccess.ok(
+        TestingApi.send(
+            user.request("/api/v1/" + kind.toLowerCase(Locale.ROOT) + "s/absent")
+                .header("Content-Type", "application/json")
+                .PUT(BodyPublishers.ofString(json))));
+  }
+}
