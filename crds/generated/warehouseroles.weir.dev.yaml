@@ -52,6 +52,37 @@ spec:
         properties:
           spec:
             properties:
+              budget:
+                description: Monthly budget for the members' share of the compute
+                  pods, including idle time.
+                properties:
+                  amount:
+                    description: Limit on the estimated cost, in the currency of the
+                      warehouse's price.
+                    maximum: 1.0E9
+                    minimum: 0.0
+                    type: number
+                  podHours:
+                    description: Limit on the pod time, in hours.
+                    maximum: 1.0E9
+                    minimum: 0.0
+                    type: number
+                  refuse:
+                    default: false
+                    description: Whether the members' queries and writes are refused
+                      once the limit is reached.
+                    type: boolean
+                  warnPercent:
+                    default: 80
+                    description: Percentage of the limit from which statements and
+                      the status warn.
+                    maximum: 100.0
+                    minimum: 1.0
+                    type: integer
+                type: object
+                x-kubernetes-validations:
+                - message: set exactly one of amount and podHours
+                  rule: has(self.amount) != has(self.podHours)
               description:
                 description: Description of the role, shown by `kubectl get -o wide`.
                 maxLength: 10000

@@ -554,6 +554,38 @@ spec:
               selector:
                 description: Label selector of the cluster's pods, for the scale subresource.
                 type: string
+              usage:
+                description: Time of the cluster's pods, updated about once a minute.
+                  Absent until the first pod starts.
+                properties:
+                  coreSeconds:
+                    description: '`podSeconds` weighted by the requested CPU cores.'
+                    type: number
+                  estimatedPodSeconds:
+                    description: Part of `podSeconds` that is estimated, because a
+                      pod ended between two observations.
+                    type: integer
+                  milliCores:
+                    description: CPU that those pods requested, in millicores.
+                    type: integer
+                  podSeconds:
+                    description: Time for which pods were on a Kubernetes node, including
+                      a Trino coordinator.
+                    type: integer
+                  pods:
+                    description: Number of pods at `time`. Absent in standalone mode.
+                    type: integer
+                  since:
+                    description: Time at which counting began, in RFC 3339 format.
+                    type: string
+                  standbyPodSeconds:
+                    description: Part of `podSeconds` in standby.
+                    type: integer
+                  time:
+                    description: Time up to which the pods are counted, in RFC 3339
+                      format.
+                    type: string
+                type: object
             type: object
         required:
         - spec

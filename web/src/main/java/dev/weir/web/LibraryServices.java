@@ -6,6 +6,7 @@ import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.TeamDirectory;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.activity.BillReader;
 import dev.weir.database.console.ConsoleRepository;
 import dev.weir.database.content.CertificationRepository;
 import dev.weir.database.content.ListRepository;
@@ -77,6 +78,7 @@ public record LibraryServices(
             definitions,
             new NotebookRunRepository(database),
             new ReportRunRepository(database),
+            new BillReader(() -> database, ports.meta(), clock),
             clock);
     QueryProblems problems =
         new QueryProblems(

@@ -30,10 +30,29 @@ public record ComputeClusterStatus(
         @Nullable String lastQueryTime,
     @JsonPropertyDescription("Reason for the last change in the number of nodes.")
         @Nullable String lastScaleReason,
-    @JsonPropertyDescription("Message of the most recent error.") @Nullable String lastError)
+    @JsonPropertyDescription("Message of the most recent error.") @Nullable String lastError,
+    @JsonPropertyDescription(
+            "Time of the cluster's pods, updated about once a minute. Absent until the first pod starts.")
+        @Nullable ClusterUsage usage)
     implements WeirStatus {
 
   public ComputeClusterStatus {
     conditions = SpecDefaults.copyOf(conditions);
+  }
+
+  public ComputeClusterStatus withUsage(@Nullable ClusterUsage counted) {
+    return new ComputeClusterStatus(
+        conditions,
+        observedGeneration,
+        replicas,
+        selector,
+        readyReplicas,
+        desiredReplicas,
+        runningQueries,
+        queuedQueries,
+        lastQueryTime,
+        lastScaleReason,
+        lastError,
+        counted);
   }
 }

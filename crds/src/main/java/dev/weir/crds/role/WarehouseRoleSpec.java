@@ -34,7 +34,10 @@ public record WarehouseRoleSpec(
     @Size(max = 10000) @JsonPropertyDescription("Names of the users that are members of the role.")
         List<@Size(min = 1, max = 320) String> members,
     @Size(max = 200) @JsonPropertyDescription("Privileges of the role, one entry per object.")
-        List<RoleGrant> grants) {
+        List<RoleGrant> grants,
+    @JsonPropertyDescription(
+            "Monthly budget for the members' share of the compute pods, including idle time.")
+        @Nullable RoleBudget budget) {
 
   public WarehouseRoleSpec {
     members = SpecDefaults.copyOf(members);

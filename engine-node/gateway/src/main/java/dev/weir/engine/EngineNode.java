@@ -1,5 +1,6 @@
 package dev.weir.engine;
 
+import dev.weir.contracts.bill.WorkMeter;
 import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
@@ -71,6 +72,7 @@ public final class EngineNode implements AutoCloseable {
    * @param metrics registry for the node's metrics
    * @param cache the process's shared cache; null to open one in {@code store}
    * @param models the models that SQL can name
+   * @param meter records the work of the clusters, and applies budgets
    */
   public record Dependencies(
       ObjectStore store,
@@ -80,7 +82,8 @@ public final class EngineNode implements AutoCloseable {
       Consumer<FinishedQuery> finished,
       CollectorRegistry metrics,
       @Nullable SharedCache cache,
-      ModelCatalog models) {
+      ModelCatalog models,
+      WorkMeter meter) {
 
     /** Creates the dependencies of a node that opens its own cache and has no models. */
     public Dependencies(
@@ -90,7 +93,7 @@ public final class EngineNode implements AutoCloseable {
         BiFunction<SessionOpener, WriteScheduler, CommandRunner> commands,
         Consumer<FinishedQuery> finished,
         CollectorRegistry metrics) {
-      this(store, io, meta, commands, finished, metrics, null, ModelCatalog.NONE);
+      this(store, io, meta, commands, finished, metrics, null, ModelCatalog.NONE, WorkMeter.NONE);
     }
   }
 
@@ -117,7 +120,8 @@ public final class EngineNode implements AutoCloseable {
                 () ->
                     TrinoAccess.ofProcess(
                         components.parser().withoutMacros(), components.metadata()),
-                components.allocator())));
+                components.allocator()),
+            dependencies.meter()));
   }
 
   static EngineComponents startComponents(EngineConfig config, Dependencies dependencies) {

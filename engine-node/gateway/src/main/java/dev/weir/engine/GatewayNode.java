@@ -61,7 +61,8 @@ public final class GatewayNode implements AutoCloseable {
                         access.token(), components.parser().withoutMacros(), components.metadata()),
                 access.tls(),
                 components.allocator()),
-            components.allocator());
+            components.allocator(),
+            dependencies.meter());
     EngineNode node = EngineNode.start(config, dependencies, components, remote);
     EngineMetrics.watchClusters(dependencies.metrics(), node.sqlGateway().inspector()::demand);
     ClusterWatch watch = new ClusterWatch(remote::all);

@@ -1,5 +1,7 @@
 package dev.weir.operator.compute;
 
+import dev.weir.client.RestClient;
+import dev.weir.crds.cluster.ClusterUsage;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.cluster.ComputeClusterSpec;
 import dev.weir.crds.cluster.ComputeClusterStatus;
@@ -51,10 +53,13 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,12 +97,14 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
   private final DemandEvents demand;
   private final EventRecorder events;
   private final TransitionRecorder transitions;
+  private final PodTimeMeter podTime;
 
   /**
    * @param applier writes the objects
    * @param autoscaler decides the node count of clusters with autoscaling
    * @param demand triggers a reconcile when a cluster's demand rises
    * @param events records why the node count changes
+   * @param apis the REST clients through which pod time is reported
    */
   public ComputeClusterReconciler(
       OperatorConfig config,
@@ -106,7 +113,9 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
       Autoscaler autoscaler,
       StandbyScaler standbyScaler,
       DemandEvents demand,
-      EventRecorder events) {
+      EventRecorder events,
+      Function<Warehouse, RestClient> apis) {
+    this.podTime = new PodTimeMeter(apis);
     this.config = config;
     this.applier = applier;
     this.metrics = metrics;
@@ -271,7 +280,22 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
       @Nullable Duration requeueAfter) {
     ComputeCluster resource = context.getPrimaryResource();
     transitions.record(resource, status);
-    return StatusPatch.of(context, resource, status, ComputeCluster::new, requeueAfter);
+    PodTimeMeter.Metered metered =
+        podTime.observe(context.getClient(), resource, status, Instant.now());
+    Duration delay =
+        Stream.of(requeueAfter, metered.poll())
+            .filter(Objects::nonNull)
+            .min(Comparator.naturalOrder())
+            .orElse(null);
+    UpdateControl<ComputeCluster> control =
+        StatusPatch.of(context, resource, metered.status(), ComputeCluster::new, delay);
+    ClusterUsage usage = metered.status().usage();
+    if (usage != null) {
+      context
+          .getSecondaryResource(Warehouse.class)
+          .ifPresent(warehouse -> podTime.report(resource, warehouse, usage));
+    }
+    return control;
   }
 
   /**

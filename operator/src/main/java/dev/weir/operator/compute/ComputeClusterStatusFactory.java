@@ -348,7 +348,8 @@ final class ComputeClusterStatusFactory {
         demand == null ? null : demand.queued(),
         lastQueryTime(demand),
         lastScaleReason(scaling),
-        error);
+        error,
+        before == null ? null : before.usage());
   }
 
   private @Nullable String lastScaleReason(@Nullable ScalingResult scaling) {

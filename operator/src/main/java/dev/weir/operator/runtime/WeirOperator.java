@@ -152,7 +152,7 @@ public final class WeirOperator implements AutoCloseable {
                 new TransitionRecorder(events),
                 clock),
             new ComputeClusterReconciler(
-                config, applier, metrics, autoscaler, standby, demand, events),
+                config, applier, metrics, autoscaler, standby, demand, events, apis::of),
             new BackupReconciler(config, metrics.backups(), new TransitionRecorder(events), clock),
             new TableReconciler(apis, new ClusterLoadFiles(npm(config))),
             new ModelReconciler(apis),

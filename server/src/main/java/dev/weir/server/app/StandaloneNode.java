@@ -125,6 +125,7 @@ public final class StandaloneNode implements ProcessComponents {
                       true),
                   metrics,
                   version));
+      lifecycle.add(metadata.meterProcess(meta.service(), settings.engine().cluster()));
       folder.makePrivate().forEach(LOG::warn);
     } catch (IOException | RuntimeException e) {
       lifecycle.close();

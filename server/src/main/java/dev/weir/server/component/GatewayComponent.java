@@ -74,6 +74,7 @@ public final class GatewayComponent implements AutoCloseable {
   private final UploadDirectory uploadFolder;
   private final StreamMaintenance maintenance;
   private final StreamServices streams;
+  private final GatewayBilling billing;
   private final EngineNode engine;
   private final RowIngestion rows;
   private final FlightSqlServer flight;
@@ -131,6 +132,7 @@ public final class GatewayComponent implements AutoCloseable {
                 settings.config().backlogBytesMax().orElse(LogLimits.DEFAULT.backlogBytesMax())));
     try {
       adapters.history().importFiles(settings.data().resolve("history"), config.cluster());
+      this.billing = lifecycle.add(new GatewayBilling(adapters));
       this.uploadFolder =
           UploadDirectory.open(
               scratch.resolve("uploads"),
@@ -155,7 +157,8 @@ public final class GatewayComponent implements AutoCloseable {
                           new StoredModels(
                               adapters.database(),
                               new UserDirectory(adapters.meta()),
-                              new WarehouseSettingsCache(adapters.meta())))));
+                              new WarehouseSettingsCache(adapters.meta())),
+                          billing)));
       lifecycle.add(maintenance).start(engine::snapshotTimes);
       streams.tasks().register("stream", streamRunner(config, adapters, metrics));
       lifecycle.add(streams).start();
@@ -242,7 +245,7 @@ public final class GatewayComponent implements AutoCloseable {
         calls,
         sessions,
         ClusterDirectory.of(this::clusters, this::owners),
-        adapters.history()::listUsage,
+        billing,
         new ConnectionStore(adapters.store()),
         new ExternalDatabases(config),
         new CommandDispatcher.StreamHandlers(

@@ -5,9 +5,12 @@ import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.RedisConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.ActivityMetrics;
 import dev.weir.database.activity.AuditLog;
+import dev.weir.database.activity.ProcessTimeMeter;
 import dev.weir.database.activity.QueryHistory;
 import dev.weir.database.jdbc.DatabaseKind;
 import dev.weir.queue.Coordination;
@@ -30,6 +33,7 @@ public final class MetadataComponent implements AutoCloseable {
   private final Lifecycle lifecycle = new Lifecycle();
   private final Supplier<MetadataDatabase> database;
   private final Supplier<Coordination> coordination;
+  private final Supplier<MetadataDatabase> forLogs;
   private final AuditLog audit;
   private final QueryHistory history;
 
@@ -37,7 +41,7 @@ public final class MetadataComponent implements AutoCloseable {
       ServerSettings settings, DatabaseConfig config, CollectorRegistry metrics) {
     this.database = lifecycle.addLazily(() -> MetadataDatabase.open(config));
     this.coordination = lifecycle.addLazily(() -> coordination(database.get(), settings.redis()));
-    Supplier<MetadataDatabase> forLogs = () -> requireSpace(database.get(), settings.data());
+    this.forLogs = () -> requireSpace(database.get(), settings.data());
     this.audit = lifecycle.add(new AuditLog(forLogs, InstantSource.system()));
     this.history = lifecycle.add(new QueryHistory(forLogs, audit));
     metrics.register(new ActivityMetrics(audit, history));
@@ -78,6 +82,15 @@ public final class MetadataComponent implements AutoCloseable {
   /** Returns the service for jobs, locks and messages between processes. */
   public Coordination coordination() {
     return coordination.get();
+  }
+
+  /**
+   * Starts to record this process's uptime as the pod time of its clusters. The caller closes the
+   * meter.
+   */
+  public ProcessTimeMeter meterProcess(MetaServiceBlockingStub meta, String cluster) {
+    return new ProcessTimeMeter(
+        forLogs, new WarehouseSettingsCache(meta), ProcessComponents.SERVICE.tenant(), cluster);
   }
 
   public AuditLog audit() {

@@ -219,7 +219,8 @@ public final class ProcessResources {
         null,
         null,
         null,
-        null);
+        null,
+        cluster.getStatus() == null ? null : cluster.getStatus().usage());
   }
 
   private static Conditions conditions(

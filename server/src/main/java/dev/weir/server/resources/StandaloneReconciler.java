@@ -8,12 +8,14 @@ import dev.weir.client.apply.ApplyResult;
 import dev.weir.client.apply.ContentAppliers;
 import dev.weir.client.apply.DriftDetector;
 import dev.weir.client.apply.InitialTableLoader;
+import dev.weir.client.apply.PodTimeApi;
 import dev.weir.client.apply.TokenSecrets;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.backup.Backup;
+import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.kind.Kind;
 import dev.weir.crds.stream.Stream;
@@ -118,6 +120,11 @@ public final class StandaloneReconciler implements ResourceReconciler {
 
   @Override
   public Optional<JsonNode> refresh(StoredResource resource) {
+    if (resource.key().kind().equals(Kind.COMPUTE_CLUSTER.text())
+        && typed(resource) instanceof ComputeCluster cluster) {
+      return PodTimeApi.find(api, resource.key().name())
+          .map(usage -> JSON.valueToTree(cluster.getStatus().withUsage(usage)));
+    }
     return resource.key().kind().equals(Kind.WAREHOUSE.text())
             && typed(resource) instanceof Warehouse warehouse
             && process.isStale(warehouse)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.dynamic.DynamicTableStatus;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.StreamRecordKinds;
@@ -11,6 +12,7 @@ import dev.weir.contracts.meta.v1.StoredRecord;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.owner.Ownership;
 import dev.weir.contracts.query.Caller;
+import dev.weir.database.activity.BillReader;
 import dev.weir.database.notebook.NotebookRunRepository;
 import dev.weir.database.report.ReportRunRepository;
 import dev.weir.web.catalog.CatalogDefinitions;
@@ -30,6 +32,7 @@ public record ActivityRevisions(
     CatalogDefinitions definitions,
     NotebookRunRepository notebookRuns,
     ReportRunRepository reportRuns,
+    BillReader bill,
     InstantSource clock) {
   private static final Logger LOG = LoggerFactory.getLogger(ActivityRevisions.class);
 
@@ -49,8 +52,24 @@ public record ActivityRevisions(
       case STREAM -> listStreams(tenant);
       case NOTEBOOK -> toRevisions(notebookRuns.listEndTimes(tenant));
       case REPORT -> toRevisions(reportRuns.listEndTimes(tenant));
-      case USER, ROLE, MODEL, DASHBOARD, CONNECTION -> Map.of();
+      case ROLE -> listBudgets(admin);
+      case USER, MODEL, DASHBOARD, CONNECTION -> Map.of();
     };
+  }
+
+  private Map<String, String> listBudgets(Caller admin) {
+    Map<String, String> revisions = new HashMap<>();
+    try {
+      bill.listBudgets(admin)
+          .forEach(
+              budget ->
+                  revisions.put(
+                      Ownership.fold(budget.role()), ":" + budget.month() + budget.state()));
+    } catch (WeirException e) {
+      // Manual changes to a role must also be reverted while the metadata DB is unavailable.
+      LOG.debug("cannot evaluate the budgets", e);
+    }
+    return revisions;
   }
 
   private Map<String, String> listRefreshes(Caller admin) {

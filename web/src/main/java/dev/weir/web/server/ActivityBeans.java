@@ -9,6 +9,9 @@ import dev.weir.contracts.owner.OwnershipStore;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
+import dev.weir.database.activity.BillReader;
+import dev.weir.database.activity.BudgetRepository;
+import dev.weir.database.activity.PodTimeRepository;
 import dev.weir.database.activity.PriceRepository;
 import dev.weir.database.activity.QueryHistory;
 import dev.weir.database.activity.UsageRepository;
@@ -20,6 +23,8 @@ import dev.weir.web.compute.ComputeService;
 import dev.weir.web.compute.StreamOverviewService;
 import dev.weir.web.compute.StreamService;
 import dev.weir.web.history.ActivityService;
+import dev.weir.web.usage.BillService;
+import dev.weir.web.usage.BudgetService;
 import dev.weir.web.usage.ContentCosts;
 import dev.weir.web.usage.PriceService;
 import dev.weir.web.usage.UsageService;
@@ -48,6 +53,24 @@ public class ActivityBeans {
         prices,
         new ContentRepository(database),
         InstantSource.system());
+  }
+
+  @Produces
+  @Singleton
+  BillReader billReader(MetadataDatabase database, MetaServiceBlockingStub meta) {
+    return new BillReader(() -> database, meta, InstantSource.system());
+  }
+
+  @Produces
+  @Singleton
+  BillService bill(QueryHistory history, BillReader bill, MetadataDatabase database) {
+    return new BillService(history, bill, new PodTimeRepository(database), InstantSource.system());
+  }
+
+  @Produces
+  @Singleton
+  BudgetService budgets(BillReader bill, MetadataDatabase database, AuditLog audit) {
+    return new BudgetService(bill, new BudgetRepository(database), audit);
   }
 
   @Produces

@@ -35,13 +35,13 @@ public final class PriceService {
   /** Returns the price, or null if none is set. */
   public @Nullable UsagePrice find(String tenant) {
     WarehouseSettings stored = settings.load();
-    if (stored.hasPricing()) {
-      return new UsagePrice(
-          stored.getPricing().getCpuHour(), stored.getPricing().getCurrency(), true);
-    }
+
     return prices
-        .find(tenant)
-        .map(price -> new UsagePrice(price.cpuHour().doubleValue(), price.currency(), false))
+        .findEffective(tenant, stored)
+        .map(
+            price ->
+                new UsagePrice(
+                    price.cpuHour().doubleValue(), price.currency(), stored.hasPricing()))
         .orElse(null);
   }
 

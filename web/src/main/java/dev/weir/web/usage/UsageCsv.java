@@ -1,6 +1,8 @@
 package dev.weir.web.usage;
 
+import dev.weir.contracts.bill.BillMeasures;
 import dev.weir.report.document.Document;
+import dev.weir.web.api.activity.BillResponse;
 import dev.weir.web.api.activity.UsageGroup;
 import dev.weir.web.api.activity.UsageMeasures;
 import dev.weir.web.api.activity.UsagePrice;
@@ -8,6 +10,7 @@ import dev.weir.web.api.activity.UsageResponse;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
@@ -51,6 +54,33 @@ final class UsageCsv {
     }
     return new Document(
         "usage-by-%s-%s-to-%s.csv".formatted(by.label(), usage.from(), usage.to()),
+        "text/csv;charset=UTF-8",
+        csv.toString().getBytes(StandardCharsets.UTF_8),
+        List.of());
+  }
+
+  static Document write(BillResponse bill, BillGrouping by) {
+    String label = by.name().toLowerCase(Locale.ROOT);
+    StringBuilder csv = new StringBuilder(by == BillGrouping.DAY ? "day_utc" : label);
+    csv.append(",operations,busy_seconds,pod_seconds,estimated_idle_seconds,core_seconds");
+    csv.append(bill.currency() == null ? "" : ",estimated_cost,currency").append(LINE_END);
+    for (BillResponse.BillGroup group : bill.groups()) {
+      BillMeasures share = group.share();
+      StringJoiner row = new StringJoiner(",", "", LINE_END).add(text(group.key()));
+      row.add(Long.toString(share.operations()));
+      List.of(
+              share.busySeconds(),
+              share.podSeconds(),
+              share.estimatedIdleSeconds(),
+              share.coreSeconds())
+          .forEach(seconds -> row.add(number(seconds)));
+      if (bill.currency() != null) {
+        row.add(number(Objects.requireNonNull(share.estimatedCost()))).add(bill.currency());
+      }
+      csv.append(row);
+    }
+    return new Document(
+        "bill-by-%s-%s-to-%s.csv".formatted(label, bill.from(), bill.to()),
         "text/csv;charset=UTF-8",
         csv.toString().getBytes(StandardCharsets.UTF_8),
         List.of());

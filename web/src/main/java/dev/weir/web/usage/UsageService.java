@@ -27,6 +27,7 @@ import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ public final class UsageService {
   /** The length of the default range, and of the period that a status covers. */
   public static final int DEFAULT_DAYS = 30;
 
-  private static final int GROUPS_MAX = 500;
+  static final int GROUPS_MAX = 500;
   private static final int COST_SCALE = 9;
   private static final double MICROS_PER_SECOND = 1e6;
   private static final BigDecimal MICROS_PER_HOUR = BigDecimal.valueOf(3_600_000_000L);
@@ -85,26 +86,7 @@ public final class UsageService {
   }
 
   private UsageResponse read(Caller caller, UsageRequest request, int groupsMax) {
-    LocalDate today = today();
-    LocalDate oldest = today.minusDays(UsageRepository.RETENTION_DAYS);
-    LocalDate to = request.to() == null || request.to().isAfter(today) ? today : request.to();
-    LocalDate from = request.from() == null ? to.minusDays(DEFAULT_DAYS - 1) : request.from();
-    if (from.isAfter(to) || to.isBefore(oldest)) {
-      throw new WeirException(
-          ErrorCode.BAD_REQUEST,
-          "The range from %s to %s has no day for which usage is retained.".formatted(from, to),
-          "Choose days from %s to %s, the first one before the last.".formatted(oldest, today));
-    }
-    UsageFilter filter =
-        new UsageFilter(
-            caller.tenant(),
-            from.isBefore(oldest) ? oldest : from,
-            to,
-            caller.admin() ? null : caller.id(),
-            request.user(),
-            request.cluster(),
-            request.origin(),
-            request.name());
+    UsageFilter filter = toFilter(caller, request, today());
     history.flush();
     UsageRepository.Breakdown found = usage.breakDown(filter, request.by().dimension());
     UsagePrice price = prices.find(caller.tenant());
@@ -115,16 +97,43 @@ public final class UsageService {
             : groups(found.groups(), listViewable(caller, request.by()), price);
     return new UsageResponse(
         filter.from().toString(),
-        to.toString(),
+        filter.to().toString(),
         "UTC",
         UsageRepository.RETENTION_DAYS,
-        from.isBefore(oldest),
+        isCut(request, filter),
         caller.admin(),
         price,
         measures(found.total(), price),
         groups.stream().limit(groupsMax).toList(),
         Math.max(0, groups.size() - groupsMax),
         days);
+  }
+
+  /** Restricts a request to the retained days and to the usage that the caller may see. */
+  static UsageFilter toFilter(Caller caller, UsageRequest request, LocalDate today) {
+    LocalDate oldest = today.minusDays(UsageRepository.RETENTION_DAYS);
+    LocalDate to = request.to() == null || request.to().isAfter(today) ? today : request.to();
+    LocalDate from = request.from() == null ? to.minusDays(DEFAULT_DAYS - 1) : request.from();
+    if (from.isAfter(to) || to.isBefore(oldest)) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The range from %s to %s has no day for which usage is retained.".formatted(from, to),
+          "Choose days from %s to %s, the first one before the last.".formatted(oldest, today));
+    }
+    return new UsageFilter(
+        caller.tenant(),
+        from.isBefore(oldest) ? oldest : from,
+        to,
+        caller.admin() ? null : caller.id(),
+        request.user(),
+        request.cluster(),
+        request.origin(),
+        request.name());
+  }
+
+  static boolean isCut(UsageRequest request, UsageFilter filter) {
+    return Objects.requireNonNullElse(request.from(), filter.to().minusDays(DEFAULT_DAYS - 1))
+        .isBefore(filter.from());
   }
 
   private static List<UsageGroup> days(

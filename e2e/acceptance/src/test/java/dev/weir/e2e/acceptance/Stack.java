@@ -165,7 +165,7 @@ final class Stack {
         client
             .getKubernetesSerialization()
             .convertValue(compute.getStatus(), ObjectNode.class)
-            .remove(List.of("runningQueries", "queuedQueries", "lastQueryTime")));
+            .remove(List.of("runningQueries", "queuedQueries", "lastQueryTime", "usage")));
   }
 
   /** Replaces a component's only pod with one on the given node. */

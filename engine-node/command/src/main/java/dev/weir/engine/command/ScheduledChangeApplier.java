@@ -1,5 +1,6 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.bill.Workload;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -89,6 +90,7 @@ record ScheduledChangeApplier(
       throws InterruptedException {
     return scheduler.run(
         context,
+        Workload.STREAM,
         task,
         (rows, bytes, percent) -> {},
         cluster -> executor.apply(changes, budget, cluster, context, prepared -> {}));

@@ -1,9 +1,11 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.bill.Workload;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.DynamicTableCommand;
 import dev.weir.engine.analyzer.command.ExportCommand;
 import dev.weir.engine.analyzer.command.MaintenanceCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
@@ -62,6 +64,7 @@ public final class ScheduledWrites {
     return scheduler
         .run(
             context,
+            Workload.EXPORT,
             () -> Optional.of(planner.plan(export, context)),
             progress,
             cluster -> executor.execute(export, false, cluster, context, progress))
@@ -101,6 +104,17 @@ public final class ScheduledWrites {
     return new ScheduledChangeApplier(executor, planner, scheduler, service);
   }
 
+  private static Workload workloadOf(WriteCommand command) {
+    return switch (command) {
+      case DataCommand.Copy load -> Workload.LOAD;
+      case DataCommand change -> Workload.WRITE;
+      case TableCommand.CreateTableAs create -> Workload.WRITE;
+      case ExportCommand export -> Workload.EXPORT;
+      case MaintenanceCommand.Optimize optimize -> Workload.MAINTENANCE;
+      case DynamicTableCommand.RunRefresh refresh -> Workload.REFRESH;
+    };
+  }
+
   private WriteOutcome schedule(
       WriteCommand command,
       TableIdentifier table,
@@ -110,6 +124,7 @@ public final class ScheduledWrites {
       throws InterruptedException {
     return scheduler.run(
         context,
+        workloadOf(command),
         () -> planner.plan(command, table, replace, context),
         progress,
         cluster -> executor.execute(command, replace, cluster, context, progress));

@@ -46,6 +46,9 @@ final class TenantLists {
       case ROLES -> roles(caller);
       case GRANTS -> grants(caller);
       case USAGE -> usage(caller);
+      case BILL -> BillLists.lines(usageSource.listBill(caller, true));
+      case BILL_BY_TEAM -> BillLists.byTeam(usageSource.listBill(caller, false));
+      case BUDGETS -> BillLists.budgets(usageSource.listBudgets(caller));
       case CLUSTERS -> clusters();
     };
   }

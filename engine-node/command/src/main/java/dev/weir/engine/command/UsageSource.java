@@ -1,5 +1,7 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.bill.BillLine;
+import dev.weir.contracts.bill.BudgetUse;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryUsage;
 import java.util.List;
@@ -12,4 +14,14 @@ public interface UsageSource {
    * first.
    */
   List<QueryUsage> listUsage(Caller caller);
+
+  /** Like {@link #listUsage}, for the bill. Empty for an engine whose work is not metered. */
+  default List<BillLine> listBill(Caller caller, boolean byUser) {
+    return List.of();
+  }
+
+  /** Returns the budgets of the caller's roles, or all budgets for an administrator. */
+  default List<BudgetUse> listBudgets(Caller caller) {
+    return List.of();
+  }
 }

@@ -1,5 +1,6 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.bill.Workload;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.session.QueryContext;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface WriteScheduler {
   /** Runs every write at once, in this process and within the node's limits. */
-  WriteScheduler DIRECT = (context, task, progress, local) -> local.run(null);
+  WriteScheduler DIRECT = (context, workload, task, progress, local) -> local.run(null);
 
   /** Executes the write in this process. */
   @FunctionalInterface
@@ -46,6 +47,10 @@ public interface WriteScheduler {
    * @throws InterruptedException if the write was cancelled before it committed
    */
   WriteOutcome run(
-      QueryContext context, Supplier<Optional<WriteTask>> task, Progress progress, LocalWrite local)
+      QueryContext context,
+      Workload workload,
+      Supplier<Optional<WriteTask>> task,
+      Progress progress,
+      LocalWrite local)
       throws InterruptedException;
 }

@@ -1,5 +1,6 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.contracts.bill.Workload;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
@@ -16,6 +17,7 @@ import io.prometheus.client.Counter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +38,11 @@ public final class ClusterWriteScheduler implements WriteScheduler {
 
   @Override
   public WriteOutcome run(
-      QueryContext context, Supplier<Optional<WriteTask>> task, Progress progress, LocalWrite local)
+      QueryContext context,
+      Workload workload,
+      Supplier<Optional<WriteTask>> task,
+      Progress progress,
+      LocalWrite local)
       throws InterruptedException {
     LocalWrite counted =
         cluster -> {
@@ -45,17 +51,33 @@ public final class ClusterWriteScheduler implements WriteScheduler {
           return outcome;
         };
     WriteTask planned = task.get().orElse(null);
+    WorkAccount account =
+        new WorkAccount(clusters.meter(), context, billedCluster(context), workload);
+    account.checkBudgets(progress::warn);
     if (context.source() != null) {
-      return runWithTrino(context, progress, counted);
+      return runWithTrino(account, progress, counted);
     }
     Optional<WriteOutcome> onCluster =
-        planned == null ? Optional.empty() : runOnCluster(planned, progress, counted);
+        planned == null ? Optional.empty() : runOnCluster(planned, account, progress, counted);
     if (onCluster.isPresent()) {
       return onCluster.get();
     }
+    // A gateway pod is not part of the cluster, so its time earns no share of the cluster.
+    Consumer<Duration> charge =
+        held -> account.charge(clusters.hasRemoteNodes() ? Duration.ZERO : held);
     try (AdmissionController.Permit permit =
-        admit(clusters.commands(), context, context.deadline(), progress)) {
+        admit(clusters.commands(), context, context.deadline(), progress, charge)) {
       return counted.run(null);
+    }
+  }
+
+  /** A write that needs no node also succeeds if its cluster does not exist. */
+  private String billedCluster(QueryContext context) {
+    ClusterDefinitions definitions = clusters.definitions();
+    try {
+      return definitions.resolve(context.request().cluster());
+    } catch (WeirException unknown) {
+      return definitions.resolve(null);
     }
   }
 
@@ -71,13 +93,14 @@ public final class ClusterWriteScheduler implements WriteScheduler {
   }
 
   /** Writes in the gateway, in a slot of the Trino cluster that runs the write's query. */
-  private WriteOutcome runWithTrino(QueryContext context, Progress progress, LocalWrite local)
+  private WriteOutcome runWithTrino(WorkAccount account, Progress progress, LocalWrite local)
       throws InterruptedException {
+    QueryContext context = account.context();
     int lost = 0;
     while (true) {
       Cluster cluster = clusters.find(context.request().cluster());
       try (AdmissionController.Permit permit =
-          admit(cluster.admission(), context, context.deadline(), progress)) {
+          admit(cluster.admission(), context, context.deadline(), progress, account::charge)) {
         LimitErrors.checkEngine(clusters.definitions().limits(cluster.name()), true);
         return local.run(null);
       } catch (WeirException e) {
@@ -93,7 +116,8 @@ public final class ClusterWriteScheduler implements WriteScheduler {
   }
 
   /** Returns empty if the cluster cannot run writes. */
-  private Optional<WriteOutcome> runOnCluster(WriteTask task, Progress progress, LocalWrite local)
+  private Optional<WriteOutcome> runOnCluster(
+      WriteTask task, WorkAccount account, Progress progress, LocalWrite local)
       throws InterruptedException {
     QueryContext context = task.context();
     int lost = 0;
@@ -107,7 +131,12 @@ public final class ClusterWriteScheduler implements WriteScheduler {
         return Optional.empty();
       }
       try (AdmissionController.Permit permit =
-          admit(cluster.admission(), context, queueDeadline(task, limits), progress)) {
+          admit(
+              cluster.admission(),
+              context,
+              queueDeadline(task, limits),
+              progress,
+              account::charge)) {
         // The limits may have changed while the write was queued.
         limits = clusters.definitions().limits(cluster.name());
         return cluster.runner().write(task, limits, progress, local);
@@ -133,12 +162,16 @@ public final class ClusterWriteScheduler implements WriteScheduler {
   }
 
   private static AdmissionController.Permit admit(
-      AdmissionController admission, QueryContext context, Instant deadline, Progress progress)
+      AdmissionController admission,
+      QueryContext context,
+      Instant deadline,
+      Progress progress,
+      Consumer<Duration> onRelease)
       throws InterruptedException {
     progress.queued();
     AdmissionController.Permit permit =
         admission.acquire(
-            AdmissionController.Request.of(context, null),
+            AdmissionController.Request.of(context, null).reportingTo(onRelease),
             () -> Duration.between(Instant.now(), deadline).toNanos(),
             progress::waiting);
     progress.admitted();

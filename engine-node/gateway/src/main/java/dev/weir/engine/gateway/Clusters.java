@@ -1,5 +1,6 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.contracts.bill.WorkMeter;
 import dev.weir.contracts.query.CacheUsage;
 import dev.weir.engine.task.AdmissionController;
 import java.time.Duration;
@@ -36,6 +37,9 @@ public interface Clusters extends AutoCloseable {
   default void expectQuery(@Nullable String name, Duration delay) {
     String unused = definitions().resolve(name);
   }
+
+  /** Returns the meter of the work that the clusters do. */
+  WorkMeter meter();
 
   /** Returns the runner for the clusters whose engine is Trino. */
   TrinoRunner trino();

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The waits of a statement, which end when it is cancelled or its deadline passes. Thread-safe. */
@@ -29,6 +30,15 @@ final class QueryWaits {
    */
   static AdmissionController.Permit admit(
       TrackedQuery query, AdmissionController admission, @Nullable ResultKey resultKey) {
+    return admit(query, admission, resultKey, held -> {});
+  }
+
+  /** Also reports for how long the slot was held. */
+  static AdmissionController.Permit admit(
+      TrackedQuery query,
+      AdmissionController admission,
+      @Nullable ResultKey resultKey,
+      Consumer<Duration> onRelease) {
     long start = System.nanoTime();
     query.moveTo(QueryState.QUEUED);
     Instant deadline = query.context().deadline();
@@ -36,7 +46,7 @@ final class QueryWaits {
       query.canceller().enterWait();
       AdmissionController.Permit permit =
           admission.acquire(
-              AdmissionController.Request.of(query.context(), resultKey),
+              AdmissionController.Request.of(query.context(), resultKey).reportingTo(onRelease),
               () -> Duration.between(Instant.now(), deadline).toNanos(),
               query::waitFor);
       query.admitted(permit);

@@ -1,5 +1,6 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.contracts.bill.Workload;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -29,7 +30,9 @@ import dev.weir.engine.task.NodeLostException;
 import dev.weir.engine.task.StatementTask;
 import dev.weir.engine.task.YieldingSink;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.ScheduledFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,6 +169,17 @@ final class SelectExecution {
         : local;
   }
 
+  /** Applies the caller's budgets, and returns the receiver of the query's slot time. */
+  private Consumer<Duration> openAccount(TrackedQuery query, StatementTask task, Cluster cluster) {
+    WorkAccount account =
+        new WorkAccount(clusters.meter(), task.context(), cluster.name(), Workload.QUERY);
+    // A connection pool must stay usable, so that its client receives the refusal of a real query.
+    if (!task.context().request().useCache() || !HealthCheck.matches(task.statement())) {
+      account.checkBudgets(query::warn);
+    }
+    return runsInGateway(task.context(), task.statement()) ? held -> {} : account::charge;
+  }
+
   /** Waits for an admission slot and makes one attempt to run the query. */
   private void runOnce(
       TrackedQuery query,
@@ -176,7 +190,11 @@ final class SelectExecution {
       throws NodeLostException {
     Cluster cluster = findCluster(task);
     try (AdmissionController.Permit permit =
-        QueryWaits.admit(query, cluster.admission(), sink == null ? key : null)) {
+        QueryWaits.admit(
+            query,
+            cluster.admission(),
+            sink == null ? key : null,
+            openAccount(query, task, cluster))) {
       ResultCache.Entry cachedMeanwhile = key == null ? null : cache.find(key);
       if (cachedMeanwhile != null) {
         permit.close();

@@ -1,5 +1,6 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.contracts.bill.WorkMeter;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.query.CacheUsage;
 import dev.weir.contracts.task.OnDemandTask;
@@ -30,6 +31,7 @@ public final class StandaloneClusters implements Clusters {
   private final StatementRunner runner;
   private final Supplier<CacheUsage> caches;
   private final TrinoRunner trino;
+  private final WorkMeter meter;
   private final EngineConfig.Admission defaults;
 
   /** The fallback cluster, which runs commands, and also queries while no ComputeCluster exists. */
@@ -49,7 +51,9 @@ public final class StandaloneClusters implements Clusters {
       ClusterDefinitions definitions,
       StatementRunner runner,
       Supplier<CacheUsage> caches,
-      TrinoRunner trino) {
+      TrinoRunner trino,
+      WorkMeter meter) {
+    this.meter = meter;
     this.trino = trino;
     this.definitions = definitions;
     this.runner = runner;
@@ -98,6 +102,11 @@ public final class StandaloneClusters implements Clusters {
       }
     }
     return defined.values().stream().anyMatch(cluster -> cluster.admission().idle().isZero());
+  }
+
+  @Override
+  public WorkMeter meter() {
+    return meter;
   }
 
   @Override

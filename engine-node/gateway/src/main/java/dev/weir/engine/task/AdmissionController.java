@@ -71,8 +71,22 @@ public final class AdmissionController {
    * @param background whether no user waits for the statement
    * @param resultKey key shared by identical queries, so that only one of them runs at a time; null
    *     for none
+   * @param onRelease receives the time for which the slot was held; called under the lock, so it
+   *     must not block
    */
-  public record Request(String principal, boolean background, @Nullable Object resultKey) {
+  public record Request(
+      String principal,
+      boolean background,
+      @Nullable Object resultKey,
+      Consumer<Duration> onRelease) {
+    public Request(String principal, boolean background, @Nullable Object resultKey) {
+      this(principal, background, resultKey, held -> {});
+    }
+
+    public Request reportingTo(Consumer<Duration> listener) {
+      return new Request(principal, background, resultKey, listener);
+    }
+
     public static Request of(QueryContext context, @Nullable Object resultKey) {
       return new Request(context.caller().principal(), context.isBackground(), resultKey);
     }
@@ -186,7 +200,7 @@ public final class AdmissionController {
     boolean burst = shares.take(request.holder(), capacity(), System.nanoTime());
     Object resultKey = request.resultKey();
     boolean first = resultKey != null && runningKeys.add(resultKey);
-    return new SlotPermit(request.holder(), first ? resultKey : null, burst);
+    return new SlotPermit(request.holder(), first ? resultKey : null, burst, request.onRelease());
   }
 
   private Permit await(Waiter waiter, LongSupplier nanosLeft) throws InterruptedException {
@@ -383,9 +397,13 @@ public final class AdmissionController {
     private final @Nullable Object resultKey;
     private final boolean additional;
     private final boolean burst;
+    private final Consumer<Duration> onRelease;
+    private final long startNanos = System.nanoTime();
     private boolean closed;
 
-    SlotPermit(Holder holder, @Nullable Object resultKey, boolean burst) {
+    SlotPermit(
+        Holder holder, @Nullable Object resultKey, boolean burst, Consumer<Duration> onRelease) {
+      this.onRelease = onRelease;
       this.burst = burst;
       this.additional = shares.heldBy(holder) > 1;
       this.holder = holder;
@@ -434,6 +452,7 @@ public final class AdmissionController {
           }
           admitWaiting();
           noteIdle();
+          onRelease.accept(Duration.ofNanos(System.nanoTime() - startNanos));
         }
       } finally {
         lock.unlock();

@@ -43,6 +43,7 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
       stored = api.put(path, desiredRole);
     }
     claim.bind(name(resource));
+    BudgetHealth budget = BudgetHealth.apply(api, name(resource), spec.budget());
     int members = spec.members().size();
     int grants = spec.grants().size();
     WarehouseRoleStatus status =
@@ -65,7 +66,9 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
           String.join("; ", closed) + ". Change rowFilter or columnMasks in spec.grants.");
     }
     return ApplyOutcome.asSpecified(
-        status, ApplyOutcome.count(members, "member") + ", " + ApplyOutcome.count(grants, "grant"));
+            status,
+            ApplyOutcome.count(members, "member") + ", " + ApplyOutcome.count(grants, "grant"))
+        .with(budget);
   }
 
   /** Builds the request body. Members and grants are sorted, because their order is irrelevant. */

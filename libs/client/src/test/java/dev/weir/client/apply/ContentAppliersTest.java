@@ -28,6 +28,7 @@ import dev.weir.crds.yaml.ResourceWriter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,8 +52,9 @@ class ContentAppliersTest extends AppliersFixture {
 
     // Then
     assertReady(first, "True", "AsSpecified");
-    assertThat(firstCalls).containsExactly("GET " + path, "PUT " + path);
-    assertThat(server.takeCalls()).containsExactly("GET " + path);
+    Predicate<String> ofObject = call -> !call.startsWith("GET /api/v1/budgets/");
+    assertThat(firstCalls).filteredOn(ofObject).containsExactly("GET " + path, "PUT " + path);
+    assertThat(server.takeCalls()).filteredOn(ofObject).containsExactly("GET " + path);
     assertThat(second).isEqualTo(first);
     assertThat(first.retry()).isFalse();
     assertThat(first.status().observedGeneration()).isEqualTo(1);

@@ -73,6 +73,8 @@ public enum ErrorCode {
   BACKLOG_FULL(429),
   /** Too many requests of this kind were made in a short time. */
   RATE_LIMITED(429),
+  /** A role of the caller has exhausted its monthly budget, which refuses further work. */
+  BUDGET_EXCEEDED(429),
   /** A batch's offset is below its channel's and was not accepted before. Nothing was added. */
   OFFSET_OUT_OF_ORDER(409),
   /** The deadline passed while the query was queued or running. */

@@ -29,6 +29,7 @@ public final class StatusText {
           ErrorCode.PERMISSION_DENIED,
           ErrorCode.UNAVAILABLE,
           ErrorCode.QUEUE_FULL,
+          ErrorCode.BUDGET_EXCEEDED,
           ErrorCode.DEADLINE_EXCEEDED,
           ErrorCode.CANCELLED,
           ErrorCode.DISK_FULL,

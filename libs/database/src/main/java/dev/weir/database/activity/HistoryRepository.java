@@ -73,6 +73,10 @@ final class HistoryRepository {
     partitions.forEach((partition, inserted) -> pruneWhenDue(partition, inserted.size()));
   }
 
+  MetadataDatabase database() {
+    return database.get();
+  }
+
   private void pruneWhenDue(Partition partition, int inserted) {
     if (untilPruning.merge(partition, -inserted, Integer::sum) > 0) {
       return;

@@ -1,5 +1,6 @@
 package dev.weir.database.activity;
 
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.jdbc.JdbcStatements;
 import java.math.BigDecimal;
@@ -29,6 +30,16 @@ public final class PriceRepository {
                 "SELECT cpu_hour, currency FROM usage_price WHERE tenant = ?",
                 row -> new StoredPrice(new BigDecimal(row.getString(1)), row.getString(2)),
                 tenant));
+  }
+
+  /** Returns the price that applies: that of the Warehouse, or else the stored price. */
+  public Optional<StoredPrice> findEffective(String tenant, WarehouseSettings settings) {
+    return settings.hasPricing()
+        ? Optional.of(
+            new StoredPrice(
+                BigDecimal.valueOf(settings.getPricing().getCpuHour()),
+                settings.getPricing().getCurrency()))
+        : find(tenant);
   }
 
   public void put(String tenant, StoredPrice price) {

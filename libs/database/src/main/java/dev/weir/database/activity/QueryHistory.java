@@ -1,5 +1,6 @@
 package dev.weir.database.activity;
 
+import dev.weir.contracts.bill.MeteredWork;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.query.Caller;
@@ -13,8 +14,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The history of the finished statements of all gateways, with their resource usage totals. Every
@@ -38,6 +41,7 @@ public final class QueryHistory implements AutoCloseable {
   private final HistoryRepository repository;
   private final AuditLog audit;
   private final BatchWriter<FinishedQuery> writer;
+  private volatile @Nullable WorkLog workLog;
 
   /**
    * Creates the history.
@@ -123,9 +127,22 @@ public final class QueryHistory implements AutoCloseable {
     HistoryFiles.importAll(folder, cluster, repository);
   }
 
+  /**
+   * Opens the log of a gateway's work, which {@link #flush} then includes. The caller closes it.
+   *
+   * @param teams returns the team that pays for work
+   */
+  public WorkLog openWorkLog(Function<MeteredWork, String> teams) {
+    WorkLog opened =
+        new WorkLog(repository::database, teams, entries -> audit.recordGap("bill", entries));
+    workLog = opened;
+    return opened;
+  }
+
   /** Writes the entries that this process has buffered. */
   public void flush() {
     writer.flush();
+    Optional.ofNullable(workLog).ifPresent(WorkLog::flush);
   }
 
   BatchWriter<?> writer() {

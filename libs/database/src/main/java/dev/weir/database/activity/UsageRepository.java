@@ -132,7 +132,7 @@ public final class UsageRepository {
   }
 
   /** Returns the WHERE condition of a filter and appends its parameters to {@code values}. */
-  private static String condition(UsageFilter filter, List<Object> values) {
+  static String condition(UsageFilter filter, List<Object> values) {
     Map<String, @Nullable Object> terms = new LinkedHashMap<>();
     terms.put("tenant = ?", filter.tenant());
     terms.put("used_day >= ?", filter.from().toEpochDay());

@@ -11,7 +11,6 @@ import dev.weir.database.jdbc.JdbcStatements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -43,28 +42,12 @@ final class UsageTotals {
 
   private static final List<String> KEY =
       List.of("tenant", "used_day", "principal", "origin", "cluster_name");
-  private static final Upsert ALL = Upsert.of("query_usage", KEY);
-  private static final Upsert CONTENT =
-      Upsert.of("content_usage", Stream.concat(KEY.stream(), Stream.of("origin_name")).toList());
-
-  /** The statements that add to a row. Both take the counters and then the key. */
-  private record Upsert(String update, String insert) {
-    static Upsert of(String table, List<String> key) {
-      return new Upsert(
-          "UPDATE %s SET %s WHERE %s"
-              .formatted(
-                  table,
-                  String.join(
-                      ", ", COUNTERS.stream().map(name -> name + " = " + name + " + ?").toList()),
-                  String.join(" AND ", key.stream().map(name -> name + " = ?").toList())),
-          "INSERT INTO %s (%s, %s) VALUES (%s)"
-              .formatted(
-                  table,
-                  String.join(", ", COUNTERS),
-                  String.join(", ", key),
-                  String.join(", ", Collections.nCopies(COUNTERS.size() + key.size(), "?"))));
-    }
-  }
+  private static final CounterTable ALL = new CounterTable("query_usage", KEY, COUNTERS);
+  private static final CounterTable CONTENT =
+      new CounterTable(
+          "content_usage",
+          Stream.concat(KEY.stream(), Stream.of("origin_name")).toList(),
+          COUNTERS);
 
   private UsageTotals() {}
 
@@ -96,7 +79,7 @@ final class UsageTotals {
 
   private static void add(
       Connection connection,
-      Upsert upsert,
+      CounterTable table,
       Stream<FinishedQuery> queries,
       Function<FinishedQuery, List<Object>> key)
       throws SQLException {
@@ -108,10 +91,7 @@ final class UsageTotals {
             Collectors.groupingBy(
                 key, Collectors.mapping(FinishedQuery::status, Collectors.toList()))));
     for (Map.Entry<List<Object>, List<QueryStatus>> group : groups.entrySet()) {
-      Object[] values = Stream.concat(count(group.getValue()), group.getKey().stream()).toArray();
-      if (JdbcStatements.update(connection, upsert.update(), values) == 0) {
-        JdbcStatements.update(connection, upsert.insert(), values);
-      }
+      table.add(connection, group.getKey(), count(group.getValue()).toList());
     }
   }
 

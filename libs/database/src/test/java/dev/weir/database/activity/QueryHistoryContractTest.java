@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests query history, usage and their audit entries on every supported database. */
-abstract class QueryHistoryContractTest {
+abstract class QueryHistoryContractTest extends BillContractTest {
   private static final LocalDate TODAY = LocalDate.now(ZoneOffset.UTC);
   private static final long MIDNIGHT = TimeUnit.DAYS.toMillis(TODAY.toEpochDay());
 
@@ -59,8 +59,6 @@ abstract class QueryHistoryContractTest {
   private final AtomicBoolean available = new AtomicBoolean(true);
   private final AuditLog audit = new AuditLog(this::reach, InstantSource.system());
   private final QueryHistory history = new QueryHistory(this::reach, audit);
-
-  abstract MetadataDatabase database();
 
   private MetadataDatabase reach() {
     if (!available.get()) {

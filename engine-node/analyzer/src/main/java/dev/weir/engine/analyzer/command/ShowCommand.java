@@ -133,7 +133,8 @@ public sealed interface ShowCommand extends WarehouseCommand {
   record ShowList(Subject subject) implements ShowCommand {
     @Override
     public Descriptor descriptor() {
-      return Descriptor.listing("SHOW " + subject, Target.NONE, subject.columns);
+      return Descriptor.listing(
+          "SHOW " + subject.name().replace('_', ' '), Target.NONE, subject.columns);
     }
   }
 
@@ -147,7 +148,15 @@ public sealed interface ShowCommand extends WarehouseCommand {
         "user, queries BIGINT, failed_queries BIGINT, cache_hits BIGINT, "
             + "rows_returned BIGINT, bytes_scanned BIGINT, cpu_millis BIGINT, "
             + "cpu_seconds DOUBLE, unmeasured_queries BIGINT, origin, cluster, day DATE"),
+    BILL("day DATE, cluster, team, user, workload, origin, " + Subject.MEASURES),
+    BILL_BY_TEAM("month, team, " + Subject.MEASURES),
+    BUDGETS(
+        "role, month, budget DOUBLE, estimated_use DOUBLE, unit, state, warn_percent BIGINT, refuses BOOLEAN"),
     CLUSTERS("name, nodes BIGINT, state, running BIGINT, queued BIGINT");
+
+    private static final String MEASURES =
+        "operations BIGINT, busy_seconds DOUBLE, pod_seconds DOUBLE, estimated_idle_seconds DOUBLE, "
+            + "core_seconds DOUBLE, estimated_cost DOUBLE, currency";
 
     private final String columns;
 

@@ -34,6 +34,10 @@ final class ShowParser {
       case "ROLES" -> new ShowCommand.ShowList(Subject.ROLES);
       case "GRANTS" -> new ShowCommand.ShowList(Subject.GRANTS);
       case "USAGE" -> new ShowCommand.ShowList(Subject.USAGE);
+      case "BILL" ->
+          new ShowCommand.ShowList(
+              reader.accept("BY", "TEAM") ? Subject.BILL_BY_TEAM : Subject.BILL);
+      case "BUDGETS" -> new ShowCommand.ShowList(Subject.BUDGETS);
       case "CLUSTERS" -> new ShowCommand.ShowList(Subject.CLUSTERS);
       case "CONNECTIONS" -> new ConnectionCommand.ShowConnections();
       case "STREAMS" -> new StreamCommand.ShowStreams(like(reader));
@@ -71,7 +75,7 @@ final class ShowParser {
               "SHOW " + keyword.upper() + " is not supported",
               "SHOW supports TABLES, DROPPED TABLES, MACROS, NAMESPACES, COLUMNS FROM, CREATE TABLE, SNAPSHOTS "
                   + "FROM, TAGS FROM, BRANCHES FROM, FILES FROM, PARTITIONS FROM, BACKLOG FROM, CHANNELS FROM, REJECTED ROWS FROM, USERS, ROLES, GRANTS, USAGE, CLUSTERS"
-                  + ", STREAMS and CONNECTIONS.");
+                  + ", BILL, BUDGETS, STREAMS and CONNECTIONS.");
     };
   }
 

@@ -1,5 +1,6 @@
 package dev.weir.engine.gateway.remote;
 
+import dev.weir.contracts.bill.WorkMeter;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.task.OnDemandTask;
@@ -53,6 +54,7 @@ public final class RemoteClusters implements Clusters {
   private final ClusterDefinitions definitions;
   private final DuckSessions sessions;
   private final TrinoRunner trino;
+  private final WorkMeter meter;
   private final BufferAllocator allocator;
   private final AdmissionController commands;
   private final AdmissionController healthChecks;
@@ -92,7 +94,9 @@ public final class RemoteClusters implements Clusters {
       DuckSessions sessions,
       StatementRunner local,
       TrinoRunner trino,
-      BufferAllocator allocator) {
+      BufferAllocator allocator,
+      WorkMeter meter) {
+    this.meter = meter;
     this.trino = trino;
     this.sessions = sessions;
     this.local = local;
@@ -202,6 +206,11 @@ public final class RemoteClusters implements Clusters {
       remote.cluster().runner().close();
       trino.workers().remove(remote.cluster().name());
     }
+  }
+
+  @Override
+  public WorkMeter meter() {
+    return meter;
   }
 
   @Override

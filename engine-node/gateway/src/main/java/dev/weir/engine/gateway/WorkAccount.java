@@ -1,0 +1,73 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.bill.BudgetUse;
+import dev.weir.contracts.bill.MeteredWork;
+import dev.weir.contracts.bill.WorkMeter;
+import dev.weir.contracts.bill.Workload;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.engine.session.QueryContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Consumer;
+
+/**
+ * Checks one query or write against its caller's budgets, and charges its slot time to the bill.
+ */
+record WorkAccount(WorkMeter meter, QueryContext context, String cluster, Workload workload) {
+  private static final String STREAM_ORIGIN = "stream/";
+
+  WorkAccount {
+    Origin origin = context.origin();
+    // A Stream loads files and snapshots with ordinary statements.
+    if (origin.kind() == Origin.Kind.SYSTEM
+        && origin.name() != null
+        && origin.name().startsWith(STREAM_ORIGIN)) {
+      workload = Workload.STREAM;
+    }
+  }
+
+  /**
+   * Must precede the admission queue, so that refused work resumes no cluster. Streamed rows have
+   * been acknowledged, and are applied regardless of budgets.
+   *
+   * @throws WeirException BUDGET_EXCEEDED
+   */
+  void checkBudgets(Consumer<String> warn) {
+    Caller caller = context.caller();
+    if (workload == Workload.STREAM) {
+      return;
+    }
+    for (BudgetUse budget : meter.listAlerts(caller.actor())) {
+      if (budget.refuses()
+          && budget.state() == BudgetUse.BudgetState.EXHAUSTED
+          && !caller.admin()) {
+        throw new WeirException(
+            ErrorCode.BUDGET_EXCEEDED,
+            caller.hasGuestName()
+                ? "the monthly budget for this content is exhausted"
+                : budget.describe(),
+            "Ask an administrator to raise the budget, or wait for the next month (UTC).");
+      }
+      if (isReadByCallerOnly()) {
+        warn.accept("Budget: " + budget.describe() + ". SHOW BUDGETS lists the figures.");
+      }
+    }
+  }
+
+  /** The warnings of charts, cells and reports concern their values, and reach other users. */
+  private boolean isReadByCallerOnly() {
+    return switch (context.origin().kind()) {
+      case CONSOLE, CLI, REST, FLIGHT_SQL, JOB -> !context.caller().hasGuestName();
+      case DASHBOARD, NOTEBOOK, REPORT, SYSTEM -> false;
+    };
+  }
+
+  void charge(Duration busy) {
+    meter.record(
+        new MeteredWork(
+            context.caller().actor(), context.origin(), cluster, workload, Instant.now(), busy));
+  }
+}

@@ -1,0 +1,39 @@
+package dev.weir.contracts.bill;
+
+import dev.weir.contracts.meta.v1.TeamDefinition;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.Teams;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Chooses the one team that pays for work, so that the totals of teams add up to the bill. */
+public final class PayingTeam {
+  private static final Set<Origin.Kind> CONTENT =
+      Set.of(Origin.Kind.DASHBOARD, Origin.Kind.NOTEBOOK, Origin.Kind.REPORT);
+
+  private PayingTeam() {}
+
+  /**
+   * Returns the team that ran the work, or else the team whose content caused it, or else the first
+   * team by name whose role the caller holds, or else {@link BillLine#NO_TEAM}.
+   */
+  public static String of(MeteredWork work, WarehouseSettings settings) {
+    Origin origin = work.origin();
+    String content = CONTENT.contains(origin.kind()) && origin.name() != null ? origin.name() : "";
+    return Teams.findNamespace(work.caller().id())
+        .or(() -> first(settings, team -> content.startsWith(team.getNamespace() + "/")))
+        .or(() -> first(settings, team -> work.caller().roles().contains(team.getRole())))
+        .orElse(BillLine.NO_TEAM);
+  }
+
+  private static Optional<String> first(
+      WarehouseSettings settings, Predicate<TeamDefinition> matches) {
+    return settings.getTeamsList().stream()
+        .filter(matches)
+        .map(TeamDefinition::getNamespace)
+        .min(Comparator.naturalOrder());
+  }
+}

@@ -1,0 +1,42 @@
+package dev.weir.contracts.bill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.contracts.meta.v1.TeamDefinition;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.Teams;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PayingTeamTest {
+  private static final WarehouseSettings SETTINGS =
+      WarehouseSettings.newBuilder()
+          .addTeams(TeamDefinition.newBuilder().setNamespace("sales").setRole("sellers"))
+          .addTeams(TeamDefinition.newBuilder().setNamespace("ops").setRole("operators"))
+          .build();
+
+  private static String payer(String id, String dashboard, String... roles) {
+    return PayingTeam.of(
+        new MeteredWork(
+            new Caller("default", id, id, List.of(roles), false),
+            new Origin(Origin.Kind.DASHBOARD, dashboard, null),
+            "main",
+            Workload.QUERY,
+            Instant.EPOCH,
+            Duration.ZERO),
+        SETTINGS);
+  }
+
+  @Test
+  void shouldPreferThePrincipalThenTheContentThenARole() {
+    assertThat(payer(Teams.id("sales"), "ops/uptime")).isEqualTo("sales");
+    assertThat(payer("ada", "ops/uptime", "sellers")).isEqualTo("ops");
+    assertThat(payer("ada", "ops2/uptime", "sellers")).isEqualTo("sales");
+    assertThat(payer("ada", "default/all", "sellers", "operators")).isEqualTo("ops");
+    assertThat(payer("team/sales", "default/all")).isEqualTo(BillLine.NO_TEAM);
+  }
+}
