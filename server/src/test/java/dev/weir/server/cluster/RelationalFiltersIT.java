@@ -235,6 +235,28 @@ class RelationalFiltersIT {
         .isEqualTo(GERMAN_IDS);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {GERMAN, "order_id % 3 = 0"})
+  void shouldNotReorderJoinsAcrossTheFilter(String filter) {
+    grant(on("items", filter), on("orders", ""));
+    assertThat(
+            gateway.rows(
+                ann,
+                "SELECT id FROM items JOIN orders USING (order_id) WHERE id = 1 AND note::INT = 0"))
+        .isEqualTo("[]");
+    assertThat(
+            gateway.rows(
+                ann,
+                "SELECT id FROM items JOIN range(1) r ON r.range = if(id = 1, note, '0')::BIGINT ORDER BY 1"))
+        .isEqualTo(GERMAN_IDS);
+    assertThat(gateway.rows(ann, "SELECT id FROM items WHERE id = 1 AND note::INT = 1"))
+        .isEqualTo("[]");
+    assertThat(
+            gateway.rows(
+                ann, "SELECT id FROM items JOIN range(1) r ON r.range = note::BIGINT WHERE id = 1"))
+        .isEqualTo("[]");
+  }
+
   @Test
   void shouldApplyPoliciesThatReferToEachOther() {
     grant(
