@@ -285,6 +285,9 @@
     <subpackage name="mcp">
       <allow pkg="(io.modelcontextprotocol|org.yaml.snakeyaml|reactor.core)" regex="true"/>
     </subpackage>
+    <subpackage name="draft">
+      <allow pkg="org.(eclipse.jgit|yaml.snakeyaml)" regex="true"/>
+    </subpackage>
     <subpackage name="collaboration">
       <allow pkg="org.graalvm.polyglot"/>
     </subpackage>

@@ -13,13 +13,14 @@ import dev.weir.web.mail.Mailer;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The web component, which consists of five groups of services. Thread-safe. */
+/** The web component, which consists of six groups of services. Thread-safe. */
 public final class WebNode implements AutoCloseable {
   private final ContentServices content;
   private final DataServices data;
   private final LibraryServices library;
   private final AccessServices access;
   private final AdminServices admin;
+  private final ChangeServices changes;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private WebNode(WebConfig config, Ports ports) {
@@ -27,6 +28,7 @@ public final class WebNode implements AutoCloseable {
     this.content = ContentServices.create(config, ports, shared);
     this.data = DataServices.create(ports, shared);
     this.library = LibraryServices.create(config, ports, shared, content);
+    this.changes = ChangeServices.create(config, ports, shared, content);
     this.access = AccessServices.create(config, ports, shared);
     this.admin = AdminServices.create(config, ports, shared);
   }
@@ -89,6 +91,10 @@ public final class WebNode implements AutoCloseable {
 
   public AccessServices access() {
     return access;
+  }
+
+  public ChangeServices changes() {
+    return changes;
   }
 
   public AdminServices admin() {

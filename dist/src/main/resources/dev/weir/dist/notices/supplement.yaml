@@ -90,6 +90,7 @@ packages:
     bundles: [alp, arrow-adbc, brotli, concurrentqueue, cpp-httplib@0.53.1, fast_float, fastpfor, fmt@6.1.2, fsst, hyperloglog, icu-data,
       jaro-winkler, jemalloc, libdivsufsort, lz4@1.9.4, mbedtls@3.6.7, merge-sort-tree, miniz, nanoarrow, parquet-format, pcg, pdqsort, re2,
       robin-hood-hashing, ska_sort, skiplist, snappy, t-digest, thrift, utf8proc, vergesort, yyjson@0.9.0, zstd@1.5.6]
+  org.eclipse.jgit: { copyright: "Copyright (c) 2007, Eclipse Foundation, Inc. and its licensors", bundles: [sha1-ubc-check] }
   org.eclipse.angus:angus-mail: { license: EPL-2.0 } # The POM's BSD license is not an alternative.
   org.graalvm.js:js-language: { license: UPL-1.0 AND MIT, copyright: Copyright (c) Oracle and/or its affiliates, bundles: [double-conversion] }
   org.graalvm.polyglot: { copyright: Copyright (c) Oracle and/or its affiliates }
@@ -174,6 +175,7 @@ libraries:
   quickjs: { license: MIT, copyright: Copyright (c) 2017-2024 Fabrice Bellard and Charlie Gordon }
   re2: { license: BSD-3-Clause, copyright: Copyright (c) 2009 The RE2 Authors }
   robin-hood-hashing: { license: MIT, copyright: Copyright (c) 2018-2021 Martin Ankerl }
+  sha1-ubc-check: { license: MIT, copyright: "Copyright (c) 2017 Marc Stevens, Dan Shumow" }
   ska_sort: { license: BSL-1.0, copyright: Copyright 2016 Malte Skarupke }
   skiplist: { license: MIT, copyright: Copyright (c) 2017-2023 Paul Ross }
   slf4j: { license: MIT, copyright: Copyright (c) 2004-2011 QOS.ch }

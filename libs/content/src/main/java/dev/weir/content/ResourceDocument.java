@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.crds.ApiGroup;
+import dev.weir.crds.DraftMark;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Reason;
@@ -54,7 +56,11 @@ public final class ResourceDocument {
     metadata.put("name", slug.name());
     metadata.put("namespace", slug.namespace());
     copy(submitted.path("metadata"), "labels", metadata);
-    copy(submitted.path("metadata"), "annotations", metadata);
+    copy(submitted.path("metadata").deepCopy(), "annotations", metadata);
+    if (old != null && !metadata.path("annotations").has(ApiGroup.MANAGED_BY)) {
+      // Editors omit annotations, and saving a draft must not start its schedule.
+      DraftMark.find(old).ifPresent(mark -> mark.addTo(document));
+    }
     metadata.put(
         "uid", old == null ? UUID.randomUUID().toString() : old.at("/metadata/uid").asText());
     metadata.put("generation", generation);

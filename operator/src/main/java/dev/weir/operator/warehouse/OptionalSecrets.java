@@ -80,6 +80,14 @@ final class OptionalSecrets {
     if (spec.webhooks() != null) {
       spec.webhooks().secretRefs().forEach(ref -> add(uses, "spec.webhooks.secretRefs", ref));
     }
+    for (ObjectRef secret : RepositoryPodSettings.listSecrets(spec)) {
+      uses.add(
+          new Use(
+              "spec.repositories.secretRef",
+              secret.name(),
+              List.of("username", "password"),
+              "proposals fail until it has the keys username and password"));
+    }
     if (spec.image() != null) {
       spec.image().pullSecretRefs().forEach(ref -> add(uses, "spec.image.pullSecretRefs", ref));
     }

@@ -155,6 +155,9 @@ final class StatelessComponentObjects {
         && IngressObjects.externalUrl(model.warehouse()).isPresent()) {
       pod.environment(PodEnvironment.TRUSTED_PROXIES, IngressObjects.PROXY_NETWORKS);
     }
+    if (role.equals(WarehouseNames.WEB)) {
+      RepositoryPodSettings.addTo(pod, model.spec());
+    }
     DatabaseSettings.of(model.warehouse()).addTo(pod);
     RedisPodSettings.addTo(pod, model.warehouse());
     CachePodSettings.addToWebOrWorker(pod, model.warehouse());

@@ -186,6 +186,7 @@ public class ServerBeans {
   WebConfig web(ServerSettings settings, @ConfigProperty(name = "quarkus.http.port") int port) {
     return WebConfig.standard(settings.publicUrl(port))
         .withSearch(settings.search())
+        .withSecrets(settings.secrets())
         .withTrustedProxies(settings.trustedProxies())
         .withDedicatedWorkers(settings.role() == Role.WEB && settings.config().jobsMax() == 0)
         .withMail(

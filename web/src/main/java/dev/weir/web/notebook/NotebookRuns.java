@@ -12,6 +12,7 @@ import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
+import dev.weir.crds.DraftMark;
 import dev.weir.crds.schedule.CronSchedule;
 import dev.weir.crds.schedule.Schedule;
 import dev.weir.database.identity.ContentKey;
@@ -157,7 +158,7 @@ final class NotebookRuns {
           }
         });
     JsonNode schedule = resource.at("/spec/schedule");
-    if (schedule.isObject()) {
+    if (schedule.isObject() && !DraftMark.isDraft(resource)) {
       try {
         CronSchedule.of(InternalJson.read(JSON, schedule, Schedule.class))
             .next(clock.instant())

@@ -12,6 +12,7 @@ import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
+import dev.weir.crds.DraftMark;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.schedule.CronSchedule;
 import dev.weir.crds.schedule.Schedule;
@@ -313,7 +314,9 @@ public final class ReportService {
 
   private Optional<Instant> next(JsonNode resource) {
     JsonNode schedule = resource.at("/spec/schedule");
-    if (!schedule.isObject() || resource.at("/spec/suspend").asBoolean()) {
+    if (!schedule.isObject()
+        || resource.at("/spec/suspend").asBoolean()
+        || DraftMark.isDraft(resource)) {
       return Optional.empty();
     }
     return CronSchedule.of(InternalJson.read(JSON, schedule, Schedule.class)).next(clock.instant());

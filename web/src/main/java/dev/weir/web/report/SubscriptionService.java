@@ -2,10 +2,12 @@ package dev.weir.web.report;
 
 import dev.weir.content.ContentCache;
 import dev.weir.content.ObjectLabel;
+import dev.weir.content.ResourceDocument;
 import dev.weir.content.Slug;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.crds.DraftMark;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.report.ReportSpec;
 import dev.weir.crds.schedule.CronSchedule;
@@ -89,6 +91,7 @@ public final class SubscriptionService {
     return reports
         .find(caller.tenant(), slug)
         .filter(entry -> entry.parsed().getSpec().subscriberNames().contains(caller.principal()))
+        .filter(entry -> !DraftMark.isDraft(ResourceDocument.read(entry.stored().resource())))
         .map(entry -> toResponse(caller, entry.stored(), entry.parsed()));
   }
 

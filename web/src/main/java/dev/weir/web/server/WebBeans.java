@@ -11,6 +11,7 @@ import dev.weir.database.activity.AuditLog;
 import dev.weir.queue.Coordination;
 import dev.weir.web.AccessServices;
 import dev.weir.web.AdminServices;
+import dev.weir.web.ChangeServices;
 import dev.weir.web.ContentServices;
 import dev.weir.web.DataServices;
 import dev.weir.web.LibraryServices;
@@ -80,6 +81,12 @@ public class WebBeans {
   @Singleton
   AccessServices access(WebNode node) {
     return node.access();
+  }
+
+  @Produces
+  @Singleton
+  ChangeServices changes(WebNode node) {
+    return node.changes();
   }
 
   @Produces

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.crds.DraftMark;
 import dev.weir.crds.schedule.CronSchedule;
 import dev.weir.crds.schedule.Schedule;
 import dev.weir.database.content.StoredContent;
@@ -55,7 +56,7 @@ record SchedulePlan(
     JsonNode schedule = resource.at("/spec/schedule");
     List<String> after = new ArrayList<>();
     resource.at("/spec/after").forEach(table -> after.add(table.asText()));
-    if (resource.at("/spec/suspend").asBoolean()) {
+    if (resource.at("/spec/suspend").asBoolean() || DraftMark.isDraft(resource)) {
       return new SchedulePlan(
           stored.key(),
           stored.summary().id(),

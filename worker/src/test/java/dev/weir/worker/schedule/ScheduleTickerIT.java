@@ -178,6 +178,24 @@ class ScheduleTickerIT {
   }
 
   @Test
+  void shouldNotScheduleADraft() {
+    String resource =
+        "{\"metadata\": {\"annotations\": {\"weir.dev/draft-of\": \"b\"}}, \"spec\": {"
+            + cron("* * * * *")
+            + "}}";
+    new ContentRepository(database)
+        .insert(
+            new StoredContent(openSummary(KEY, "A", null, 1, List.of(), 1, "ada", 1, 1), resource),
+            "ada");
+    ScheduleTicker ticker = ticker();
+
+    ticker.tick(NINE, true);
+    ticker.tick(minute(1), true);
+
+    assertThat(jobs()).isEmpty();
+  }
+
+  @Test
   void shouldSubmitTheNextReportWhileADeliveryIsRetried() throws InterruptedException {
     // Given
     ContentKey key = new ContentKey("default", ContentKind.REPORT, "r");

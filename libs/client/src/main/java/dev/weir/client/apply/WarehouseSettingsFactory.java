@@ -1,7 +1,9 @@
 package dev.weir.client.apply;
 
+import dev.weir.contracts.hash.Sha256;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.OidcSettings;
+import dev.weir.contracts.meta.v1.RepositorySettings;
 import dev.weir.contracts.meta.v1.TeamDefinition;
 import dev.weir.contracts.meta.v1.TrinoCluster;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
@@ -12,6 +14,7 @@ import dev.weir.crds.cluster.QueryLimits;
 import dev.weir.crds.cluster.TrinoCoordinator;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.reference.SecretKeyRef;
+import dev.weir.crds.warehouse.GitRepository;
 import dev.weir.crds.warehouse.Oidc;
 import dev.weir.crds.warehouse.Pricing;
 import dev.weir.crds.warehouse.Team;
@@ -60,7 +63,11 @@ public final class WarehouseSettingsFactory {
   /** Builds the settings on Kubernetes, where the operator runs the Trino coordinators. */
   public static WarehouseSettings of(
       @Nullable Warehouse warehouse, Collection<ComputeCluster> clusters) {
-    return of(warehouse, clusters, TrinoCoordinator::url);
+    return of(
+        warehouse,
+        clusters,
+        TrinoCoordinator::url,
+        WarehouseSettingsFactory::mountedRepositorySecret);
   }
 
   /**
@@ -75,13 +82,23 @@ public final class WarehouseSettingsFactory {
         clusters,
         cluster ->
             Objects.requireNonNullElse(cluster.getSpec().trinoOrDefault().url(), "")
-                .replaceFirst("/$", ""));
+                .replaceFirst("/$", ""),
+        ObjectRef::name);
+  }
+
+  /**
+   * Returns the directory of a repository's Secret in a web pod. No Secret can have this name, so a
+   * report cannot reference it.
+   */
+  public static String mountedRepositorySecret(ObjectRef secret) {
+    return "_git-" + Sha256.hex(secret.name(), 8);
   }
 
   private static WarehouseSettings of(
       @Nullable Warehouse warehouse,
       Collection<ComputeCluster> clusters,
-      Function<ComputeCluster, String> trinoUrl) {
+      Function<ComputeCluster, String> trinoUrl,
+      Function<ObjectRef, String> secretName) {
     WarehouseSettings.Builder settings =
         WarehouseSettings.newBuilder().setDefaultCluster(defaultCluster(warehouse, clusters));
     clusters.stream()
@@ -102,6 +119,9 @@ public final class WarehouseSettingsFactory {
       Oidc oidc = warehouse.getSpec().auth().oidc();
       if (oidc != null) {
         settings.setOidc(oidc(oidc));
+      }
+      for (GitRepository repository : warehouse.getSpec().repositories()) {
+        settings.addRepositories(repository(warehouse, repository, secretName));
       }
       Pricing pricing = warehouse.getSpec().pricing();
       if (pricing != null) {
@@ -155,6 +175,19 @@ public final class WarehouseSettingsFactory {
                 .map(kind -> ManagedKind.valueOf(kind.name()).resourceKind())
                 .toList())
         .setOwn(team.namespace().equals(warehouse.namespaceOrDefault()))
+        .build();
+  }
+
+  private static RepositorySettings repository(
+      Warehouse warehouse, GitRepository repository, Function<ObjectRef, String> secretName) {
+    return RepositorySettings.newBuilder()
+        .setNamespace(
+            Objects.requireNonNullElse(repository.namespace(), warehouse.namespaceOrDefault()))
+        .setUrl(repository.url())
+        .setBranch(repository.branch())
+        .setPath(Objects.requireNonNullElse(repository.path(), ""))
+        .setSecret(repository.secretRef() == null ? "" : secretName.apply(repository.secretRef()))
+        .addAllRoles(repository.roles())
         .build();
   }
 

@@ -15,8 +15,11 @@ import dev.weir.database.content.CalendarRepository;
 import dev.weir.database.content.ContentReferences;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;
+import dev.weir.database.content.Referrer;
 import dev.weir.database.identity.ContentKind;
+import dev.weir.database.identity.ContentName;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -27,9 +30,19 @@ public final class SourceResolver {
   private final ContentCache<QuerySource> models;
   private final Supplier<WarehouseSettings> settings;
   private final Calendars calendars;
+  private final List<ContentCache.Entry<QuerySource>> unsaved;
 
   public SourceResolver(
       ContentCache<QuerySource> models, Supplier<WarehouseSettings> settings, Calendars calendars) {
+    this(models, settings, calendars, List.of());
+  }
+
+  private SourceResolver(
+      ContentCache<QuerySource> models,
+      Supplier<WarehouseSettings> settings,
+      Calendars calendars,
+      List<ContentCache.Entry<QuerySource>> unsaved) {
+    this.unsaved = unsaved;
     this.calendars = calendars;
     this.models = models;
     this.settings = settings;
@@ -37,6 +50,11 @@ public final class SourceResolver {
 
   public ContentCache<QuerySource> models() {
     return models;
+  }
+
+  /** Returns sources in which a dashboard finds these models instead of the stored ones. */
+  public SourceResolver withUnsaved(List<ContentCache.Entry<QuerySource>> replacements) {
+    return new SourceResolver(models, settings, calendars, replacements);
   }
 
   public Calendars calendars() {
@@ -134,7 +152,20 @@ public final class SourceResolver {
    * @throws WeirException RESOURCE_NOT_FOUND
    */
   public ContentCache.Entry<QuerySource> loadModel(LoadedDashboard dashboard, String name) {
-    return models.loadReferenced(dashboard.referrer(), name);
+    Referrer referrer = dashboard.referrer();
+    return unsaved.isEmpty()
+        ? models.loadReferenced(referrer, name)
+        : loadPreviewed(referrer, name);
+  }
+
+  private ContentCache.Entry<QuerySource> loadPreviewed(Referrer referrer, String name) {
+    List<ContentCache.Entry<QuerySource>> candidates = new ArrayList<>(unsaved);
+    models.findReferenced(referrer, name).ifPresent(candidates::add);
+    return new ContentName(ContentKind.MODEL, name)
+        .listKeys(referrer.key()).stream()
+            .flatMap(key -> candidates.stream().filter(model -> model.stored().key().equals(key)))
+            .findFirst()
+            .orElseGet(() -> models.loadReferenced(referrer, name));
   }
 
   /** Creates the error for a model that does not exist or is hidden from the caller. */

@@ -1,5 +1,6 @@
 package dev.weir.contracts.config;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param mailConfigured whether workers can send email
  * @param dedicatedWorkers whether jobs run in worker pods instead of this process
  * @param trustedProxies the peers whose {@code X-Forwarded-For} header identifies the client
+ * @param secrets the directory of the secrets that resources reference
  */
 public record WebConfig(
     @Nullable SearchConfig search,
@@ -27,7 +29,8 @@ public record WebConfig(
     long contentRecheckMillis,
     boolean mailConfigured,
     boolean dedicatedWorkers,
-    List<IpNetwork> trustedProxies) {
+    List<IpNetwork> trustedProxies,
+    Path secrets) {
 
   /** Default session lifetime: 30 days. */
   public static final long SESSION_LIFETIME_MILLIS_DEFAULT = 30L * 24 * 60 * 60 * 1000;
@@ -46,7 +49,8 @@ public record WebConfig(
         CONTENT_RECHECK_MILLIS_DEFAULT,
         false,
         false,
-        List.of());
+        List.of(),
+        Path.of("secrets"));
   }
 
   /** Returns a copy that uses the given OpenSearch, or no OpenSearch if it is null. */
@@ -59,7 +63,8 @@ public record WebConfig(
         contentRecheckMillis,
         mailConfigured,
         dedicatedWorkers,
-        trustedProxies);
+        trustedProxies,
+        secrets);
   }
 
   /** Returns a copy that specifies whether workers can send email. */
@@ -72,7 +77,8 @@ public record WebConfig(
         contentRecheckMillis,
         configured,
         dedicatedWorkers,
-        trustedProxies);
+        trustedProxies,
+        secrets);
   }
 
   public WebConfig withDedicatedWorkers(boolean dedicated) {
@@ -84,7 +90,8 @@ public record WebConfig(
         contentRecheckMillis,
         mailConfigured,
         dedicated,
-        trustedProxies);
+        trustedProxies,
+        secrets);
   }
 
   public WebConfig withTrustedProxies(List<IpNetwork> proxies) {
@@ -96,6 +103,20 @@ public record WebConfig(
         contentRecheckMillis,
         mailConfigured,
         dedicatedWorkers,
-        List.copyOf(proxies));
+        List.copyOf(proxies),
+        secrets);
+  }
+
+  public WebConfig withSecrets(Path folder) {
+    return new WebConfig(
+        search,
+        publicUrl,
+        sessionLifetimeMillis,
+        sessionRecheckMillis,
+        contentRecheckMillis,
+        mailConfigured,
+        dedicatedWorkers,
+        trustedProxies,
+        folder);
   }
 }
