@@ -20,6 +20,7 @@ import {
 } from '../../ui/icons.ts';
 import { Menu } from '../../ui/Menu.tsx';
 import { saveFile } from '../../ui/saveFile.ts';
+import { DraftActions } from '../drafts/DraftActions.tsx';
 import { useLibraryActions } from '../library/useLibraryActions.tsx';
 import { useCanShare } from '../sharing/roles.ts';
 import { ShareButton } from '../sharing/ShareButton.tsx';
@@ -93,7 +94,7 @@ export function DashboardMenu({
           {managed && (
             <span
               className="tag not-on-phone"
-              title="This dashboard is managed by a file, Git or kubectl. Edit it there, or save a copy."
+              title="This dashboard is managed by a file, Git or kubectl. Edit it there or as a draft, or save a copy."
             >
               managed externally
             </span>
@@ -119,6 +120,7 @@ export function DashboardMenu({
           Edit
         </Link>
       )}
+      <DraftActions kind="dashboard" object={dashboard} />
       {open === 'share' && (
         <Suspense fallback={null}>
           <ShareDialog dashboard={dashboard} onClose={() => setOpen(null)} />

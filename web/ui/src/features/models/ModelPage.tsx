@@ -6,6 +6,7 @@ import { useHotkeys } from '../../ui/hotkeys.ts';
 import { ChartColumn, FileText, Trash2 } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { CertifiedBadge } from '../certification/CertifiedBadge.tsx';
+import { DraftActions } from '../drafts/DraftActions.tsx';
 import { LibraryMenu } from '../library/LibraryMenu.tsx';
 import { YamlDialog } from '../resources/YamlDialog.tsx';
 import { useCanShare } from '../sharing/roles.ts';
@@ -63,6 +64,7 @@ function Editor({ initial, opened }: { initial: ModelSpec; opened: ModelResponse
         <span className="grow" />
         {stored && draft.editable && <TrashButton model={stored} />}
         {stored && <LibraryMenu kind="model" slug={stored.slug} />}
+        {stored && <DraftActions kind="model" object={stored} unsaved={draft.dirty} />}
         <YamlButton draft={draft} />
         {stored && <Sharing model={stored} onClosed={draft.reloadSharing} />}
         <button

@@ -5,6 +5,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { timeOfDay } from '../../ui/format.ts';
 import { CircleCheck, Redo2, Undo2, X } from '../../ui/icons.ts';
 import { CertifiedBadge } from '../certification/CertifiedBadge.tsx';
+import { DraftActions } from '../drafts/DraftActions.tsx';
 import { AutomationButtons } from './AutomationButtons.tsx';
 import { type Collaborator, initialsOf } from './collaborators.ts';
 import type { DraftState, NotebookDraft } from './draft.ts';
@@ -116,6 +117,11 @@ export function NotebookHeader({ notebook, spec, editor, collaborators, children
         </>
       )}
       <Collaborators collaborators={collaborators} />
+      <DraftActions
+        kind="notebook"
+        object={notebook}
+        unsaved={Boolean(editor?.view.saving || editor?.view.error)}
+      />
       <AutomationButtons notebook={notebook} spec={spec} change={change} />
       <NotebookMenu notebook={notebook} spec={spec} change={change} />
       {children}

@@ -6,6 +6,7 @@ import { loadReport } from '../../api/index.ts';
 import type { ReportResponse } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
+import { DraftActions } from '../drafts/DraftActions.tsx';
 import { RunsTable } from '../schedules/RunsTable.tsx';
 import { ReportActions } from './ReportActions.tsx';
 import { RecipientList, ReportFacts } from './ReportFacts.tsx';
@@ -48,6 +49,7 @@ export function ReportPage({ slug }: { slug: string }) {
           </span>
         )}
         <span className="grow" />
+        {data && <DraftActions kind="report" object={data} />}
         {data && <ReportActions report={data} action={action} />}
       </header>
       <div className="page-body scroll">
