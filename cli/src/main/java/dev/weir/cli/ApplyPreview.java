@@ -1,201 +1,214 @@
 package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.client.RestClient;
 import dev.weir.client.apply.Slugs;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.json.JsonMappers;
+import dev.weir.crds.DraftMark;
 import dev.weir.crds.WeirResource;
-import dev.weir.crds.chart.ChartColumn;
-import dev.weir.crds.chart.ChartType;
-import dev.weir.crds.chart.Encoding;
-import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Dashboard;
-import dev.weir.crds.dashboard.DashboardSpec;
-import dev.weir.crds.dashboard.NamedQuery;
 import dev.weir.crds.model.Model;
-import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.yaml.ParsedResource;
 import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.crds.yaml.ResourceWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the changes that applying resources would make, without applying them. */
+/** Prints the changes that applying resources would make, without applying them. Single-use. */
 final class ApplyPreview {
-  private static final String DASHBOARDS = "/api/v1/dashboards/";
+  private static final Set<String> CONTENT = Set.of("Dashboard", "Model", "Notebook", "Report");
 
-  private ApplyPreview() {}
+  private final RestClient client;
+  private final DiffReport report;
+  private final List<WeirResource<?, ?>> resources = new ArrayList<>();
+
+  /** The slugs of the stored dashboards that use a changed model. */
+  private final Set<String> affected = new TreeSet<>();
+
+  private boolean valid = true;
+
+  ApplyPreview(RestClient client, DiffReport report) {
+    this.client = client;
+    this.report = report;
+  }
 
   /**
-   * Prints the planned change for every resource in a document.
+   * Adds the resources of a file to the change.
    *
    * @param source the file name, for messages
-   * @return false if any resource would be rejected
+   * @param namespace the namespace of the resources that specify none
    */
-  static boolean print(RestClient client, String source, String text) {
-    boolean valid = true;
+  void add(String source, String text, @Nullable String namespace) {
     for (ParsedResource parsed : ResourceParser.parse(source, text)) {
-      valid &= print(client, parsed.resource());
+      if (parsed.resource().getMetadata().getNamespace() == null) {
+        parsed.resource().getMetadata().setNamespace(namespace);
+      }
+      resources.add(parsed.resource());
+    }
+  }
+
+  /** Prints the change. Returns false if any resource would be rejected. */
+  boolean print() {
+    List<Model> models =
+        resources.stream()
+            .filter(Model.class::isInstance)
+            .map(Model.class::cast)
+            .filter(model -> !spec(model).equals(findSpec(model)))
+            .toList();
+    DataPreview data = new DataPreview(client, report, models);
+    resources.forEach(resource -> print(data, resource));
+    resources.stream().filter(Dashboard.class::isInstance).map(Slugs::of).forEach(affected::remove);
+    for (String slug : affected) {
+      JsonNode stored = client.get(DataPreview.DASHBOARDS + RestClient.encode(slug));
+      if (DraftMark.isDraft(stored.path("resource"))) {
+        continue;
+      }
+      Dashboard dashboard =
+          ResourceWriter.fromTree(Dashboard.class, stored.path("resource")).orElseThrow();
+      report.resource("Dashboard/" + slug, "uses a changed model");
+      data.compareCharts(dashboard, dashboard);
     }
     return valid;
   }
 
-  /** Prints the planned change for one resource. Returns false if it would be rejected. */
-  private static boolean print(RestClient client, WeirResource<?, ?> desired) {
+  private void print(DataPreview data, WeirResource<?, ?> desired) {
     String name = desired.getKind() + "/" + desired.getMetadata().getName();
-    WeirResource<?, ?> stored = find(client, desired).orElse(null);
-    if (stored == null) {
-      System.out.println(name + " is new");
-    } else if (stored.getSpec().equals(desired.getSpec())) {
-      System.out.println(name + " is unchanged");
-      return true;
-    } else {
-      System.out.println(name + " changes");
-      SpecDifference.lines(spec(stored), spec(desired))
-          .forEach(line -> System.out.println("  " + line));
-    }
-    if (!(desired instanceof Dashboard dashboard)) {
-      return true;
-    }
-    String path = DASHBOARDS + RestClient.encode(Slugs.of(dashboard));
-    ObjectNode body = ResourceWriter.toTree(dashboard);
+    JsonNode response;
     try {
-      JsonNode unused = client.post(path + "/check", body);
+      response = load(desired);
     } catch (WeirException e) {
-      System.out.println("  It would be rejected: " + e.getMessage());
-      return false;
-    }
-    if (stored instanceof Dashboard old) {
-      for (Chart chart : dashboard.getSpec().charts()) {
-        printRowChanges(client, path, body, old.getSpec(), dashboard.getSpec(), chart);
+      if (e.code() != ErrorCode.PERMISSION_DENIED && e.code() != ErrorCode.RESOURCE_NOT_FOUND) {
+        throw e;
       }
-    }
-    return true;
-  }
-
-  private static void printRowChanges(
-      RestClient client,
-      String path,
-      ObjectNode body,
-      DashboardSpec old,
-      DashboardSpec desired,
-      Chart chart) {
-    Optional<Chart> before =
-        old.charts().stream()
-            .filter(candidate -> candidate.name().equals(chart.name()))
-            .findFirst();
-    if (before.isEmpty() || hasSameQuery(old, before.get(), desired, chart)) {
+      report.resource(name, "is not compared");
+      report.details(
+          List.of(
+              e.code() == ErrorCode.PERMISSION_DENIED
+                  ? String.valueOf(e.getMessage())
+                  : "In a cluster, use kubectl diff for this kind."));
       return;
     }
-    String rows = path + "/charts/" + RestClient.encode(chart.name());
-    String difference;
-    try {
-      difference =
-          RowsDifference.text(
-              client.post(rows + "/data", JsonMappers.EXACT_DECIMALS.createObjectNode()),
-              client.post(rows + "/preview", body),
-              keys(chart),
-              renderedColumns(chart));
-    } catch (WeirException e) {
-      difference = "cannot be compared: " + e.getMessage();
+    WeirResource<?, ?> stored = parse(desired, response).orElse(null);
+    List<Model> used = desired instanceof Dashboard one ? data.listModels(one) : List.of();
+    if (stored == null) {
+      report.resource(name, "is new");
+    } else if (!stored.getSpec().equals(desired.getSpec())) {
+      report.resource(name, "changes");
+      report.details(SpecDifference.lines(spec(stored), spec(desired)));
+    } else if (used.isEmpty()) {
+      report.resource(name, "is unchanged");
+      return;
+    } else {
+      report.resource(name, "uses a changed model");
     }
-    System.out.println("  Chart " + chart.name() + ": " + difference.indent(4).strip());
+    if (desired instanceof Dashboard dashboard
+        && accepts(() -> check(data, dashboard, used))
+        && stored instanceof Dashboard old) {
+      data.compareCharts(old, dashboard);
+    }
+    if (desired instanceof Model model
+        && accepts(() -> data.check(null, List.of(model)))
+        && stored instanceof Model old) {
+      data.compareMeasures(old, model);
+      response.path("usedBy").forEach(this::addUser);
+    }
+  }
+
+  private void addUser(JsonNode user) {
+    String kind = user.path("kind").asText();
+    String slug = user.path("slug").asText();
+    if (kind.equals("dashboard")) {
+      affected.add(slug);
+    } else {
+      report.details(List.of("The " + kind + " " + slug + " uses it, and is not compared."));
+    }
+  }
+
+  private void check(DataPreview data, Dashboard dashboard, List<Model> models) {
+    ObjectNode body = ResourceWriter.toTree(dashboard);
+    if (models.isEmpty()) {
+      try {
+        JsonNode unused = client.post(contentPath(dashboard) + "/check", body);
+        return;
+      } catch (WeirException e) {
+        // A reviewer need not have the permission to store the dashboard.
+        if (e.code() != ErrorCode.PERMISSION_DENIED) {
+          throw e;
+        }
+      }
+    }
+    data.check(body, models);
+  }
+
+  private boolean accepts(Runnable check) {
+    try {
+      check.run();
+      return true;
+    } catch (WeirException e) {
+      boolean undecided = e.code() == ErrorCode.STATEMENT_NOT_SUPPORTED;
+      report.details(
+          List.of(
+              (undecided ? "It is not validated: " : "It would be rejected: ") + e.getMessage()));
+      valid &= undecided;
+      return undecided;
+    }
+  }
+
+  /** Returns the stored spec; null if there is none that the caller may view. */
+  private @Nullable JsonNode findSpec(Model model) {
+    try {
+      return parse(model, load(model)).map(ApplyPreview::spec).orElse(null);
+    } catch (WeirException e) {
+      if (e.code() != ErrorCode.PERMISSION_DENIED) {
+        throw e;
+      }
+      return null;
+    }
   }
 
   /**
-   * The number of leading columns to try as the row key of a table chart, which declares no key.
+   * Loads the stored resource with the same name, including one created in the web UI.
+   *
+   * @return a missing node if there is none
+   * @throws WeirException RESOURCE_NOT_FOUND if Kubernetes stores the kind
    */
-  private static final int TABLE_KEYS = 3;
-
-  /** Returns the columns that can identify a row: the chart's dimensions. */
-  private static List<String> keys(Chart chart) {
-    if (chart.type() == ChartType.TABLE) {
-      return chart.columns().stream().map(ChartColumn::name).limit(TABLE_KEYS).toList();
+  private JsonNode load(WeirResource<?, ?> desired) {
+    if (CONTENT.contains(desired.getKind())) {
+      return client.find(contentPath(desired)).orElse(MissingNode.getInstance());
     }
-    Encoding encoding = chart.encoding();
-    boolean crossed =
-        Set.of(ChartType.HEAT_MAP, ChartType.PIVOT_TABLE, ChartType.SANKEY).contains(chart.type());
-    return Stream.concat(
-            Stream.of(encoding.x(), encoding.series(), encoding.color(), encoding.label()),
-            crossed
-                ? Stream.concat(encoding.y().stream(), encoding.columns().stream())
-                : Stream.empty())
-        .filter(Objects::nonNull)
-        .distinct()
-        .toList();
+    String collection = "/api/v1/resources";
+    JsonNode unused = client.get(collection);
+    return client
+        .find(
+            "%s/%s/%s?namespace=%s"
+                .formatted(
+                    collection,
+                    desired.getKind(),
+                    RestClient.encode(desired.getMetadata().getName()),
+                    RestClient.encode(desired.namespaceOrDefault())))
+        .orElse(MissingNode.getInstance());
   }
 
-  private static List<String> renderedColumns(Chart chart) {
-    if (chart.type() == ChartType.TABLE) {
-      return chart.columns().stream().map(ChartColumn::name).toList();
-    }
-    Encoding encoding = chart.encoding();
-    return Stream.of(
-            keys(chart).stream(),
-            encoding.y().stream(),
-            Stream.of(encoding.value(), encoding.size(), encoding.compare()))
-        .flatMap(columns -> columns)
-        .filter(Objects::nonNull)
-        .distinct()
-        .toList();
+  private static Optional<WeirResource<?, ?>> parse(WeirResource<?, ?> desired, JsonNode response) {
+    JsonNode resource = response.has("resource") ? response.path("resource") : response;
+    return resource.isMissingNode()
+        ? Optional.empty()
+        : ResourceWriter.fromTree(desired.getClass(), resource).map(found -> found);
   }
 
-  private static boolean hasSameQuery(
-      DashboardSpec old, Chart before, DashboardSpec desired, Chart chart) {
-    Object statement = statement(desired, chart);
-    return statement == null
-        || statement.equals(statement(old, before))
-            && old.namespace().equals(desired.namespace())
-            && old.filters().equals(desired.filters())
-            && before.ignoreFilters().equals(chart.ignoreFilters())
-            && Objects.equals(before.limit(), chart.limit());
-  }
-
-  private static @Nullable Object statement(DashboardSpec spec, Chart chart) {
-    if (chart.structuredQuery() != null) {
-      return chart.structuredQuery();
-    }
-    return chart.sql() != null
-        ? chart.sql()
-        : spec.queries().stream()
-            .filter(query -> query.name().equals(chart.query()))
-            .map(NamedQuery::sql)
-            .findFirst()
-            .orElse(null);
-  }
-
-  /** Finds the stored resource with the same name, including one created in the web UI. */
-  private static Optional<WeirResource<?, ?>> find(RestClient client, WeirResource<?, ?> desired) {
-    String path =
-        desired instanceof Dashboard || desired instanceof Notebook || desired instanceof Model
-            ? "/api/v1/"
-                + desired.getKind().toLowerCase(Locale.ROOT)
-                + "s/"
-                + RestClient.encode(Slugs.of(desired))
-            : "/api/v1/resources/"
-                + desired.getKind()
-                + "/"
-                + RestClient.encode(desired.getMetadata().getName())
-                + "?namespace="
-                + RestClient.encode(desired.namespaceOrDefault());
-    try {
-      JsonNode response = client.get(path);
-      JsonNode resource = response.has("resource") ? response.path("resource") : response;
-      return ResourceWriter.fromTree(desired.getClass(), resource).map(found -> found);
-    } catch (WeirException e) {
-      if (e.code() == ErrorCode.RESOURCE_NOT_FOUND) {
-        return Optional.empty();
-      }
-      throw e;
-    }
+  private static String contentPath(WeirResource<?, ?> resource) {
+    return "/api/v1/"
+        + resource.getKind().toLowerCase(Locale.ROOT)
+        + "s/"
+        + RestClient.encode(Slugs.of(resource));
   }
 
   private static JsonNode spec(WeirResource<?, ?> resource) {

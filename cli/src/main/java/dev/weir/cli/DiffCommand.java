@@ -1,10 +1,10 @@
 package dev.weir.cli;
 
-import dev.weir.client.RestClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,7 +15,11 @@ import picocli.CommandLine.Option;
     description =
         "Show what apply would change, including changes to chart data, without "
             + "applying anything.",
-    footer = {"", "  ./weir diff -f examples/flights", "  ./weir diff -f dashboard.yaml"})
+    footer = {
+      "",
+      "  ./weir diff -f examples/flights",
+      "  ./weir diff -f dashboard.yaml --markdown"
+    })
 final class DiffCommand implements Callable<Integer> {
   @Mixin ServerOptions target;
 
@@ -27,17 +31,28 @@ final class DiffCommand implements Callable<Integer> {
       description = "A YAML or JSON file, or a directory of such files. Can be repeated.")
   List<Path> paths;
 
+  @Option(names = "--markdown", description = "Print Markdown, for a comment on a pull request.")
+  boolean markdown;
+
+  @Option(
+      names = "--default-namespace",
+      paramLabel = "NAME",
+      description = "The Kubernetes namespace of resources that specify none.")
+  @Nullable String namespace = KubectlPlugin.namespace();
+
   @Override
   public Integer call() throws IOException {
-    RestClient client = target.client();
-    boolean valid = true;
+    // ApplyPreview is a separate class so that other commands start without loading the resource
+    // parser.
+    ApplyPreview preview = new ApplyPreview(target.client(), new DiffReport(System.out, markdown));
     for (Path path : paths) {
       for (Path file : YamlFiles.under(path)) {
-        // ApplyPreview is a separate class so that other commands start without loading the
-        // resource parser.
-        valid &= ApplyPreview.print(client, file.getFileName().toString(), YamlFiles.read(file));
+        String name = file.getFileName().toString();
+        if (file.equals(path) || !name.matches("kustomization\\.ya?ml")) {
+          preview.add(name, YamlFiles.read(file), namespace);
+        }
       }
     }
-    return valid ? 0 : 1;
+    return preview.print() ? 0 : 1;
   }
 }

@@ -26,6 +26,11 @@ final class KubectlPlugin {
     return System.getenv("WEIR_PLUGIN_COMMAND");
   }
 
+  /** Returns the Kubernetes namespace of the Warehouse. Set only for {@code diff}. */
+  static @Nullable String namespace() {
+    return System.getenv("WEIR_PLUGIN_NAMESPACE");
+  }
+
   /** Returns the file in which {@code login} stores the token for the Warehouse. */
   static @Nullable String loginFile() {
     return System.getenv("WEIR_PLUGIN_LOGIN");

@@ -29,7 +29,7 @@ final class RowsDifference {
    */
   private static final double RELATIVE_TOLERANCE = 1e-9;
 
-  private static final MathContext SHOWN = new MathContext(6);
+  private static final MathContext SHOWN = new MathContext(10);
   private static final JsonNode ABSENT = TextNode.valueOf("–");
 
   private final JsonNode old;
@@ -44,6 +44,13 @@ final class RowsDifference {
     this.after = names(now);
   }
 
+  /** A summary of the differences, and the first rows that differ. */
+  record Table(String summary, ArrayNode columns, ArrayNode rows) {
+    String text() {
+      return rows.isEmpty() ? summary : summary + "\n" + TextTable.render(columns, rows);
+    }
+  }
+
   private record Pair(@Nullable JsonNode old, @Nullable JsonNode now) {}
 
   /**
@@ -55,10 +62,10 @@ final class RowsDifference {
    *     columns that are unique together
    * @param displayed the columns that the chart displays; empty to compare all columns
    */
-  static String text(
+  static Table compare(
       JsonNode old, JsonNode now, List<String> keyCandidates, List<String> displayed) {
     RowsDifference difference = new RowsDifference(old, now);
-    return difference.text(difference.keys(keyCandidates), displayed);
+    return difference.compare(difference.keys(keyCandidates), displayed);
   }
 
   /**
@@ -76,7 +83,7 @@ final class RowsDifference {
         .orElse(List.of());
   }
 
-  private String text(List<String> keys, List<String> displayed) {
+  private Table compare(List<String> keys, List<String> displayed) {
     Set<String> columns = new LinkedHashSet<>(displayed);
     if (displayed.isEmpty()) {
       columns.addAll(before);
@@ -93,16 +100,20 @@ final class RowsDifference {
                         || pair.now() == null
                         || columns.stream().anyMatch(column -> differs(pair, column)))
             .toList();
+    String scope =
+        old.path("truncated").asBoolean() || now.path("truncated").asBoolean()
+            ? " within the chart's row limit"
+            : "";
     if (different.isEmpty()) {
-      return "the data is unchanged";
+      return table("the data is unchanged" + scope, different, keys, columns);
     }
     List<Pair> shown = different.subList(0, Math.min(ROWS_SHOWN, different.size()));
-    String head = different.size() + " of " + all.size() + " rows differ";
+    String head = different.size() + " of " + all.size() + " rows differ" + scope;
     String more = different.size() > ROWS_SHOWN ? ", the first " + ROWS_SHOWN + ":" : ":";
-    return head + more + "\n" + table(shown, keys, columns);
+    return table(head + more, shown, keys, columns);
   }
 
-  private String table(List<Pair> shown, List<String> keys, Set<String> columns) {
+  private Table table(String summary, List<Pair> shown, List<String> keys, Set<String> columns) {
     ArrayNode headers = JsonMappers.EXACT_DECIMALS.createArrayNode();
     for (String key : keys) {
       headers.addObject().put("name", key).put("type", type(key));
@@ -129,7 +140,7 @@ final class RowsDifference {
         row.add(rounded(cell(pair.now(), after.indexOf(column))));
       }
     }
-    return TextTable.render(headers, rows);
+    return new Table(summary, headers, rows);
   }
 
   private static List<String> names(JsonNode result) {
@@ -167,7 +178,7 @@ final class RowsDifference {
   private boolean differs(Pair pair, String column) {
     JsonNode a = cell(pair.old(), before.indexOf(column));
     JsonNode b = cell(pair.now(), after.indexOf(column));
-    if (a.isNumber() && b.isNumber()) {
+    if (a.isNumber() && b.isNumber() && !(a.isIntegralNumber() && b.isIntegralNumber())) {
       double magnitude = Math.max(Math.abs(a.asDouble()), Math.abs(b.asDouble()));
       return Math.abs(a.asDouble() - b.asDouble()) > RELATIVE_TOLERANCE * magnitude;
     }
@@ -178,7 +189,10 @@ final class RowsDifference {
     return row == null || at < 0 ? ABSENT : row.path(at);
   }
 
-  /** Rounds a fractional number to six significant digits for display. */
+  /**
+   * Rounds a fractional number to ten significant digits, which show any difference beyond the
+   * tolerance.
+   */
   private static JsonNode rounded(JsonNode cell) {
     if (!cell.isNumber() || cell.isIntegralNumber()) {
       return cell;

@@ -72,7 +72,7 @@ final class TextTable {
     return type.matches("(U?(TINY|SMALL|BIG|HUGE)INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL.*)");
   }
 
-  private static String text(JsonNode value) {
+  static String text(JsonNode value) {
     if (value == null || value.isNull()) {
       return "NULL";
     }

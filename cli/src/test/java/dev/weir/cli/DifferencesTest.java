@@ -1,10 +1,13 @@
 package dev.weir.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.json.JsonMappers;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +43,7 @@ class DifferencesTest {
     JsonNode now = json(HOURS.formatted("[[8, 0.4], [6, 0.25], [5, 0.3]]"));
 
     // Then
-    assertThat(RowsDifference.text(old, now, List.of("hour"), List.of()))
+    assertThat(text(old, now, List.of("hour"), List.of()))
         .isEqualTo(
             """
             3 of 4 rows differ:
@@ -50,14 +53,13 @@ class DifferencesTest {
                6   0.2        0.25
                7     1           –
             """);
-    assertThat(RowsDifference.text(old, old, List.of("hour"), List.of()))
-        .isEqualTo("the data is unchanged");
+    assertThat(text(old, old, List.of("hour"), List.of())).isEqualTo("the data is unchanged");
   }
 
   @Test
   void shouldCompareByPositionWithoutAUniqueKey() throws IOException {
     assertThat(
-            RowsDifference.text(
+            text(
                 json(HOURS.formatted("[[1, 1], [1, 2]]")),
                 json(HOURS.formatted("[[1, 1]]")),
                 List.of("hour"),
@@ -68,12 +70,41 @@ class DifferencesTest {
   @Test
   void shouldCompareOnlyDisplayedColumns() throws IOException {
     assertThat(
-            RowsDifference.text(
+            text(
                 json(HOURS.formatted("[[1, 1]]")),
                 json(HOURS.formatted("[[1, 2]]")),
                 List.of("hour"),
                 List.of("hour")))
         .isEqualTo("the data is unchanged");
+  }
+
+  @Test
+  void shouldReportSmallDifferencesAndTruncatedResults() throws IOException {
+    JsonNode old = json(HOURS.formatted("[[1, 90000000001], [2, 1234567.25]]"));
+    JsonNode now = json(HOURS.formatted("[[1, 90000000002], [2, 1234567.5]], \"truncated\": true"));
+
+    assertThat(text(old, now, List.of("hour"), List.of()))
+        .contains("2 of 2 rows differ within the chart's row limit", "1234567.25", "1234567.5");
+  }
+
+  @Test
+  void shouldKeepValuesAsTextInMarkdown() throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    DiffReport report = new DiffReport(new PrintStream(out, true, UTF_8), true);
+    JsonNode now = json(HOURS.formatted("[[\"a|`@b`\\n<i>\", 2]]"));
+
+    report.details(List.of("```"));
+    report.rows(
+        "Chart",
+        "late",
+        RowsDifference.compare(json(HOURS.formatted("[]")), now, List.of("hour"), List.of()));
+
+    assertThat(out.toString(UTF_8))
+        .contains("``````text\n```\n``````\n", "| `` a\\|`@b`⏎<i> `` | – | 2 |");
+  }
+
+  private static String text(JsonNode old, JsonNode now, List<String> keys, List<String> shown) {
+    return RowsDifference.compare(old, now, keys, shown).text();
   }
 
   private static JsonNode json(String text) throws IOException {
