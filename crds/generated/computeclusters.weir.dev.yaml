@@ -179,6 +179,28 @@ spec:
                 - Native
                 - Trino
                 type: string
+              grants:
+                description: Users and roles that may use the cluster, besides administrators.
+                  If omitted, every user may; if empty, only administrators.
+                items:
+                  properties:
+                    role:
+                      description: Name of a role. The grant covers its members, guests
+                        and teams.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                    user:
+                      description: Name of a user of the warehouse.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                  type: object
+                  x-kubernetes-validations:
+                  - message: exactly one of user and role must be given
+                    rule: has(self.user) != has(self.role)
+                maxItems: 100
+                type: array
               limits:
                 description: Concurrency, time and resource limits for queries.
                 properties:

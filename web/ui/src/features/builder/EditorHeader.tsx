@@ -11,6 +11,7 @@ import { Popover } from '../../ui/Popover.tsx';
 import { cacheSavedDashboard, createDashboard } from '../dashboard-model/save.ts';
 import { resourceOf } from '../dashboard-model/spec.ts';
 import { YamlDialog } from '../resources/YamlDialog.tsx';
+import { outsideSharedFolder } from '../sharing/folders.ts';
 import { withSharingOf } from '../sharing/visibility.ts';
 import { ConflictDialog } from './ConflictDialog.tsx';
 import { SettingsForm } from './SettingsForm.tsx';
@@ -42,7 +43,8 @@ export function EditorHeader({ draft, stored, onAddChart, onAddText, onClose }: 
     onSuccess: leave,
   });
   const copy = useMutation({
-    mutationFn: () => createDashboard({ ...spec, title: `${spec.title} (copy)` }),
+    mutationFn: async () =>
+      createDashboard({ ...(await outsideSharedFolder(spec)), title: `${spec.title} (copy)` }),
     onSuccess: leave,
   });
   const ready = spec.charts.length > 0 && spec.title.trim() !== '' && !save.isPending;

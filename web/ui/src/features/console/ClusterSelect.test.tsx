@@ -65,5 +65,5 @@ it('should mark a deleted cluster instead of switching silently', async () => {
 
   const select = await show();
 
-  expect(select.selectedOptions[0]?.textContent).toBe('gone (not found)');
+  expect(select.selectedOptions[0]?.textContent).toBe('gone (not available)');
 });

@@ -25,7 +25,7 @@ export function ClusterSelect() {
           .map(({ name }) => (
             <option key={name}>{name}</option>
           ))}
-        {unlisted && <option value={selected}>{data ? `${selected} (not found)` : selected}</option>}
+        {unlisted && <option value={selected}>{data ? `${selected} (not available)` : selected}</option>}
       </select>
     </label>
   );

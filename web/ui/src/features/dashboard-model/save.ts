@@ -4,6 +4,7 @@ import { listDashboards, loadDashboard, saveDashboard } from '../../api/index.ts
 import type { ChartSpec, DashboardResponse, DashboardSpec } from '../../api/types.ts';
 import { createPrivate, warehouseName } from '../resources/create.ts';
 import { nameFrom } from '../resources/names.ts';
+import { outsideSharedFolder } from '../sharing/folders.ts';
 import { withSharingOf } from '../sharing/visibility.ts';
 import { dashboardKey } from './keys.ts';
 import { tabOf } from './layout.ts';
@@ -69,7 +70,7 @@ export async function importDashboard(
   const create = (name: string, own: DashboardSpec) => saveDashboard(name, resourceOf(name, own), 0);
   let response: DashboardResponse;
   if (!(await listDashboards()).some((dashboard) => dashboard.slug === slug)) {
-    response = await createPrivate(spec, slug, [], create);
+    response = await createPrivate(await outsideSharedFolder(spec), slug, [], create);
   } else {
     const old = await loadDashboard(slug);
     const next = resourceOf(slug, withSharingOf(spec, old.resource.spec));

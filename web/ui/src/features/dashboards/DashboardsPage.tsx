@@ -9,6 +9,7 @@ import { useHotkeys } from '../../ui/hotkeys.ts';
 import { CircleCheck, Plus, TriangleAlert } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { CertifiedMark } from '../certification/CertifiedMark.tsx';
+import { FolderAccess } from '../sharing/FolderAccess.tsx';
 import { FavoriteStar } from './FavoriteStar.tsx';
 import { ImportButton } from './ImportButton.tsx';
 import { Thumbnail } from './Thumbnail.tsx';
@@ -51,6 +52,7 @@ export function DashboardsPage() {
           value={text}
           onChange={(e) => setText(e.target.value)}
         />
+        <FolderAccess folder={folder} />
         <ImportButton />
         <Link className="btn primary" href="/new" title="New dashboard (c)">
           <Plus size={14} aria-hidden="true" />

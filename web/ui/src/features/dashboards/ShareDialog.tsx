@@ -15,6 +15,7 @@ export function ShareDialog({ dashboard, onClose }: { dashboard: DashboardRespon
   return (
     <SharingDialog
       kind="dashboard"
+      folder={dashboard.resource.spec.folder}
       slug={dashboard.slug}
       title={dashboard.resource.spec.title}
       onClose={onClose}

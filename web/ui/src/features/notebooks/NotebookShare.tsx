@@ -10,5 +10,13 @@ interface NotebookShareProps {
 
 /** Edits who can view or edit a notebook. */
 export function NotebookShare({ notebook, spec, onClose }: NotebookShareProps) {
-  return <SharingDialog kind="notebook" slug={notebook.slug} title={spec.title} onClose={onClose} />;
+  return (
+    <SharingDialog
+      kind="notebook"
+      slug={notebook.slug}
+      title={spec.title}
+      folder={spec.folder}
+      onClose={onClose}
+    />
+  );
 }

@@ -9,6 +9,7 @@ import { Plus, Upload } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { Popover } from '../../ui/Popover.tsx';
 import { CertifiedMark } from '../certification/CertifiedMark.tsx';
+import { FolderAccess } from '../sharing/FolderAccess.tsx';
 import { NewNotebookForm, UseTemplate, useTemplates } from './NewNotebook.tsx';
 import { importNotebook } from './store.ts';
 
@@ -37,6 +38,7 @@ export function NotebooksPage() {
           </Link>
         </nav>
         <span className="grow" />
+        <FolderAccess />
         <ImportButton />
         <Popover
           title="New notebook"

@@ -3,6 +3,7 @@ import { listNotebooks, loadCatalog, saveNotebook } from '../../api/index.ts';
 import type { Notebook, NotebookSpec } from '../../api/types.ts';
 import { createPrivate, warehouseName } from '../resources/create.ts';
 import { nameFrom } from '../resources/names.ts';
+import { outsideSharedFolder } from '../sharing/folders.ts';
 import { emptyCell, resourceOf } from './notebook.ts';
 import { notebookKey } from './useNotebookDraft.ts';
 
@@ -15,7 +16,8 @@ const FILE_MB_MAX = 100;
 /** Creates a private notebook under a name derived from its title, and returns its slug. */
 export async function createNotebook(client: QueryClient, spec: NotebookSpec): Promise<string> {
   const taken = (await listNotebooks()).map((notebook) => notebook.slug);
-  const response = await createPrivate(spec, nameFrom(spec.title, 'notebook'), taken, (slug, own) =>
+  const placed = await outsideSharedFolder(spec);
+  const response = await createPrivate(placed, nameFrom(spec.title, 'notebook'), taken, (slug, own) =>
     saveNotebook(slug, resourceOf(slug, own), 0),
   );
   client.setQueryData(notebookKey(response.slug), response);

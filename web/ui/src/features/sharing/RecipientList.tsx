@@ -3,7 +3,7 @@ import { TriangleAlert, User, Users, X } from '../../ui/icons.ts';
 import { keyOf, labelOf } from './grants.ts';
 
 interface RecipientListProps {
-  stored: SharingResponse;
+  stored: Pick<SharingResponse, 'recipients' | 'editable'> & { owner?: string };
   /** The grants to show, including those that are being saved. */
   grants: SharingGrant[];
   onChange: (grants: SharingGrant[]) => void;
@@ -13,10 +13,12 @@ interface RecipientListProps {
 export function RecipientList({ stored, grants, onChange }: RecipientListProps) {
   return (
     <ul className="grants" aria-label="People and roles with access">
-      <li>
-        <RecipientName grant={{ user: stored.owner, editor: true }} />
-        <span className="sm mut">owner</span>
-      </li>
+      {stored.owner && (
+        <li>
+          <RecipientName grant={{ user: stored.owner, editor: true }} />
+          <span className="sm mut">owner</span>
+        </li>
+      )}
       {grants.map((grant) => {
         const recipient = stored.recipients.find((each) => keyOf(each.grant) === keyOf(grant));
         const warning = recipient && warningOf(recipient);

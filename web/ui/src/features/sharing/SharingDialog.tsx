@@ -6,6 +6,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Globe, Lock } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { objectPath } from '../shell/sections.ts';
+import { InheritedAccess } from './InheritedAccess.tsx';
 import { RecipientList } from './RecipientList.tsx';
 import { RecipientPicker } from './RecipientPicker.tsx';
 import { UnsharedModels } from './UnsharedModels.tsx';
@@ -18,13 +19,14 @@ interface SharingDialogProps {
   /** The object's slug, or the ID of a saved query. */
   slug: string;
   title: string;
+  folder?: string | undefined;
   onClose: () => void;
   /** Further sections, shown below the recipients. */
   children?: ReactNode;
 }
 
 /** Shows and changes who can view or edit an object. Each change is saved at once. */
-export function SharingDialog({ kind, slug, title, onClose, children }: SharingDialogProps) {
+export function SharingDialog({ kind, slug, title, folder = '', onClose, children }: SharingDialogProps) {
   const { stored, save, wanted } = useSharing(kind, slug);
   const link = window.location.origin + objectPath(kind, slug);
   return (
@@ -39,6 +41,7 @@ export function SharingDialog({ kind, slug, title, onClose, children }: SharingD
         {stored.data && wanted && (
           <>
             <Access kind={kind} stored={stored.data} wanted={wanted} onChange={save.mutate} />
+            <InheritedAccess folder={folder} />
             <UnsharedModels kind={kind} slug={slug} models={stored.data.unsharedModels} />
             {children}
           </>

@@ -35,6 +35,7 @@ import dev.weir.web.search.SearchServer;
 import dev.weir.web.search.SearchService;
 import dev.weir.web.search.SearchSources;
 import dev.weir.web.search.opensearch.OpenSearchIndex;
+import dev.weir.web.sharing.FolderSharingService;
 import dev.weir.web.sharing.ListSharingService;
 import dev.weir.web.sharing.RecipientInspector;
 import dev.weir.web.sharing.SharingService;
@@ -54,6 +55,7 @@ public record LibraryServices(
     CertificationService certifications,
     ListService lists,
     ListSharingService listSharing,
+    FolderSharingService folders,
     SampleDataService samples) {
 
   static LibraryServices create(
@@ -140,6 +142,8 @@ public record LibraryServices(
         certifications,
         lists,
         new ListSharingService(lists, shared.users(), recipients),
+        new FolderSharingService(
+            shared.repository(), stores.changes(), shared.users(), recipients, ports.audit()),
         new SampleDataService(
             new SampleDataService.Ports(
                 ports.gateway(),

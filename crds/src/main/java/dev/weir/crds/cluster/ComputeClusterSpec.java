@@ -10,8 +10,10 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.model.annotation.SpecReplicas;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +66,11 @@ public record ComputeClusterSpec(
         boolean suspend,
     @JsonPropertyDescription("Concurrency, time and resource limits for queries.")
         QueryLimits limits,
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Size(max = ClusterGrant.GRANTS_MAX)
+        @JsonPropertyDescription(
+            "Users and roles that may use the cluster, besides administrators. If omitted, every user may; if empty, only administrators.")
+        @Nullable List<ClusterGrant> grants,
     @JsonPropertyDescription("Image, coordinator and address of Trino. Requires engine Trino.")
         @Nullable TrinoSettings trino,
     @JsonPropertyDescription(
@@ -75,6 +82,7 @@ public record ComputeClusterSpec(
     node = SpecDefaults.orElse(node, PodSettings.DEFAULT);
     cache = SpecDefaults.orElse(cache, new Cache(null, null, null));
     limits = SpecDefaults.orElse(limits, new QueryLimits(null, null, null, null, null, null));
+    grants = grants == null ? null : SpecDefaults.copyOf(grants);
     trinoProperties = SpecDefaults.copyOf(trinoProperties);
   }
 

@@ -43,6 +43,7 @@ public final class ContentWriter {
 
   private final ContentRepository repository;
   private final ContentReferences references;
+  private final FolderRule folders;
   private final AuditLog audit;
   private final UserDirectory users;
   private final InstantSource clock;
@@ -52,6 +53,7 @@ public final class ContentWriter {
     this.users = users;
     this.repository = repository;
     this.references = new ContentReferences(repository);
+    this.folders = new FolderRule(repository.folders(), users);
     this.audit = audit;
     this.clock = clock;
   }
@@ -103,6 +105,7 @@ public final class ContentWriter {
     checkChange(
         caller, key, ResourceWriter.toTree(resource), validation, old, OptionalLong.empty());
     Sharing unused = bind(key, validation, old);
+    folders.place(caller, List.of(), ResourceWriter.toTree(resource), validation, old);
   }
 
   /**
@@ -209,6 +212,7 @@ public final class ContentWriter {
               checkChange(caller, key, submitted, validation, old, change.expectedVersion());
               Optional<StoredContent> written =
                   tryWrite(caller, key, submitted, validation, old, change);
+              written.ifPresent(saved -> FolderRule.audit(audit, caller, old, saved.summary()));
               if (old.isPresent()
                   && written.isPresent()
                   && !old.get().summary().sharing().equals(written.get().summary().sharing())) {
@@ -240,12 +244,14 @@ public final class ContentWriter {
       return old;
     }
     Sharing sharing = bind(key, validation, old);
+    FolderRule.Placement placement =
+        folders.place(caller, change.authorIds(), next, validation, old);
     Authorship editors = new Authorship(change.authorIds(), now.toEpochMilli());
     ContentSummary summary =
         new ContentSummary(
             key,
             validation.title(),
-            validation.folder(),
+            placement.folder(),
             validation.itemCount(),
             validation.relations(),
             version,
@@ -256,8 +262,9 @@ public final class ContentWriter {
             before == null
                 ? editors
                 : new AuthorRule(users, old.get().summary(), before)
-                    .apply(caller, next, sharing, editors),
-            identity);
+                    .apply(caller, next, placement.grants().applyTo(sharing), editors),
+            identity,
+            placement.grants());
     StoredContent content = new StoredContent(summary, next.toString());
     String savedBy = caller.principal();
     boolean done =

@@ -70,6 +70,7 @@ final class TableRoutes {
     call.authorizer().require(Privilege.CREATE, namespace);
     TableIdentifier name = TableIdentifier.of(namespace, request.name());
     requireOwnLocation(call, name, request.location());
+    StreamClusterCheck.authorize(call, request.properties());
     if (!request.stageCreate()) {
       return created(call, name, CatalogHandlers.createTable(call.catalog(), namespace, request));
     }
@@ -212,6 +213,9 @@ final class TableRoutes {
         request.requirements().stream()
             .anyMatch(UpdateRequirement.AssertTableDoesNotExist.class::isInstance);
     for (MetadataUpdate update : request.updates()) {
+      if (update instanceof MetadataUpdate.SetProperties set) {
+        StreamClusterCheck.authorize(call, set.updated());
+      }
       if (update instanceof MetadataUpdate.SetLocation move) {
         requireOwnLocation(call, table, move.location());
       }

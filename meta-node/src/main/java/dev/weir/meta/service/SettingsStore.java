@@ -62,6 +62,11 @@ public final class SettingsStore {
    * @throws WeirException BAD_REQUEST
    */
   public boolean put(WarehouseSettings settings) {
+    WarehouseSettings stored = load();
+    return putBound(log.read(view -> new ClusterGrantBinder(view).bind(settings, stored)));
+  }
+
+  private boolean putBound(WarehouseSettings settings) {
     validate(settings);
     WarehouseSettings stored = load();
     if (settings.equals(stored)) {

@@ -9,9 +9,12 @@ import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.meta.TestingMeta;
+import dev.weir.storage.iceberg.StreamOptions;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,6 +93,34 @@ class IcebergPrivilegesIT {
       assertThat(refused.status()).isEqualTo(403);
       assertThat(json(refused).at("/error/type").asText()).isEqualTo("ForbiddenException");
     }
+  }
+
+  @Test
+  void shouldAssignOnlyAUsableStreamCluster() {
+    grant(
+        Grant.newBuilder()
+            .setObject("default")
+            .addPrivileges(Privilege.SELECT)
+            .addPrivileges(Privilege.ALTER));
+    WarehouseSettings.Builder settings = WarehouseSettings.newBuilder();
+    for (String user : List.of("ada", "bob")) {
+      settings
+          .addClustersBuilder()
+          .setName(user)
+          .setQueueMax(1)
+          .setConcurrentQueriesMax(1)
+          .getGrantsBuilder()
+          .putUsers(user, "");
+    }
+    assertThat(meta.service().putWarehouseSettings(settings.build()).getChanged()).isTrue();
+
+    assertThat(
+            Stream.of("ada", "bob", "unknown")
+                .map(
+                    name ->
+                        ada.post(ORDERS, propertyCommit(uuid, StreamOptions.CLUSTER, name))
+                            .status()))
+        .containsExactly(200, 403, 403);
   }
 
   @Test

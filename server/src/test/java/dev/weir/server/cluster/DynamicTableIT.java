@@ -8,10 +8,14 @@ import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.UserDirectory;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
+import dev.weir.contracts.meta.v1.ClusterGrants;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.stream.meta.MetaRecords;
 import dev.weir.queue.TestingWait;
@@ -87,6 +91,35 @@ class DynamicTableIT {
 
   private double computeWrites() {
     return computeMetrics.getSampleValue("weir_writes_total");
+  }
+
+  @Test
+  void shouldRefreshOnlyWhileTheAuthorMayUseTheCluster() throws Exception {
+    gateway.run(
+        "CREATE NAMESPACE reserved",
+        "CREATE TABLE reserved.source (n INT)",
+        "CREATE USER rita",
+        "CREATE ROLE reserving",
+        "GRANT ROLE reserving TO USER rita",
+        "GRANT ALL ON NAMESPACE reserved TO ROLE reserving");
+    gateway.rows(
+        new UserDirectory(warehouse.meta()).findByName("default", "rita").orElseThrow(),
+        "CREATE DYNAMIC TABLE reserved.copy TARGET_LAG = '1 day' AS FROM reserved.source");
+    gateway.run("INSERT INTO reserved.source VALUES (1)");
+    WarehouseSettings open = new WarehouseSettingsCache(warehouse.meta()).load();
+    WarehouseSettings.Builder closed = open.toBuilder();
+    closed.getClustersBuilder(0).setGrants(ClusterGrants.getDefaultInstance());
+
+    WarehouseSettingsCache.put(warehouse.meta(), closed.build());
+    try {
+      assertThatThrownBy(() -> gateway.refresh("reserved.copy"))
+          .hasMessageContaining("rita may not use cluster default");
+    } finally {
+      WarehouseSettingsCache.put(warehouse.meta(), open);
+    }
+
+    assertThat(gateway.refresh("reserved.copy")).contains("INCREMENTAL");
+    gateway.run("DROP DYNAMIC TABLE reserved.copy");
   }
 
   @Test

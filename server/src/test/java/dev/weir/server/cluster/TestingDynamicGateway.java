@@ -94,7 +94,7 @@ final class TestingDynamicGateway implements AutoCloseable {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
           if (method.getName().equals("expectWrite")) {
-            expectedWrites.add((Duration) arguments[1]);
+            expectedWrites.add((Duration) arguments[2]);
           }
           try {
             return method.invoke(writes, arguments);

@@ -1,13 +1,14 @@
 package dev.weir.web.console;
 
+import dev.weir.contracts.meta.ClusterAccess;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
-import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.web.api.console.ClusterSummary;
 import java.time.Duration;
 import java.util.List;
 
-/** Lists the warehouse's ComputeClusters. Every user may use every cluster. Thread-safe. */
+/** Lists and resumes the ComputeClusters that a user may use. Thread-safe. */
 public final class ClusterService {
   private final WarehouseSettingsCache settings;
   private final QueryGateway gateway;
@@ -17,19 +18,19 @@ public final class ClusterService {
     this.gateway = gateway;
   }
 
-  /** Resumes a cluster for a user who is about to query it. Every user may query every cluster. */
-  public void wake(String name) {
+  /** Resumes a cluster for a user who is about to query it. */
+  public void wake(Caller caller, String name) {
+    settings.clusterAccess().require(caller, name);
     gateway.expectQuery(name, Duration.ZERO);
   }
 
   /** Lists the clusters by name. The list is empty if no ComputeCluster has been applied. */
-  public List<ClusterSummary> list() {
-    WarehouseSettings stored = settings.load();
-    return stored.getClustersList().stream()
+  public List<ClusterSummary> list(Caller caller) {
+    ClusterAccess access = settings.clusterAccess();
+    String defaultName = access.findSubstitute(caller).orElse(settings.load().getDefaultCluster());
+    return access.listUsable(caller).stream()
         .map(
-            cluster ->
-                new ClusterSummary(
-                    cluster.getName(), cluster.getName().equals(stored.getDefaultCluster())))
+            cluster -> new ClusterSummary(cluster.getName(), cluster.getName().equals(defaultName)))
         .toList();
   }
 }

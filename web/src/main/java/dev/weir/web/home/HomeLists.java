@@ -58,7 +58,7 @@ final class HomeLists {
   /** Returns other users' objects with a grant for the caller, most recently changed first. */
   List<ContentItem> shared() {
     return content.values().stream()
-        .filter(summary -> !isOwn(summary) && summary.sharing().hasGrantFor(caller))
+        .filter(summary -> !isOwn(summary) && summary.effectiveSharing().hasGrantFor(caller))
         .map(summary -> toItem(summary, null))
         .limit(ITEMS_MAX)
         .toList();
@@ -71,7 +71,8 @@ final class HomeLists {
   List<ContentItem> popular(Map<ContentKey, Double> scores) {
     return Stream.concat(
             content.values().stream()
-                .filter(summary -> isOwn(summary) || summary.sharing().allowsReading(caller))
+                .filter(
+                    summary -> isOwn(summary) || summary.effectiveSharing().allowsReading(caller))
                 .map(ContentSummary::key),
             tables.stream().map(table -> new ContentKey(caller.tenant(), ContentKind.TABLE, table)))
         .sorted(Comparator.comparingDouble(key -> -scores.getOrDefault(key, 0.0)))

@@ -76,7 +76,7 @@ public record ResourceWarnings(
     }
     return content.identity().declared()
         || (content.key().kind() != ContentKind.REPORT
-            && content.sharing().audience() == Sharing.Audience.EVERYONE);
+            && content.effectiveSharing().audience() == Sharing.Audience.EVERYONE);
   }
 
   /** Compares the columns of a dynamic table with those of its new query. */

@@ -128,7 +128,7 @@ public final class SharingService {
         summary.isOwnedBy(caller)
             ? models.list(
                 caller,
-                summary.sharing(),
+                summary.effectiveSharing(),
                 models.listBound(summary),
                 ModelMentions.listModels(resource))
             : List.of());

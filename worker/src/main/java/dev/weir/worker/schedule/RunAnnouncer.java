@@ -3,6 +3,10 @@ package dev.weir.worker.schedule;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.meta.ClusterAccess;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.content.ContentReferences;
 import dev.weir.database.content.ContentRepository;
@@ -45,6 +49,7 @@ final class RunAnnouncer {
   private final ContentRepository contents;
   private final SnapshotWatch snapshots;
   private final QueryGateway gateway;
+  private final ClusterAccess access;
 
   // Both maps are keyed by the ID of the scheduled object.
   private final Map<String, Integer> lastInputs = new HashMap<>();
@@ -56,6 +61,7 @@ final class RunAnnouncer {
     this.contents = contents;
     this.snapshots = snapshots;
     this.gateway = gateway;
+    this.access = new WarehouseSettingsCache(snapshots.stub()).clusterAccess();
   }
 
   /** Starts a tick, and forgets all objects but those with the given IDs. */
@@ -79,9 +85,21 @@ final class RunAnnouncer {
         plan,
         inputs -> {
           if (!Objects.equals(lastInputs.get(plan.id()), inputs.hashCode())) {
-            gateway.expectQuery(inputs.cluster(), delay);
+            gateway.expectQuery(authorize(plan, inputs.cluster()), delay);
           }
         });
+  }
+
+  /** Returns the run's cluster, or throws if an author may not use it. Null is the default. */
+  private @Nullable String authorize(SchedulePlan plan, @Nullable String cluster) {
+    StoredContent scheduled = contents.find(plan.key()).orElseThrow();
+    Caller authors =
+        new Caller(plan.key().tenant(), Ids.BUILT_IN_ADMIN, "Weir", List.of(), true)
+            .withLimits(scheduled.summary().authorship().userIds())
+            .withLimits(findSource(scheduled).orElse(scheduled).summary().authorship().userIds());
+    String selected = cluster == null ? access.findSubstitute(authors).orElse(null) : cluster;
+    access.require(authors, Objects.requireNonNullElse(selected, ""));
+    return selected;
   }
 
   /** Records the inputs of a run that was just submitted. */

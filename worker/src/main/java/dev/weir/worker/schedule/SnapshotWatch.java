@@ -40,6 +40,10 @@ final class SnapshotWatch {
     this.meta = new MetaServiceCalls(meta);
   }
 
+  MetaServiceBlockingStub stub() {
+    return stub;
+  }
+
   /** Begins a round of checks, whose fingerprints include all changes until now. */
   void beginRound() {
     checkedTenants.clear();

@@ -79,8 +79,8 @@ public final class ScheduledWrites {
   }
 
   /** Resumes a cluster in time for a refresh; see {@link WriteScheduler#expectWrite}. */
-  public void expectRefresh(@Nullable String cluster, Duration delay) {
-    scheduler.expectWrite(cluster, delay);
+  public void expectRefresh(Caller author, @Nullable String cluster, Duration delay) {
+    scheduler.expectWrite(author, cluster, delay);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.bill.Workload;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.session.QueryContext;
 import java.time.Duration;
@@ -38,7 +39,7 @@ public interface WriteScheduler {
   }
 
   /** See {@link dev.weir.contracts.query.QueryGateway#expectQuery}. */
-  default void expectWrite(@Nullable String cluster, Duration delay) {}
+  default void expectWrite(Caller caller, @Nullable String cluster, Duration delay) {}
 
   /**
    * Runs a write to completion.

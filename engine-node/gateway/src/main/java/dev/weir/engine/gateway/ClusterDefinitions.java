@@ -3,9 +3,12 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.ClusterAccess;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.task.ClusterLimits;
 import java.util.List;
 import java.util.function.Predicate;
@@ -20,6 +23,7 @@ public final class ClusterDefinitions {
   private final EngineConfig config;
   private final WarehouseSettingsCache settings;
   private final Predicate<String> configured;
+  private final ClusterAccess access;
 
   /**
    * Creates the definitions.
@@ -32,6 +36,7 @@ public final class ClusterDefinitions {
     this.config = config;
     this.settings = settings;
     this.configured = configured;
+    this.access = settings.clusterAccess();
   }
 
   /**
@@ -65,6 +70,33 @@ public final class ClusterDefinitions {
             + ". The default is "
             + defaultName
             + ".");
+  }
+
+  /** Like {@link #resolve}, with the caller's own default cluster. Does not authorize. */
+  String select(Caller caller, @Nullable String requested) {
+    return resolve(
+        requested == null || requested.isEmpty()
+            ? access.findSubstitute(caller).orElse(null)
+            : requested);
+  }
+
+  /**
+   * Selects a cluster that the caller may use. Must precede the cluster's queue, which resumes it.
+   *
+   * @throws WeirException BAD_REQUEST, PERMISSION_DENIED
+   */
+  String authorize(Caller caller, @Nullable String requested) {
+    String name = select(caller, requested);
+    access.require(caller, name);
+    return name;
+  }
+
+  String authorize(QueryRequest request) {
+    return authorize(request.caller(), request.cluster());
+  }
+
+  ClusterAccess access() {
+    return access;
   }
 
   /** Returns the names of all clusters, sorted. May call the meta service. */

@@ -75,7 +75,7 @@ final class ClusterWarmer implements AutoCloseable {
     if (missing == null) {
       return;
     }
-    String cluster = clusters.definitions().resolve(missing.cluster());
+    String cluster = clusters.definitions().select(missing.caller(), missing.cluster());
     clusters.expectQuery(cluster, Duration.ZERO);
     Instant deadline = Instant.now().plus(TIMEOUT);
     // The shown queries come last, because by then their results are usually cached.

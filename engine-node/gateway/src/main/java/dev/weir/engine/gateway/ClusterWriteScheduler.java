@@ -3,6 +3,7 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.bill.Workload;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.command.WriteOutcome;
 import dev.weir.engine.command.WriteScheduler;
@@ -88,8 +89,8 @@ public final class ClusterWriteScheduler implements WriteScheduler {
   }
 
   @Override
-  public void expectWrite(@Nullable String cluster, Duration delay) {
-    clusters.expectQuery(cluster, delay);
+  public void expectWrite(Caller caller, @Nullable String cluster, Duration delay) {
+    clusters.expectQuery(clusters.definitions().authorize(caller, cluster), delay);
   }
 
   /** Writes in the gateway, in a slot of the Trino cluster that runs the write's query. */
@@ -122,7 +123,7 @@ public final class ClusterWriteScheduler implements WriteScheduler {
     QueryContext context = task.context();
     int lost = 0;
     while (true) {
-      Cluster cluster = clusters.find(context.request().cluster());
+      Cluster cluster = clusters.find(clusters.definitions().authorize(context.request()));
       ClusterLimits limits = clusters.definitions().limits(cluster.name());
       if (limits.isTrino()) {
         throw TrinoWrites.unsupported("this write", cluster.name(), clusters.definitions());

@@ -53,6 +53,7 @@ final class QueryExecution implements AutoCloseable {
   private final TimeTravelExpressions times;
   private final DuckSessions sessions;
   private final Clusters clusters;
+  private final ClusterUse clusterUse;
   private final CommandRunner commands;
   private final ResultCache cache;
   private final SelectExecution selects;
@@ -84,6 +85,7 @@ final class QueryExecution implements AutoCloseable {
     this.models = models;
     this.sessions = sessions;
     this.clusters = clusters;
+    this.clusterUse = new ClusterUse(clusters.definitions());
     this.commands = commands;
     this.times = new TimeTravelExpressions(commands, sessions);
     this.cache =
@@ -157,10 +159,12 @@ final class QueryExecution implements AutoCloseable {
 
   private void executeExpanded(TrackedQuery query, @Nullable BatchSink sink) {
     Caller caller = query.context().caller();
-    switch (parse(query.context().request(), query.limits().isTrino())) {
+    StatementCache.Statement parsed = parse(query.context().request(), query.limits().isTrino());
+    switch (parsed) {
       case StatementCache.CommandStatement(Command command) -> {
         Descriptor statement = command.descriptor();
         query.parsed(statement);
+        clusterUse.authorize(query.context().request(), parsed);
         // ROLLBACK must also succeed for a transaction that has expired.
         boolean control = statement.transaction() == Descriptor.InTransaction.CONTROL;
         try (CommandRunner.Activity activity = control ? () -> {} : commands.enter(caller)) {
@@ -168,6 +172,7 @@ final class QueryExecution implements AutoCloseable {
         }
       }
       case StatementCache.QueryStatement select -> {
+        clusterUse.authorize(query.context().request(), parsed);
         try (CommandRunner.Activity activity = commands.enter(caller)) {
           if (caller.inTransaction()) {
             commandExecution.applyBacklogs(query, Descriptor.QUERY);
@@ -277,7 +282,7 @@ final class QueryExecution implements AutoCloseable {
   }
 
   private StatementDescription describeStatement(QueryContext context, ClusterLimits limits) {
-    return switch (parse(context.request(), limits.isTrino())) {
+    return switch (parseAuthorized(context, limits)) {
       case StatementCache.CommandStatement(Command command) ->
           limits.isTrino()
               ? describeOnTrino(context, limits, command)
@@ -297,7 +302,7 @@ final class QueryExecution implements AutoCloseable {
   }
 
   private ClusterWarmer.Need needOfExpanded(QueryContext context, ClusterLimits limits) {
-    return parse(context.request(), limits.isTrino())
+    return parseAuthorized(context, limits)
                 instanceof StatementCache.QueryStatement(ParsedStatement query)
             && query.mode() == Dialect.Mode.RUN
         ? selects.needOf(context, limits, query)
@@ -336,6 +341,12 @@ final class QueryExecution implements AutoCloseable {
                     .describe(context, limits, clusters.trino().client().parse(sql)))
         .map(query -> CommandExecution.describe(command.descriptor(), query.parameterTypes()))
         .orElseGet(() -> commandExecution.describe(context, command));
+  }
+
+  private StatementCache.Statement parseAuthorized(QueryContext context, ClusterLimits limits) {
+    StatementCache.Statement statement = parse(context.request(), limits.isTrino());
+    clusterUse.authorize(context.request(), statement);
+    return statement;
   }
 
   private StatementCache.Statement parse(QueryRequest request) {

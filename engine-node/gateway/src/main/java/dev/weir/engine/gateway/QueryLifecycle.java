@@ -158,7 +158,7 @@ final class QueryLifecycle {
   ClusterLimits validate(QueryRequest request) {
     statements.checkSize(request.sql());
     try {
-      return definitions.limits(definitions.resolve(request.cluster()));
+      return definitions.limits(definitions.select(request.caller(), request.cluster()));
     } catch (WeirException unknown) {
       // Accept USE CLUSTER even if the request's current cluster was deleted, so that the client
       // can select another cluster.

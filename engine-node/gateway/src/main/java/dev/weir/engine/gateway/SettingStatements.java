@@ -49,7 +49,7 @@ record SettingStatements(
           "USE CLUSTER needs a session, and this request has none",
           "Name the cluster in the field 'cluster' of the request, or in spec.computeClusterRef of the resource.");
     }
-    return new CommandOutput().add(definitions.resolve(use.cluster()));
+    return new CommandOutput().add(definitions.authorize(context.caller(), use.cluster()));
   }
 
   /** Like {@link #useCluster}. The name matches exactly if it can, and otherwise ignoring case. */

@@ -2,6 +2,7 @@ package dev.weir.client.apply;
 
 import dev.weir.contracts.hash.Sha256;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.contracts.meta.v1.ClusterGrants;
 import dev.weir.contracts.meta.v1.OidcSettings;
 import dev.weir.contracts.meta.v1.RepositorySettings;
 import dev.weir.contracts.meta.v1.TeamDefinition;
@@ -9,6 +10,7 @@ import dev.weir.contracts.meta.v1.TrinoCluster;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.crds.calendar.EffectiveCalendar;
+import dev.weir.crds.cluster.ClusterGrant;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.cluster.QueryLimits;
 import dev.weir.crds.cluster.TrinoCoordinator;
@@ -26,6 +28,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -236,7 +239,23 @@ public final class WarehouseSettingsFactory {
     if (cluster.getSpec().runsTrino()) {
       definition.setTrino(TrinoCluster.newBuilder().setUrl(trinoUrl.apply(cluster)));
     }
+    if (cluster.getSpec().grants() != null) {
+      definition.setGrants(unboundGrants(cluster.getSpec().grants()));
+    }
     return definition.build();
+  }
+
+  private static ClusterGrants unboundGrants(List<ClusterGrant> grants) {
+    ClusterGrants.Builder names = ClusterGrants.newBuilder();
+    for (ClusterGrant grant : grants) {
+      if (grant.user() != null) {
+        names.putUsers(grant.user(), "");
+      }
+      if (grant.role() != null) {
+        names.putRoles(grant.role(), "");
+      }
+    }
+    return names.build();
   }
 
   /** Converts a duration that has passed schema validation, such as {@code 1h30m}. */

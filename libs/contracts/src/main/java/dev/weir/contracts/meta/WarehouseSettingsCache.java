@@ -1,5 +1,7 @@
 package dev.weir.contracts.meta;
 
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.GetWarehouseSettingsRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
@@ -31,6 +33,7 @@ public final class WarehouseSettingsCache {
   private volatile WarehouseSettings settings = WarehouseSettings.getDefaultInstance();
   private volatile long expiresNanos = System.nanoTime();
   private volatile boolean failing;
+  private volatile boolean known;
 
   public WarehouseSettingsCache(MetaServiceBlockingStub meta) {
     this.meta = meta;
@@ -68,6 +71,33 @@ public final class WarehouseSettingsCache {
     return settings;
   }
 
+  /** Returns the authorizer for the clusters in these settings. */
+  public ClusterAccess clusterAccess() {
+    return new ClusterAccess(this::loadKnown, new UserDirectory(meta)::find);
+  }
+
+  /** Like {@link #load}, but never returns the initial settings, in which no cluster has grants. */
+  private WarehouseSettings loadKnown() {
+    return known ? load() : loadFirst();
+  }
+
+  private WarehouseSettings loadFirst() {
+    if (acquire()) {
+      try {
+        read();
+      } finally {
+        lock.unlock();
+      }
+    }
+    if (!known) {
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE,
+          "the warehouse settings cannot be read from the meta service",
+          "Try again in a few seconds.");
+    }
+    return settings;
+  }
+
   /**
    * Acquires the lock for reloading the settings. While the meta service is failing, returns false
    * if another caller holds the lock, so that only one caller waits for the timeout.
@@ -87,6 +117,7 @@ public final class WarehouseSettingsCache {
           meta.withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
               .getWarehouseSettings(GetWarehouseSettingsRequest.getDefaultInstance());
       failing = false;
+      known = true;
       expiresNanos = start + AGE_MAX.toNanos();
     } catch (StatusRuntimeException e) {
       // UNIMPLEMENTED is not logged: it comes from a meta node of an earlier release, which stores
@@ -96,6 +127,9 @@ public final class WarehouseSettingsCache {
             "cannot read the warehouse settings, so the last known settings stay in effect:"
                 + " status="
                 + e.getStatus());
+      }
+      if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+        known = true;
       }
       failing = true;
       expiresNanos = System.nanoTime() + RETRY_NANOS;

@@ -43,6 +43,11 @@ public final class ContentRepository {
     return new CertificationRepository(database);
   }
 
+  /** Returns the grant lists of folders in the same database. */
+  public FolderRepository folders() {
+    return new FolderRepository(database);
+  }
+
   public Optional<StoredContent> find(ContentKey key) {
     return database.transact(connection -> find(connection, key));
   }
@@ -80,23 +85,26 @@ public final class ContentRepository {
   }
 
   /**
-   * Returns whether an object is still stored in this version. Compares the creation time too,
-   * because an object that is deleted and created again reuses version numbers.
+   * Returns whether an object is still stored in this version, with the same folder grants.
+   * Compares the creation time too, because an object that is deleted and created again reuses
+   * version numbers.
    */
   public boolean isCurrent(ContentSummary summary) {
     ContentKey key = summary.key();
     return database.transact(
         connection ->
             JdbcStatements.find(
-                    connection,
-                    "SELECT 1 FROM content" + BY_KEY + " AND version = ? AND created_at = ?",
-                    row -> true,
-                    key.tenant(),
-                    key.kind().label(),
-                    key.slug(),
-                    summary.version(),
-                    summary.createdEpochMillis())
-                .isPresent());
+                        connection,
+                        "SELECT 1 FROM content" + BY_KEY + " AND version = ? AND created_at = ?",
+                        row -> true,
+                        key.tenant(),
+                        key.kind().label(),
+                        key.slug(),
+                        summary.version(),
+                        summary.createdEpochMillis())
+                    .isPresent()
+                && FolderRepository.load(connection, key.tenant(), summary.folder())
+                    .equals(summary.inherited()));
   }
 
   /** Returns only the object's version. */
@@ -118,6 +126,7 @@ public final class ContentRepository {
   public List<ContentSummary> list(String tenant, ContentKind kind) {
     return database.transact(
         connection -> {
+          Map<String, Sharing> folders = FolderRepository.list(connection, tenant);
           Map<String, List<String>> relations = new HashMap<>();
           JdbcStatements.list(
                   connection,
@@ -135,7 +144,12 @@ public final class ContentRepository {
               connection,
               "SELECT " + SUMMARY + " FROM content WHERE tenant = ? AND kind = ? ORDER BY slug",
               row ->
-                  read(row, tenant, kind, relations.getOrDefault(row.getString("slug"), List.of())),
+                  read(
+                      row,
+                      tenant,
+                      kind,
+                      relations.getOrDefault(row.getString("slug"), List.of()),
+                      FolderGrants.of(row.getString("folder"), folders)),
               tenant,
               kind.label());
         });
@@ -293,12 +307,23 @@ public final class ContentRepository {
         "SELECT resource, " + SUMMARY + " FROM content" + BY_KEY,
         row ->
             new StoredContent(
-                read(row, key.tenant(), key.kind(), relations), row.getString("resource")),
+                read(
+                    row,
+                    key.tenant(),
+                    key.kind(),
+                    relations,
+                    FolderRepository.load(connection, key.tenant(), row.getString("folder"))),
+                row.getString("resource")),
         values);
   }
 
   private static ContentSummary read(
-      ResultSet row, String tenant, ContentKind kind, List<String> relations) throws SQLException {
+      ResultSet row,
+      String tenant,
+      ContentKind kind,
+      List<String> relations,
+      FolderGrants inherited)
+      throws SQLException {
     return new ContentSummary(
         new ContentKey(tenant, kind, row.getString("slug")),
         row.getString("title"),
@@ -311,7 +336,8 @@ public final class ContentRepository {
         row.getLong("updated_at"),
         Sharing.parse(row.getString("readers"), row.getString("editors")),
         authorship(row),
-        identity(row));
+        identity(row),
+        inherited);
   }
 
   private static ContentIdentity identity(ResultSet row) throws SQLException {

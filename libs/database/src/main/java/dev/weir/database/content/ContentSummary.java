@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param ownerId the user who created it
  * @param createdEpochMillis creation time
  * @param updatedEpochMillis time of the last change
- * @param sharing the users and roles that may view and edit it
+ * @param sharing its own sharing; see {@link #effectiveSharing}
  * @param authorship its last authors, who determine the permissions of its automatic runs
  * @param identity its ID and its references
+ * @param inherited the grants of its folder when it was read; not stored with the object
  */
 public record ContentSummary(
     ContentKey key,
@@ -36,7 +37,45 @@ public record ContentSummary(
     long updatedEpochMillis,
     Sharing sharing,
     Authorship authorship,
-    ContentIdentity identity) {
+    ContentIdentity identity,
+    FolderGrants inherited) {
+
+  /** Creates a summary that is to be stored, or whose folder has no grant list. */
+  public ContentSummary(
+      ContentKey key,
+      String title,
+      @Nullable String folder,
+      int parts,
+      List<String> relations,
+      long version,
+      String ownerId,
+      long createdEpochMillis,
+      long updatedEpochMillis,
+      Sharing sharing,
+      Authorship authorship,
+      ContentIdentity identity) {
+    this(
+        key,
+        title,
+        folder,
+        parts,
+        relations,
+        version,
+        ownerId,
+        createdEpochMillis,
+        updatedEpochMillis,
+        sharing,
+        authorship,
+        identity,
+        FolderGrants.NONE);
+  }
+
+  /**
+   * Returns the users and roles that may view and edit the object, including through its folder.
+   */
+  public Sharing effectiveSharing() {
+    return inherited.applyTo(sharing);
+  }
 
   /** Returns the object's ID; see {@link ContentIdentity}. */
   public String id() {
@@ -55,16 +94,17 @@ public record ContentSummary(
 
   /** Returns whether the caller may view the object. A report cannot be shared. */
   public boolean mayRead(Caller caller) {
-    return isOwnedBy(caller) || (key.kind() != ContentKind.REPORT && sharing.allowsReading(caller));
+    return isOwnedBy(caller)
+        || (key.kind() != ContentKind.REPORT && effectiveSharing().allowsReading(caller));
   }
 
   /** Returns whether the caller must not learn that the object exists. */
   public boolean isHiddenFrom(Caller caller) {
-    return sharing.audience() == Sharing.Audience.PRIVATE && !mayRead(caller);
+    return effectiveSharing().audience() == Sharing.Audience.PRIVATE && !mayRead(caller);
   }
 
   /** Returns whether the caller may edit the object. */
   public boolean mayEdit(Caller caller) {
-    return isOwnedBy(caller) || sharing.allowsEditing(caller);
+    return isOwnedBy(caller) || effectiveSharing().allowsEditing(caller);
   }
 }

@@ -3,6 +3,7 @@ package dev.weir.web.server.compute;
 import dev.weir.web.AdminServices;
 import dev.weir.web.api.console.ClusterSummary;
 import dev.weir.web.console.ClusterService;
+import dev.weir.web.server.http.Callers;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.GET;
@@ -10,6 +11,8 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -29,11 +32,13 @@ public class ClusterEndpoint {
     this.clusters = admin.clusters();
   }
 
-  /** Lists all clusters, sorted by name. */
+  /** Lists the usable clusters, sorted by name. */
   @GET
-  @Operation(operationId = "listClusters", summary = "Lists the ComputeClusters, sorted by name")
-  public List<ClusterSummary> list() {
-    return clusters.list();
+  @Operation(
+      operationId = "listClusters",
+      summary = "Lists the ComputeClusters that the caller may use, sorted by name")
+  public List<ClusterSummary> list(@Context ContainerRequestContext request) {
+    return clusters.list(Callers.of(request));
   }
 
   /** Resumes an idle cluster. */
@@ -43,7 +48,7 @@ public class ClusterEndpoint {
       operationId = "wakeCluster",
       summary = "Resumes an autoscaled ComputeCluster as a query would, without waiting for it")
   @APIResponse(responseCode = "204", description = "The request was accepted")
-  public void wake(@PathParam("name") String name) {
-    clusters.wake(name);
+  public void wake(@Context ContainerRequestContext request, @PathParam("name") String name) {
+    clusters.wake(Callers.of(request), name);
   }
 }

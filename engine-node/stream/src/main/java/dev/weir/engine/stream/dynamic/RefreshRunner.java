@@ -143,7 +143,8 @@ final class RefreshRunner {
   /** Resumes a table's cluster in time for a refresh that starts after a delay. */
   void expect(DynamicTableDefinition definition, Duration delay) {
     try {
-      writes.expectRefresh(definition.schedule().cluster(), delay);
+      writes.expectRefresh(
+          catalog.loadAuthor(definition.author()), definition.schedule().cluster(), delay);
     } catch (WeirException e) {
       // No refresh has failed yet. If the cause persists, the refresh reports it.
       LOG.debug("cannot announce a refresh: code={}", e.code());
