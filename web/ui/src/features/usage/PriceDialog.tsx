@@ -37,7 +37,8 @@ export function PriceDialog({
         <div className="save-form">
           <h2>Price per CPU hour</h2>
           <p className="t2">
-            The cost is the measured CPU time multiplied by this price, also for past days.
+            The cost is the measured CPU time multiplied by this price, also for past days. The bill applies
+            it to the cores that the pods request.
           </p>
           <div className="row">
             <label className="grow">

@@ -5,6 +5,8 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Download } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { Tabs } from '../../ui/Tabs.tsx';
+import { BillCard } from './BillCard.tsx';
+import { BudgetsCard, BudgetWarnings } from './BudgetsCard.tsx';
 import { ComputeHeader } from './ComputeHeader.tsx';
 import { priceText } from './cost.ts';
 import { PriceDialog } from './PriceDialog.tsx';
@@ -23,7 +25,7 @@ import {
 import { type FilterChanges, useUrlFilters } from './useUrlFilters.ts';
 import './usage.css';
 
-const NAMES = [...SCOPE, 'by', 'days', 'from', 'to'] as const;
+const NAMES = [...SCOPE, 'by', 'days', 'from', 'to', 'bill'] as const;
 const TABS = Object.entries(GROUPINGS).map(([name, title]) => ({ name: name as Grouping, title }));
 const PANEL = 'usage-groups';
 const CUSTOM = 'custom';
@@ -38,7 +40,7 @@ const RANGES = [
 
 /** Shows resource usage and its cost in a range of days. */
 export function UsagePage() {
-  const [filters, change] = useUrlFilters(NAMES);
+  const [{ bill, ...filters }, change] = useUrlFilters(NAMES);
   const [editingPrice, setEditingPrice] = useState(false);
   const query = usageQuery(filters, Date.now());
   const { data, error, isPending } = useQuery({
@@ -87,6 +89,7 @@ export function UsagePage() {
         {isPending && <Loading label="Loading usage" />}
         {data && (
           <>
+            <BudgetWarnings />
             <UsageSummary {...data} />
             <UsageChart usage={data.usage} />
             <section className="card" aria-label="Breakdown">
@@ -95,6 +98,11 @@ export function UsagePage() {
               </div>
               <UsageTable id={PANEL} {...data} />
             </section>
+            {/* The bill is not recorded by dashboard, notebook or report. */}
+            {!data.filters.name && (
+              <BillCard {...data} grouping={bill} onGroup={(next) => change({ bill: next })} />
+            )}
+            <BudgetsCard usage={data.usage} />
           </>
         )}
       </div>
