@@ -53,7 +53,8 @@ watchedNamespaces: []
 
 rbac:
   # Whether to create the ClusterRoles weir-view, weir-edit and weir-admin, which extend Kubernetes' roles view, edit and
-  # admin. Only weir-admin writes resources. With watchedNamespaces, their names end with the release's namespace. "auto" is
+  # admin, and weir-team for the members of a team. Only weir-admin and weir-team write resources.
+  # With watchedNamespaces, their names end with the release's namespace. "auto" is
   # true unless the chart creates no other ClusterRole, which is the case with watchedNamespaces and without the webhook.
   aggregatedRoles: auto
 

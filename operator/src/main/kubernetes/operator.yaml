@@ -442,6 +442,31 @@ rules:
   - "update"
   - "patch"
 ---
+apiVersion: "rbac.authorization.k8s.io/v1"
+kind: "ClusterRole"
+metadata:
+  labels:
+    app.kubernetes.io/name: "weir-operator"
+  name: "weir-team"
+rules:
+- apiGroups:
+  - "weir.dev"
+  resources:
+  - "tables"
+  - "models"
+  - "dashboards"
+  - "notebooks"
+  - "reports"
+  verbs:
+  - "get"
+  - "list"
+  - "watch"
+  - "create"
+  - "update"
+  - "patch"
+  - "delete"
+  - "deletecollection"
+---
 apiVersion: "v1"
 kind: "Service"
 metadata:

@@ -142,7 +142,7 @@ public final class InstallManifest {
         .withNewMetadata()
         .withName("weir-" + role.builtIn() + suffix)
         .addToLabels(SELECTOR)
-        .addToLabels("rbac.authorization.k8s.io/aggregate-to-" + role.builtIn(), "true")
+        .addToLabels(role.labels())
         .endMetadata()
         .withRules(role.rules())
         .build();

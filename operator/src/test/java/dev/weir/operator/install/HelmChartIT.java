@@ -331,7 +331,7 @@ class HelmChartIT {
         "rbac.aggregatedRoles=false | weir-operator weir-operator-webhook-weir-system",
         "watchedNamespaces={a},webhook.enabled=false | ''",
         "watchedNamespaces={a},webhook.enabled=false,rbac.aggregatedRoles=true"
-            + " | weir-view-weir-system weir-edit-weir-system weir-admin-weir-system"
+            + " | weir-view-weir-system weir-edit-weir-system weir-admin-weir-system weir-team-weir-system"
       })
   void shouldCreateTheAggregatedRolesOnlyIfRequested(String values, String roles)
       throws IOException {

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -39,7 +40,8 @@ class AggregatedRolesIT {
     client = TestingControlPlane.shared().client();
     namespace = TestingControlPlane.shared().namespace("roles");
     Stream.of(Files.readString(Path.of("src/main/kubernetes/operator.yaml")).split("(?m)^---$"))
-        .filter(document -> document.contains("/aggregate-to-"))
+        .filter(
+            document -> document.contains("/aggregate-to-") || document.contains("\"weir-team\""))
         .map(document -> Serialization.unmarshal(document, ClusterRole.class))
         .forEach(role -> client.resource(role).serverSideApply());
   }
@@ -63,6 +65,13 @@ class AggregatedRolesIT {
   @ValueSource(strings = {"admin", "weir-admin"})
   void shouldLetAdministratorsWriteEverythingButStatuses(String role) throws Exception {
     assertPermits(role, permissions(KINDS, concat(READ, WRITE)), scaling());
+  }
+
+  @Test
+  void shouldLetTeamMembersWriteOnlyTheKindsThatAttach() throws Exception {
+    List<String> kinds = List.of("tables", "models", "dashboards", "notebooks", "reports");
+
+    assertPermits("weir-team", permissions(kinds, concat(READ, WRITE)), List.of());
   }
 
   private static void assertPermits(String role, List<String> onKinds, List<String> onScale)

@@ -150,6 +150,7 @@ class HelmReleaseIT {
             "ClusterRole weir-view",
             "ClusterRole weir-edit",
             "ClusterRole weir-admin",
+            "ClusterRole weir-team",
             "ClusterRoleBinding weir-operator",
             "Role weir-operator-leases",
             "RoleBinding weir-operator-leases",
