@@ -1848,6 +1848,8 @@ spec:
           value: "http://local-web.default.svc:7400"
         - name: "WEIR_DATABASE_URL"
           value: "jdbc:postgresql://local-database.default.svc:5432/weir"
+        - name: "WEIR_SECRETS"
+          value: "/etc/weir/secrets"
         - name: "WEIR_STORAGE_ENDPOINT"
           value: "http://local-storage.default.svc:9000"
         - name: "WEIR_STORAGE_REGION"
@@ -1910,6 +1912,8 @@ spec:
           name: "tls"
         - mountPath: "/etc/weir/database"
           name: "database"
+        - mountPath: "/etc/weir/secrets/_teams"
+          name: "team-webhooks"
         - mountPath: "/etc/weir/storage"
           name: "storage-credentials"
         - mountPath: "/var/lib/weir"
@@ -1957,6 +1961,11 @@ spec:
         secret:
           defaultMode: 288
           secretName: "local-database"
+      - name: "team-webhooks"
+        secret:
+          defaultMode: 288
+          optional: true
+          secretName: "local-team-webhooks"
       - name: "storage-credentials"
         secret:
           defaultMode: 288

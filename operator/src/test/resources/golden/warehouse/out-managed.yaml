@@ -2391,6 +2391,8 @@ spec:
           value: "http://team-search.data.svc:9200"
         - name: "WEIR_SEARCH_PREFIX"
           value: "data.team"
+        - name: "WEIR_SECRETS"
+          value: "/etc/weir/secrets"
         - name: "WEIR_STORAGE_ENDPOINT"
           value: "http://team-storage.data.svc:9000"
         - name: "WEIR_STORAGE_REGION"
@@ -2455,6 +2457,8 @@ spec:
           name: "database"
         - mountPath: "/etc/weir/redis"
           name: "redis"
+        - mountPath: "/etc/weir/secrets/_teams"
+          name: "team-webhooks"
         - mountPath: "/etc/weir/storage"
           name: "storage-credentials"
         - mountPath: "/var/lib/weir"
@@ -2511,6 +2515,11 @@ spec:
           - key: "password"
             path: "password"
           secretName: "team-redis"
+      - name: "team-webhooks"
+        secret:
+          defaultMode: 288
+          optional: true
+          secretName: "team-team-webhooks"
       - name: "storage-credentials"
         secret:
           defaultMode: 288

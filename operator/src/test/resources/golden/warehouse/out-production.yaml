@@ -1382,6 +1382,8 @@ spec:
           name: "redis"
         - mountPath: "/etc/weir/search"
           name: "search"
+        - mountPath: "/etc/weir/secrets/_teams"
+          name: "team-webhooks"
         - mountPath: "/etc/weir/secrets/mail"
           name: "mail"
         - mountPath: "/etc/weir/secrets/chat-webhook"
@@ -1470,6 +1472,11 @@ spec:
             path: "username"
           optional: true
           secretName: "lake-opensearch"
+      - name: "team-webhooks"
+        secret:
+          defaultMode: 288
+          optional: true
+          secretName: "lake-team-webhooks"
       - name: "mail"
         secret:
           defaultMode: 288
@@ -1678,6 +1685,8 @@ spec:
           name: "redis"
         - mountPath: "/etc/weir/search"
           name: "search"
+        - mountPath: "/etc/weir/secrets/_teams"
+          name: "team-webhooks"
         - mountPath: "/etc/weir/secrets/mail"
           name: "mail"
         - mountPath: "/etc/weir/secrets/chat-webhook"
@@ -1766,6 +1775,11 @@ spec:
             path: "username"
           optional: true
           secretName: "lake-opensearch"
+      - name: "team-webhooks"
+        secret:
+          defaultMode: 288
+          optional: true
+          secretName: "lake-team-webhooks"
       - name: "mail"
         secret:
           defaultMode: 288

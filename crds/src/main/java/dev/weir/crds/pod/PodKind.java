@@ -12,7 +12,7 @@ public enum PodKind {
       Set.of(7400, 7410, 7411, 7420, 7430, 7440, 7443, 7450, 7460),
       "http|https|grpc|raft|flight-sql(-tls)?|parts|postgres-wire|scaler|query",
       "admin|cache-redis|clusters|connections|database(-ca)?|flight-tls|mail|meta-group|oidc(-ca)?|parts|redis"
-          + "|search|(backup-)?storage-credentials|tls|tracing|webhook-[0-9]+",
+          + "|search|(backup-)?storage-credentials|team-webhooks|tls|tracing|webhook-[0-9]+",
       "/etc/weir(/.*)?|/opt/weir(/.*)?|/var/lib/weir",
       "WEIR_(ADDRESS|BACKUP_(ID|KEEP|KEEP_FOR|OWNER|RESULT_FILE|SOURCE)|CACHE_(BYTES|STRATEGY)"
           + "|SHARED_CACHE_(BACKEND|BYTES_MAX|REDIS_URL)"

@@ -1,12 +1,13 @@
 package dev.weir.operator.admission;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.apply.ApplyResult;
 import dev.weir.crds.WeirResource;
+import dev.weir.crds.attachment.WarehouseKey;
 import dev.weir.crds.backup.Backup;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.validation.UnimplementedField;
+import dev.weir.crds.warehouse.Team;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.yaml.ResourceWriter;
 import dev.weir.operator.backup.BackupProblems;
@@ -16,6 +17,7 @@ import dev.weir.operator.pod.PodProblems;
 import dev.weir.operator.warehouse.WarehouseProblems;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -55,7 +57,7 @@ public final class SpecValidator {
       return Verdict.unchecked("the resource cannot be parsed");
     }
     WeirResource<?, ?> resource = read.get();
-    if (!watched.isEmpty() && !watched.contains(resource.namespaceOrDefault())) {
+    if (!isWatched(resource.namespaceOrDefault())) {
       return Verdict.ALLOWED; // another operator manages this namespace
     }
     Optional<String> labels =
@@ -65,10 +67,10 @@ public final class SpecValidator {
     if (labels.isPresent()) {
       return Verdict.refused(labels.get());
     }
-    return check(resource, request.object()).withWarnings(UnimplementedField.warnings(resource));
+    return check(resource).withWarnings(UnimplementedField.warnings(resource));
   }
 
-  private Verdict check(WeirResource<?, ?> resource, JsonNode object) {
+  private Verdict check(WeirResource<?, ?> resource) {
     return switch (resource) {
       case Warehouse warehouse ->
           WarehouseProblems.find(warehouse, client)
@@ -77,7 +79,8 @@ public final class SpecValidator {
                   () ->
                       new Verdict(
                           Verdict.Outcome.ALLOWED,
-                          WarehouseProblems.warning(warehouse, client).orElse("")));
+                          WarehouseProblems.warning(warehouse, client).orElse(""),
+                          listUnwatchedTeams(warehouse)));
       case ComputeCluster cluster ->
           ComputeProblems.find(cluster, client)
               .map(Verdict::refused)
@@ -88,21 +91,39 @@ public final class SpecValidator {
                           String.join("; ", ComputeProblems.warnings(cluster.getSpec()))));
       case Backup backup ->
           BackupProblems.find(backup, client).map(Verdict::refused).orElse(Verdict.ALLOWED);
-      default -> content(resource, object);
+      default -> content(resource);
     };
   }
 
-  private Verdict content(WeirResource<?, ?> resource, JsonNode object) {
-    String name = object.at("/spec/warehouseRef/name").asText();
+  private boolean isWatched(String namespace) {
+    return watched.isEmpty() || watched.contains(namespace);
+  }
+
+  private List<String> listUnwatchedTeams(Warehouse warehouse) {
+    return warehouse.getSpec().teams().stream()
+        .map(Team::namespace)
+        .filter(namespace -> !isWatched(namespace))
+        .map(
+            namespace ->
+                "spec.teams: the operator does not watch namespace \""
+                    + namespace
+                    + "\" and ignores its resources; add it to the Helm value watchedNamespaces")
+        .toList();
+  }
+
+  private Verdict content(WeirResource<?, ?> resource) {
     Optional<Warehouse> warehouse =
-        Optional.ofNullable(
-            client
-                .resources(Warehouse.class)
-                .inNamespace(resource.namespaceOrDefault())
-                .withName(name)
-                .get());
+        Optional.of(WarehouseKey.of(resource))
+            .filter(key -> isWatched(key.namespace()))
+            .map(
+                key ->
+                    client
+                        .resources(Warehouse.class)
+                        .inNamespace(key.namespace())
+                        .withName(key.name())
+                        .get());
     resource.setMetadata(ContentPipeline.userMetadata(resource.getMetadata()));
-    ApplyResult applied = content.check(resource, name, warehouse, clock.instant());
+    ApplyResult applied = content.check(resource, warehouse, clock.instant());
     // Detects a resource that is blocked by an unimplemented field. The admission warnings already
     // report such fields.
     if (applied.hasReason(Reason.NOT_YET_SUPPORTED)

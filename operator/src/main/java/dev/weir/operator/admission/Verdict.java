@@ -27,6 +27,7 @@ public record Verdict(Outcome outcome, String message, List<String> warnings) {
       Stream.of(
               Reason.REFERENCE_NOT_FOUND,
               Reason.REFERENCE_NOT_READY,
+              Reason.NOT_ALLOWED,
               Reason.UNAVAILABLE,
               Reason.CONFLICT,
               Reason.PERMISSION_DENIED,

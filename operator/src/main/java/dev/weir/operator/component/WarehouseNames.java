@@ -141,6 +141,11 @@ public record WarehouseNames(String namespace, String name) {
     return name + "-connections";
   }
 
+  /** Returns the name of the Secret with copies of the webhook URLs of the teams' Reports. */
+  public String teamsSecret() {
+    return name + "-team-webhooks";
+  }
+
   /**
    * Returns the name of the Secret with the CA that signs component certificates. No pod mounts it.
    */

@@ -6,20 +6,23 @@ import dev.weir.client.apply.ContentAppliers;
 import dev.weir.client.apply.ResourceLookup;
 import dev.weir.client.apply.TokenSecrets;
 import dev.weir.crds.WeirResource;
+import dev.weir.crds.attachment.Attachment;
+import dev.weir.crds.attachment.WarehouseKey;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.kind.Kind;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.crds.yaml.ResourceWriter;
 import dev.weir.operator.warehouse.WarehouseAvailability;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -35,9 +38,13 @@ public final class ContentPipeline {
   private final KubernetesClient client;
   private final Function<WeirResource<?, ?>, List<? extends WeirResource<?, ?>>> peers;
 
-  /** Resolves references between resources through {@code client}. */
-  public ContentPipeline(WarehouseApis apis, KubernetesClient client) {
-    this(apis, client, resource -> loadPeers(client, resource));
+  /**
+   * Resolves references between resources through {@code client}.
+   *
+   * @param watched the namespaces that this operator reconciles; empty for all
+   */
+  public ContentPipeline(WarehouseApis apis, KubernetesClient client, Set<String> watched) {
+    this(apis, client, resource -> loadPeers(client, watched, resource));
   }
 
   /**
@@ -75,18 +82,16 @@ public final class ContentPipeline {
    * Makes one attempt to apply a resource.
    *
    * @param resource the resource, with user-supplied metadata only
-   * @param name the name of its Warehouse
    * @param warehouse the Warehouse, if it exists
    */
-  ApplyResult apply(
-      WeirResource<?, ?> resource, String name, Optional<Warehouse> warehouse, Instant now) {
-    return withWarehouse(resource, name, warehouse, now, appliers -> appliers.apply(resource, now));
+  ApplyResult apply(WeirResource<?, ?> resource, Optional<Warehouse> warehouse, Instant now) {
+    return withWarehouse(resource, warehouse, now, appliers -> appliers.apply(resource, now));
   }
 
   /** Returns the result that {@link #apply} would have, without writing anything. */
   public ApplyResult check(
-      WeirResource<?, ?> resource, String name, Optional<Warehouse> warehouse, Instant now) {
-    return withWarehouse(resource, name, warehouse, now, appliers -> appliers.check(resource, now));
+      WeirResource<?, ?> resource, Optional<Warehouse> warehouse, Instant now) {
+    return withWarehouse(resource, warehouse, now, appliers -> appliers.check(resource, now));
   }
 
   /** Warns of the content that applying a resource would break. */
@@ -98,14 +103,26 @@ public final class ContentPipeline {
 
   private ApplyResult withWarehouse(
       WeirResource<?, ?> resource,
-      String name,
       Optional<Warehouse> warehouse,
       Instant now,
       Function<ContentAppliers, ApplyResult> action) {
-    String reference = "spec.warehouseRef: Warehouse \"" + name + "\"";
+    WarehouseKey key = WarehouseKey.of(resource);
+    boolean local = key.namespace().equals(resource.namespaceOrDefault());
+    String reference = "spec.warehouseRef: Warehouse \"" + (local ? key.name() : key) + "\"";
     if (warehouse.isEmpty()) {
       return ContentAppliers.postpone(
-          resource, Reason.REFERENCE_NOT_FOUND, reference + " does not exist", now);
+          resource,
+          Reason.REFERENCE_NOT_FOUND,
+          reference
+              + " does not exist"
+              + (local ? "" : ", or the operator does not watch its namespace"),
+          now);
+    }
+    // In the Warehouse's own namespace the appliers refuse, because they must also take an existing
+    // object away from the administrator.
+    if (!local
+        && Attachment.of(resource, warehouse.get()) instanceof Attachment.Refused(String message)) {
+      return ContentAppliers.postpone(resource, Reason.NOT_ALLOWED, message, now);
     }
     if (warehouse.get().getSpec().hibernates()) {
       return ContentAppliers.postpone(
@@ -165,20 +182,19 @@ public final class ContentPipeline {
   }
 
   private static List<? extends WeirResource<?, ?>> loadPeers(
-      KubernetesClient client, WeirResource<?, ?> resource) {
-    String warehouse = warehouseName(resource);
-    return client
-        .resources(Kind.find(resource.getKind()).orElseThrow().type())
-        .inNamespace(resource.namespaceOrDefault())
-        .list()
-        .getItems()
-        .stream()
-        .filter(peer -> warehouseName(peer).equals(warehouse))
-        .toList();
-  }
-
-  private static String warehouseName(WeirResource<?, ?> resource) {
-    return ResourceWriter.toTree(resource).at("/spec/warehouseRef/name").asText();
+      KubernetesClient client, Set<String> watched, WeirResource<?, ?> resource) {
+    Kind kind = Kind.of(resource);
+    // Only Tables can declare the same object from different namespaces.
+    Set<String> namespaces = kind == Kind.TABLE ? watched : Set.of(resource.namespaceOrDefault());
+    List<WeirResource<?, ?>> found = new ArrayList<>();
+    if (namespaces.isEmpty()) {
+      found.addAll(client.resources(kind.type()).inAnyNamespace().list().getItems());
+    }
+    for (String namespace : namespaces) {
+      found.addAll(client.resources(kind.type()).inNamespace(namespace).list().getItems());
+    }
+    WarehouseKey warehouse = WarehouseKey.of(resource);
+    return found.stream().filter(peer -> WarehouseKey.of(peer).equals(warehouse)).toList();
   }
 
   private <X extends WeirResource<?, ?>> Optional<X> load(

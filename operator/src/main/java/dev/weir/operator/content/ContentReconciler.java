@@ -5,10 +5,12 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.WeirStatus;
+import dev.weir.crds.attachment.Attachment;
 import dev.weir.crds.attachment.WarehouseKey;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.StatusPatch;
+import dev.weir.operator.warehouse.WarehouseAvailability;
 import dev.weir.operator.warehouse.WarehouseWatch;
 import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -20,6 +22,7 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -47,6 +50,9 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
   /** How often a pending deletion checks a hibernating Warehouse, in addition to the watch. */
   private static final Duration HIBERNATION_POLL = Duration.ofMinutes(1);
 
+  /** How often an applied resource checks whether a change of its Warehouse has been observed. */
+  private static final Duration UPDATE_POLL = Duration.ofSeconds(2);
+
   private final WarehouseApis apis;
   private final Class<T> statusType;
 
@@ -64,7 +70,7 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
   public List<EventSource<?, R>> prepareEventSources(EventSourceContext<R> context) {
     EventSource<Warehouse, R> warehouses =
         WarehouseWatch.of(
-            context, resource -> WarehouseKey.of(resource).name(), WarehouseWatch::servingChanged);
+            context, resource -> WarehouseKey.of(resource).name(), WarehouseWatch::affectsContent);
     ManagedKind kind = ManagedKind.find(empty.get().getKind()).orElseThrow();
     return List.of(
         warehouses, new DriftEvents<>(kind, apis, context.getPrimaryCache()::list, warehouses));
@@ -74,14 +80,18 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
   public UpdateControl<R> reconcile(R resource, Context<R> context) {
     Instant now = Instant.now();
     Optional<Warehouse> referenced = context.getSecondaryResource(Warehouse.class);
-    if (hibernates(referenced) && ApplyResult.isApplied(resource)) {
+    boolean unchanged = ApplyResult.isApplied(resource) && !isRefused(resource, referenced);
+    if (unchanged && referenced.filter(ContentReconciler::isBeingUpdated).isPresent()) {
+      // Adding a team must not make the resources of the other teams unready.
+      return UpdateControl.<R>noUpdate().rescheduleAfter(UPDATE_POLL);
+    }
+    if (unchanged && hibernates(referenced)) {
       // The Warehouse retains the resource, so it stays ready and blocks no deployment.
       return UpdateControl.noUpdate();
     }
     R written = withUserMetadata(resource);
     ContentPipeline pipeline = pipeline(context);
-    ApplyResult applied =
-        pipeline.apply(written, WarehouseKey.of(resource).name(), referenced, now);
+    ApplyResult applied = pipeline.apply(written, referenced, now);
     if (applied.hasReason(Reason.LOADING)) {
       applied =
           load(
@@ -115,7 +125,18 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
     return referenced.filter(found -> found.getSpec().hibernates()).isPresent();
   }
 
-  private R withUserMetadata(R resource) {
+  private static boolean isBeingUpdated(Warehouse warehouse) {
+    return warehouse.getStatus() != null
+        && !Objects.equals(
+            warehouse.getStatus().observedGeneration(), warehouse.getMetadata().getGeneration());
+  }
+
+  private boolean isRefused(R resource, Optional<Warehouse> referenced) {
+    return referenced.isPresent()
+        && Attachment.of(resource, referenced.get()) instanceof Attachment.Refused;
+  }
+
+  R withUserMetadata(R resource) {
     R copy = empty.get();
     copy.setMetadata(ContentPipeline.userMetadata(resource.getMetadata()));
     copy.setSpec(resource.getSpec());
@@ -139,20 +160,20 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
     return applied;
   }
 
-  private ContentPipeline pipeline(Context<R> context) {
+  ContentPipeline pipeline(Context<R> context) {
     return new ContentPipeline(apis, context.getClient(), resource -> listPeers(context));
   }
 
   /**
-   * Lists the resources of this kind and Warehouse. The cache receives events in order, so it has
-   * every resource that was created before the current one was deleted.
+   * Lists the resources of this kind and Warehouse, in all watched namespaces. The cache receives
+   * events in order, so it has every resource that was created before the current one was deleted.
    */
   List<R> listPeers(Context<R> context) {
     R resource = context.getPrimaryResource();
     WarehouseKey reference = WarehouseKey.of(resource);
     return context
         .getPrimaryCache()
-        .list(resource.getMetadata().getNamespace())
+        .list()
         .filter(peer -> WarehouseKey.of(peer).equals(reference))
         .toList();
   }
@@ -161,23 +182,21 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
   public DeleteControl cleanup(R resource, Context<R> context) {
     Optional<Warehouse> referenced = context.getSecondaryResource(Warehouse.class);
     if (referenced.isEmpty() || referenced.get().getMetadata().getDeletionTimestamp() != null) {
-      apis.evict(resource.getMetadata().getNamespace(), WarehouseKey.of(resource).name());
+      WarehouseKey key = WarehouseKey.of(resource);
+      apis.evict(key.namespace(), key.name());
       LOG.info("skipping cleanup of {}: its Warehouse was deleted", resource.label());
+      return DeleteControl.defaultDelete();
+    }
+    if (isRefused(resource, referenced)) {
+      releaseSuspended(resource, referenced.get(), context);
       return DeleteControl.defaultDelete();
     }
     if (hibernates(referenced)) {
       // Skipping the cleanup would leave a deleted role's privileges in force after the restart.
       ApplyResult postponed =
-          pipeline(context)
-              .apply(
-                  withUserMetadata(resource),
-                  referenced.get().getMetadata().getName(),
-                  referenced,
-                  Instant.now());
-      T status = statusType.cast(postponed.status());
-      if (!status.equals(resource.getStatus())) {
-        StatusPatch.interim(context, resource, status, empty);
-      }
+          pipeline(context).apply(withUserMetadata(resource), referenced, Instant.now());
+
+      storeInterim(context, postponed);
       return DeleteControl.noFinalizerRemoval().rescheduleAfter(HIBERNATION_POLL.toMillis());
     }
     try {
@@ -186,6 +205,28 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
     } catch (WeirException e) {
       LOG.warn("cannot delete {} yet: {} {}", resource.label(), e.code(), e.getMessage());
       return DeleteControl.noFinalizerRemoval().rescheduleAfter(DELETE_RETRY.toMillis());
+    }
+  }
+
+  private void storeInterim(Context<R> context, ApplyResult result) {
+    R resource = context.getPrimaryResource();
+    if (!result.status().equals(resource.getStatus())) {
+      StatusPatch.interim(context, resource, statusType.cast(result.status()), empty);
+    }
+  }
+
+  /**
+   * Makes one attempt to release the claim of a resource that is not allowed, which deletes no
+   * object. A Warehouse must not block the deletion of a namespace that it does not list.
+   */
+  private void releaseSuspended(R resource, Warehouse warehouse, Context<R> context) {
+    if (warehouse.getSpec().hibernates() || !WarehouseAvailability.isServing(warehouse)) {
+      return;
+    }
+    try {
+      LOG.info("released: {}", pipeline(context).delete(resource, warehouse));
+    } catch (WeirException e) {
+      LOG.warn("cannot release {}: {} {}", resource.label(), e.code(), e.getMessage());
     }
   }
 }

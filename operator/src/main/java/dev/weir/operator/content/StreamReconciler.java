@@ -29,11 +29,8 @@ public final class StreamReconciler extends ContentReconciler<Stream, StreamSpec
 
   private static final Duration RELEASE_POLL = Duration.ofSeconds(5);
 
-  private final WarehouseApis apis;
-
   public StreamReconciler(WarehouseApis apis) {
     super(apis, StreamStatus.class, Stream::new);
-    this.apis = apis;
   }
 
   @Override
@@ -71,10 +68,7 @@ public final class StreamReconciler extends ContentReconciler<Stream, StreamSpec
   private boolean isReleased(Stream resource, Warehouse warehouse, Context<Stream> context) {
     Optional<ApplyResult> remaining;
     try {
-      remaining =
-          new ContentPipeline(apis, context.getClient())
-              .appliers(warehouse)
-              .findRemaining(resource, Instant.now());
+      remaining = pipeline(context).appliers(warehouse).findRemaining(resource, Instant.now());
     } catch (WeirException unavailable) {
       return false;
     }

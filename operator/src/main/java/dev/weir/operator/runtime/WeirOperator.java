@@ -179,7 +179,10 @@ public final class WeirOperator implements AutoCloseable {
     }
     SpecValidator checks =
         new SpecValidator(
-            new ContentPipeline(apis, client), client, config.watchedNamespaces(), clock);
+            new ContentPipeline(apis, client, config.watchedNamespaces()),
+            client,
+            config.watchedNamespaces(),
+            clock);
     return new AdmissionWebhook(
         config.webhook(),
         config.namespace(),

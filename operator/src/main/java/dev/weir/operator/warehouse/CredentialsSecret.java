@@ -49,10 +49,15 @@ public final class CredentialsSecret {
 
   /** Builds the shared Secret with the given entries. */
   public static Secret of(Warehouse warehouse, Map<String, String> data) {
+    return named(WarehouseNames.of(warehouse).connectionsSecret(), warehouse, data);
+  }
+
+  /** Builds a Secret that several field managers share, and that is deleted with the Warehouse. */
+  public static Secret named(String name, Warehouse warehouse, Map<String, String> data) {
     WarehouseNames names = WarehouseNames.of(warehouse);
     return new SecretBuilder()
         .withNewMetadata()
-        .withName(names.connectionsSecret())
+        .withName(name)
         .withNamespace(names.namespace())
         .addToLabels(Labels.MANAGED_BY, Labels.OPERATOR)
         .addToLabels(Labels.WAREHOUSE, names.name())

@@ -1,6 +1,7 @@
 package dev.weir.operator.warehouse;
 
 import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.query.Teams;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.warehouse.Mail;
 import dev.weir.crds.warehouse.WarehouseSpec;
@@ -22,12 +23,12 @@ final class ReportPodSettings {
 
   private ReportPodSettings() {}
 
-  static void addTo(ComponentPodBuilder pod, WarehouseSpec spec) {
+  static void addTo(ComponentPodBuilder pod, WarehouseModel model) {
+    WarehouseSpec spec = model.spec();
     Mail mail = spec.mail();
     Webhooks webhooks = spec.webhooks();
-    if (mail == null && webhooks == null) {
-      return;
-    }
+    // Mounted even without teams, so that listing the first team restarts no pod.
+    mount(pod, "team-webhooks", Teams.SECRETS, new ObjectRef(model.names().teamsSecret()));
     ComponentPodBuilder unused =
         pod.environment(PodEnvironment.SECRETS, PodEnvironment.SECRETS_FOLDER);
     if (mail != null) {

@@ -162,7 +162,7 @@ final class StatelessComponentObjects {
     RedisPodSettings.addTo(pod, model.warehouse());
     CachePodSettings.addToWebOrWorker(pod, model.warehouse());
     SearchPodSettings.addTo(pod, model.warehouse());
-    ReportPodSettings.addTo(pod, model.spec());
+    ReportPodSettings.addTo(pod, model);
     // The web pods need object store access, because the catalog pages read a table's file list
     // from its Iceberg metadata.
     return model.storage().addTo(pod);

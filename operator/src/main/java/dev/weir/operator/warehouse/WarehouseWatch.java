@@ -1,6 +1,7 @@
 package dev.weir.operator.warehouse;
 
 import dev.weir.crds.WeirResource;
+import dev.weir.crds.attachment.WarehouseKey;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.Labels;
 import dev.weir.operator.component.WarehouseNames;
@@ -42,12 +43,12 @@ public final class WarehouseWatch {
         .addIndexer(
             INDEX,
             resource ->
-                List.of(key(resource.getMetadata().getNamespace(), warehouseName.apply(resource))));
+                List.of(key(WarehouseKey.of(resource).namespace(), warehouseName.apply(resource))));
     PrimaryToSecondaryMapper<P> toWarehouse =
         resource ->
             Set.of(
                 new ResourceID(
-                    warehouseName.apply(resource), resource.getMetadata().getNamespace()));
+                    warehouseName.apply(resource), WarehouseKey.of(resource).namespace()));
     return new InformerEventSource<>(
         InformerEventSourceConfiguration.from(Warehouse.class, context.getPrimaryResourceClass())
             .withNamespacesInheritedFromController()
@@ -102,6 +103,13 @@ public final class WarehouseWatch {
   /** Returns whether the Warehouse's spec changed. */
   public static boolean specChanged(Warehouse now, Warehouse before) {
     return !Objects.equals(now.getMetadata().getGeneration(), before.getMetadata().getGeneration());
+  }
+
+  /** Returns whether the Warehouse changed in a way that affects its content resources. */
+  public static boolean affectsContent(Warehouse now, Warehouse before) {
+    return servingChanged(now, before)
+        || !now.getSpec().teams().equals(before.getSpec().teams())
+        || now.isMarkedForDeletion() != before.isMarkedForDeletion();
   }
 
   /** Returns whether the Warehouse started or stopped serving requests. */

@@ -77,7 +77,11 @@ public final class RunningOperator implements AutoCloseable {
 
   /** Returns the configuration of an operator that runs in {@code namespace} with a webhook. */
   static OperatorConfig config(String namespace, @Nullable WebhookConfig webhook) {
-    OperatorConfig plain = config(namespace);
+    return withWebhook(config(namespace), namespace, webhook);
+  }
+
+  static OperatorConfig withWebhook(
+      OperatorConfig plain, String namespace, @Nullable WebhookConfig webhook) {
     return new OperatorConfig(
         plain.imageRepository(),
         plain.imageTag(),

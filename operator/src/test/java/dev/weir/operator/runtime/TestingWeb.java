@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.weir.contracts.query.TeamToken;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,6 +20,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** A fake web server that stores content under the real API's paths, without validating it. */
 public final class TestingWeb implements AutoCloseable {
@@ -27,6 +31,7 @@ public final class TestingWeb implements AutoCloseable {
   private final HttpServer server;
   private final Map<String, JsonNode> stored = Collections.synchronizedMap(new HashMap<>());
   private final List<String> writes = Collections.synchronizedList(new ArrayList<>());
+  private final Map<String, Set<String>> callers = new ConcurrentHashMap<>();
   private volatile String token = "";
   private volatile boolean down;
   private volatile ObjectNode refusal;
@@ -106,6 +111,11 @@ public final class TestingWeb implements AutoCloseable {
     }
   }
 
+  /** Returns the teams that sent a {@code METHOD path}, and {@code admin} for the administrator. */
+  Set<String> callers(String request) {
+    return callers.getOrDefault(request, Set.of());
+  }
+
   /** Returns the stored documents by path. */
   public Map<String, JsonNode> stored() {
     synchronized (stored) {
@@ -117,10 +127,17 @@ public final class TestingWeb implements AutoCloseable {
     try (exchange) {
       String path = exchange.getRequestURI().getPath();
       String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+      String bearer =
+          String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"))
+              .replaceFirst("^Bearer ", "");
+      Optional<TeamToken> team = TeamToken.parse(bearer);
+      callers
+          .computeIfAbsent(
+              exchange.getRequestMethod() + " " + path, _ -> ConcurrentHashMap.newKeySet())
+          .add(team.map(TeamToken::namespace).orElse("admin"));
       if (down) {
         respond(exchange, 503, error("UNAVAILABLE", "starting"));
-      } else if (!("Bearer " + token)
-          .equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+      } else if (!token.equals(team.map(TeamToken::adminToken).orElse(bearer))) {
         respond(exchange, 401, error("UNAUTHENTICATED", "who are you"));
       } else {
         serve(exchange, path, body);

@@ -31,6 +31,11 @@ public final class TestingWebhook implements AutoCloseable {
    * bundle.
    */
   public TestingWebhook(KubernetesClient client, String namespace) throws IOException {
+    this(client, namespace, Set.of(namespace));
+  }
+
+  TestingWebhook(KubernetesClient client, String namespace, Set<String> watched)
+      throws IOException {
     this.client = client;
     this.namespace = namespace;
     int port = TestingPorts.findFree();
@@ -38,18 +43,7 @@ public final class TestingWebhook implements AutoCloseable {
     ValidatingWebhookConfiguration shipped =
         InstallManifest.of(
                 new InstallSettings(
-                    namespace,
-                    "o:1",
-                    "w",
-                    "1",
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    Set.of(namespace),
-                    1,
+                    namespace, "o:1", "w", "1", null, null, null, null, null, null, watched, 1,
                     true))
             .stream()
             .filter(ValidatingWebhookConfiguration.class::isInstance)
