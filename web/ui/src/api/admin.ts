@@ -20,6 +20,7 @@ export type {
   GuestEntry,
   NewInvitationResponse as NewInvitation,
   NewTokenResponse as NewToken,
+  OpenBaseTable,
   RoleRequest,
   RoleResponse as Role,
   TokenResponse as Token,

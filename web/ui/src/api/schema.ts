@@ -666,6 +666,7 @@ export interface DashboardSpec {
   visibility?: "Everyone" | "Private";
   warehouseRef: {
     name: string;
+    namespace?: string;
   };
 }
 
@@ -907,6 +908,7 @@ export interface GuestEntry {
   expiresEpochMillis: number;
   active: boolean;
   allowHistory: boolean;
+  attributes: Record<string, string[]>;
 }
 
 export interface GuestList {
@@ -919,6 +921,7 @@ export interface GuestRequest {
   sites: string[];
   lifetimeSeconds?: number | null;
   allowHistory?: boolean | null;
+  attributes?: Record<string, unknown> | null;
 }
 
 export interface GuestResponse {
@@ -1198,6 +1201,7 @@ export interface ModelSpec {
   visibility?: "Everyone" | "Private";
   warehouseRef: {
     name: string;
+    namespace?: string;
   };
 }
 
@@ -1239,6 +1243,7 @@ export interface NewUserRequest {
   email?: string | null;
   admin?: boolean | null;
   roles?: string[] | null;
+  attributes?: Record<string, unknown> | null;
 }
 
 export interface NextRuns {
@@ -1481,6 +1486,7 @@ export interface NotebookSpec {
   visibility?: "Everyone" | "Private";
   warehouseRef: {
     name: string;
+    namespace?: string;
   };
 }
 
@@ -1514,6 +1520,14 @@ export interface OidcTokenRequest {
   redirectUri: string;
   codeVerifier: string;
   callbackQuery: string;
+}
+
+export interface OpenBaseTable {
+  table: string;
+  models: string[];
+  message: string;
+  rowFilter?: string | null;
+  grants: number[];
 }
 
 export interface Origin {
@@ -1768,6 +1782,7 @@ export interface ReportSpec {
   title: string;
   warehouseRef: {
     name: string;
+    namespace?: string;
   };
 }
 
@@ -1834,6 +1849,7 @@ export interface ResultPage {
 
 export interface RoleCheck {
   grants: GrantCheck[];
+  openTables: OpenBaseTable[];
 }
 
 export interface RoleRequest {
@@ -1848,6 +1864,7 @@ export interface RoleResponse {
   version: number;
   managed: boolean;
   closedTables?: ClosedTableEntry[] | null;
+  warnings?: string[] | null;
 }
 
 export interface RowReceipt {
@@ -1922,6 +1939,7 @@ export interface SessionResponse {
   displayName: string;
   roles: string[];
   admin: boolean;
+  attributesDigest?: string | null;
   version: string;
   viewAs?: ViewAsStatus | null;
 }
@@ -2355,6 +2373,7 @@ export interface UserChange {
   disabled?: boolean | null;
   addRoles?: string[] | null;
   removeRoles?: string[] | null;
+  attributes?: Record<string, unknown> | null;
 }
 
 export interface UserResponse {
@@ -2368,6 +2387,8 @@ export interface UserResponse {
   singleSignOn: boolean;
   roles: string[];
   groupRoles: string[];
+  attributes: Record<string, string[]>;
+  claimAttributes: Record<string, string[]>;
   tokens: number;
   revokedIssuers: string[];
   invitationExpiresEpochMillis?: number | null;

@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { type GuestEntry, listAllGuests, revokeGuest } from '../../api/admin.ts';
+import { describeAttributes } from '../../ui/attributes.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
@@ -25,8 +26,11 @@ export function GuestsPage() {
   const [search, setSearch] = useState('');
   const [revoking, setRevoking] = useState<GuestEntry | null>(null);
   const all = guests.data?.tokens ?? [];
-  const found = all.filter(({ dashboard, role, createdBy, sites }) =>
-    [dashboard, role, createdBy, ...sites].join(' ').toLowerCase().includes(search.trim().toLowerCase()),
+  const found = all.filter(({ dashboard, role, createdBy, sites, attributes }) =>
+    [dashboard, role, createdBy, ...sites, describeAttributes(attributes)]
+      .join(' ')
+      .toLowerCase()
+      .includes(search.trim().toLowerCase()),
   );
   return (
     <AdminLayout section="guests">
@@ -78,7 +82,10 @@ function GuestRow({ guest, onRevoke }: { guest: GuestEntry; onRevoke: () => void
       <td>
         <Link href={`/d/${encodeURIComponent(guest.dashboard)}`}>{guest.dashboard}</Link>
       </td>
-      <td>{guest.role}</td>
+      <td className="wrap">
+        {guest.role}
+        <div className="sm t2">{describeAttributes(guest.attributes)}</div>
+      </td>
       <td className="wrap">{guest.sites.join(', ')}</td>
       <td>{guest.createdBy}</td>
       <td className="tn">{dateTime(guest.expiresEpochMillis)}</td>

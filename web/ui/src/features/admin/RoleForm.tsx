@@ -3,6 +3,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Plus } from '../../ui/icons.ts';
 import { Field } from './FormDialog.tsx';
 import { GrantCard } from './GrantCard.tsx';
+import { OpenTableWarning } from './OpenTableWarning.tsx';
 import { useUsers } from './queries.ts';
 import type { GrantDraft } from './roleDraft.ts';
 import type { useRoleEditor } from './useRoleEditor.ts';
@@ -59,6 +60,9 @@ export function RoleForm({ editor, catalog, isNew }: RoleFormProps) {
           onChange={(changed) => setGrants(draft.grants.map((each, at) => (at === i ? changed : each)))}
           onRemove={() => setGrants(draft.grants.filter((_, at) => at !== i))}
         />
+      ))}
+      {check?.data?.openTables.map((open) => (
+        <OpenTableWarning key={open.table} open={open} grants={draft.grants} onChange={setGrants} />
       ))}
       <div>
         <button type="button" className="btn" onClick={() => setGrants([...draft.grants, NEW_GRANT])}>

@@ -42,7 +42,7 @@ export function RowFilterEditor({
         <textarea
           className="field mono"
           aria-label="Row filter expression"
-          placeholder="region = 'EU' AND amount < 1000"
+          placeholder="order_id IN (SELECT id FROM orders WHERE region = user_attribute('region'))"
           rows={2}
           spellCheck={false}
           value={rowFilter}
@@ -141,7 +141,8 @@ function ConditionRow({ condition, columns, table, onChange }: ConditionRowProps
   const { column, operator, values } = condition;
   const suggestions = useSuggestions(table, column, columns);
   const arity = arityOf(operator);
-  const placeholder = kindOf(column, columns) === 'time' ? '2026-01-31' : 'Value';
+  const example = kindOf(column, columns) === 'time' ? '2026-01-31' : 'Value';
+  const placeholder = operator === 'attribute' ? 'Attribute name' : example;
   const choose = (next: Operator) =>
     onChange({
       column,

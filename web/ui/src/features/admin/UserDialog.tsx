@@ -2,6 +2,8 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { changeUser, createUser, type User } from '../../api/admin.ts';
 import { loadOidcStatus } from '../../api/index.ts';
+import { AttributesEditor } from '../../ui/AttributesEditor.tsx';
+import { changedAttributes, describeAttributes } from '../../ui/attributes.ts';
 import { useSession } from '../session/session.ts';
 import { Checkbox, Field, FormDialog } from './FormDialog.tsx';
 import { InvitationDialog } from './InvitationDialog.tsx';
@@ -17,9 +19,12 @@ export function UserDialog({ user, onClose }: { user: User | null; onClose: () =
   const [typedName, setTypedName] = useState<string | null>(null);
   const name = typedName ?? suggestName(form);
   const set = (fields: Partial<UserForm>) => setForm({ ...form, ...fields });
+  const claimed = describeAttributes(user?.claimAttributes);
   const save = useMutation({
     mutationFn: () =>
-      user ? changeUser(user.name, changeOf(formOf(user), form)) : createUser({ ...form, name }),
+      user
+        ? changeUser(user.name, changeOf(formOf(user), form))
+        : createUser({ ...form, name, attributes: changedAttributes([], form.attributes) }),
     onSuccess: () => {
       void reload();
       if (user) onClose();
@@ -74,6 +79,15 @@ export function UserDialog({ user, onClose }: { user: User | null; onClose: () =
         chosen={form.roles}
         byGroup={user?.groupRoles ?? []}
         onChange={(roles) => set({ roles })}
+      />
+      <AttributesEditor
+        drafts={form.attributes}
+        hint={
+          claimed
+            ? `They override those from the identity provider (${claimed}).`
+            : 'Optional. Row filters can match a column against these values.'
+        }
+        onChange={(attributes) => set({ attributes })}
       />
       <Checkbox
         checked={form.admin || Boolean(user?.groupAdmin)}

@@ -1,3 +1,4 @@
+import { ATTRIBUTE_NAME } from '../../ui/attributes.ts';
 import { typeKind } from '../../ui/format.ts';
 import { quoteIdentifier, stringLiteral } from '../../ui/sql.ts';
 import { type SqlToken, tokenizeSql } from '../../ui/sqlLexer.ts';
@@ -21,6 +22,8 @@ export const OPERATORS = {
   '>=': 'is at least',
   isNull: 'is null',
   notNull: 'is not null',
+  attribute: 'matches user attribute',
+  user: 'is the user name',
 };
 export type Operator = keyof typeof OPERATORS;
 
@@ -43,7 +46,7 @@ const BOOLEAN = /^(true|false)$/i;
 
 /** Returns how many values an operator takes. */
 export function arityOf(operator: Operator): 'none' | 'one' | 'many' {
-  if (operator === 'isNull' || operator === 'notNull') return 'none';
+  if (operator === 'isNull' || operator === 'notNull' || operator === 'user') return 'none';
   return operator === 'in' || operator === 'notIn' ? 'many' : 'one';
 }
 
@@ -59,6 +62,8 @@ export function operatorsOf(column: string, columns: Column[]): Operator[] {
     ...(kind === 'text' ? TEXT_FUNCTIONS : ordered ? COMPARISONS : []),
     'isNull',
     'notNull',
+    'attribute',
+    ...(kind === 'text' ? (['user'] as const) : []),
   ];
 }
 
@@ -66,6 +71,11 @@ export function operatorsOf(column: string, columns: Column[]): Operator[] {
 export function problemOf({ column, operator, values }: Condition, columns: Column[]): string | null {
   if (!column) return 'Choose a column.';
   if (arityOf(operator) === 'none') return null;
+  if (operator === 'attribute') {
+    return ATTRIBUTE_NAME.test(values[0] ?? '')
+      ? null
+      : 'Enter an attribute name of lowercase letters, digits and underscores.';
+  }
   if (values.length === 0) return `Enter a value for ${column}.`;
   const kind = kindOf(column, columns);
   const pattern = kind === 'number' ? NUMBER : kind === 'boolean' ? BOOLEAN : null;
@@ -82,6 +92,8 @@ function conditionSql({ column, operator, values }: Condition, columns: Column[]
   const bare = (value: string) =>
     (kind === 'number' && NUMBER.test(value)) || (kind === 'boolean' && BOOLEAN.test(value));
   const list = values.map((value) => (bare(value) ? value : stringLiteral(value))).join(', ');
+  if (operator === 'attribute') return `${name} IN (user_attribute(${stringLiteral(values[0] ?? '')}))`;
+  if (operator === 'user') return `${name} = current_user`;
   if (operator === 'isNull') return `${name} IS NULL`;
   if (operator === 'notNull') return `${name} IS NOT NULL`;
   if (operator === 'in') return values.length === 1 ? `${name} = ${list}` : `${name} IN (${list})`;

@@ -6,6 +6,7 @@ import {
   type User,
   type UserChange,
 } from '../../api/admin.ts';
+import { type AttributeDraft, changedAttributes, draftsOf } from '../../ui/attributes.ts';
 import type { Confirmation } from './ConfirmDialog.tsx';
 
 /** The editable fields of a user. */
@@ -14,6 +15,7 @@ export interface UserForm {
   email: string;
   admin: boolean;
   roles: string[];
+  attributes: AttributeDraft[];
 }
 
 export const formOf = (user: User | null): UserForm => ({
@@ -21,6 +23,7 @@ export const formOf = (user: User | null): UserForm => ({
   email: user?.email ?? '',
   admin: user?.admin ?? false,
   roles: user?.roles ?? [],
+  attributes: draftsOf(user?.attributes),
 });
 
 /** Returns only the changed fields, so that another administrator's changes of the others survive. */
@@ -28,6 +31,7 @@ export const changeOf = (before: UserForm, after: UserForm): UserChange => ({
   ...(after.displayName !== before.displayName && { displayName: after.displayName }),
   ...(after.email !== before.email && { email: after.email }),
   ...(after.admin !== before.admin && { admin: after.admin }),
+  attributes: changedAttributes(before.attributes, after.attributes),
   addRoles: after.roles.filter((role) => !before.roles.includes(role)),
   removeRoles: before.roles.filter((role) => !after.roles.includes(role)),
 });

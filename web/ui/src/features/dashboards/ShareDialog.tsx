@@ -2,6 +2,8 @@ import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { addGuest, removeGuests } from '../../api/index.ts';
 import type { DashboardResponse } from '../../api/types.ts';
+import { AttributesEditor } from '../../ui/AttributesEditor.tsx';
+import { type AttributeDraft, changedAttributes } from '../../ui/attributes.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime } from '../../ui/format.ts';
@@ -46,6 +48,7 @@ function EmbedForm({ dashboard, roles }: EmbedFormProps) {
   const [sites, setSites] = useState('');
   const [lifetimeSeconds, setLifetime] = useState(86_400);
   const [allowHistory, setAllowHistory] = useState(false);
+  const [attributes, setAttributes] = useState<AttributeDraft[]>([]);
   const add = useMutation({
     mutationFn: () =>
       addGuest(dashboard.slug, {
@@ -53,6 +56,7 @@ function EmbedForm({ dashboard, roles }: EmbedFormProps) {
         sites: sites.split(/[\s,]+/).filter(Boolean),
         lifetimeSeconds,
         ...(allowHistory && { allowHistory }),
+        ...(attributes.length > 0 && { attributes: changedAttributes([], attributes) }),
       }),
   });
   const revoke = useMutation({
@@ -113,6 +117,11 @@ function EmbedForm({ dashboard, roles }: EmbedFormProps) {
             </select>
           </label>
         </div>
+        <AttributesEditor
+          drafts={attributes}
+          hint="For row filters that read user attributes. Visitors see only rows that you and the dashboard's authors can see."
+          onChange={setAttributes}
+        />
         <label>
           <span className="row">
             <input type="checkbox" checked={allowHistory} onChange={() => setAllowHistory(!allowHistory)} />

@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect } from 'react';
 import { lazyComponent } from '../../ui/lazyComponent.tsx';
 import { useSession } from './session.ts';
+import { useFollowAttributes } from './useFollowAttributes.ts';
 import { followOtherTabs } from './viewAs.ts';
 
 const ViewAsBanner = lazyComponent(
@@ -12,6 +13,7 @@ const ViewAsBanner = lazyComponent(
 export function ViewAsGate({ children }: { children: ReactNode }) {
   const view = useSession().data?.viewAs;
   useEffect(followOtherTabs, []);
+  useFollowAttributes();
   return (
     <>
       {view && <ViewAsBanner view={view} />}

@@ -8,6 +8,7 @@ import dev.weir.web.audit.AuditService;
 import dev.weir.web.connection.ConnectionService;
 import dev.weir.web.console.ClusterService;
 import dev.weir.web.job.JobService;
+import dev.weir.web.role.ModelExposure;
 import dev.weir.web.role.RoleChecker;
 import dev.weir.web.role.RoleService;
 import dev.weir.web.user.DirectoryService;
@@ -36,6 +37,7 @@ public record AdminServices(
     AuditLog audit = ports.audit();
     InvitationRepository invitations = new InvitationRepository(ports.database());
     UserService users = new UserService(meta, ports.database(), audit, shared.clock());
+    ModelExposure exposure = ModelExposure.of(meta, shared.models());
     return new AdminServices(
         users,
         new ServiceUserService(meta, users, audit, shared.clock()),
@@ -48,8 +50,8 @@ public record AdminServices(
             config.publicUrl(),
             shared.clock()),
         new DirectoryService(meta),
-        new RoleService(meta, audit),
-        new RoleChecker(meta, ports.gateway()),
+        new RoleService(meta, audit, exposure),
+        new RoleChecker(meta, ports.gateway(), exposure),
         new ConnectionService(ports.gateway()),
         new ClusterService(shared.settings(), ports.gateway()),
         new JobService(ports.coordination().jobs(), shared.guard()),

@@ -30,6 +30,7 @@ import dev.weir.web.owner.OwnershipService;
 import dev.weir.web.owner.QueryProblems;
 import dev.weir.web.owner.ResourceWarnings;
 import dev.weir.web.owner.TeamHandover;
+import dev.weir.web.role.ModelExposure;
 import dev.weir.web.sample.SampleDataService;
 import dev.weir.web.search.SearchServer;
 import dev.weir.web.search.SearchService;
@@ -135,6 +136,7 @@ public record LibraryServices(
                 new MetaStreamCalls(ports.meta()),
                 ports.audit())),
         new ResourceWarnings(
+            ModelExposure.of(shared.meta(), shared.models()),
             ports.gateway(),
             catalog,
             content.models(),

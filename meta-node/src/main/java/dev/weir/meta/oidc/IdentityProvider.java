@@ -60,12 +60,17 @@ public final class IdentityProvider {
         : new ClientSecretPost(clientId(), secret);
   }
 
-  /** Returns whether claims contain the groups, the subject claim and the preferred name. */
+  /**
+   * Returns whether claims contain the groups, the attributes, the subject claim and the preferred
+   * name.
+   */
   boolean isComplete(Map<String, Object> claims) {
     String username =
         settings.getUsernameClaim().isEmpty() ? "preferred_username" : settings.getUsernameClaim();
     return VerifiedIdentity.find(claims, settings.getRolesClaim()) != null
         && VerifiedIdentity.find(claims, username) != null
+        && settings.getAttributeClaimsMap().values().stream()
+            .allMatch(claim -> VerifiedIdentity.find(claims, claim) != null)
         && (settings.getSubjectClaim().isEmpty()
             || VerifiedIdentity.find(claims, settings.getSubjectClaim()) != null);
   }

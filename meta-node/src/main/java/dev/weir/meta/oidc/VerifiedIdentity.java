@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param displayName the claim {@code name}; may be empty
  * @param groups the sorted values of the roles claim; empty if the claim is absent
  * @param issuedMillis the time of the statement, by the provider's clock
+ * @param attributeClaims the sorted values of the claims that provide attributes, by claim
  */
 public record VerifiedIdentity(
     String issuer,
@@ -29,7 +30,8 @@ public record VerifiedIdentity(
     @Nullable String fallbackName,
     String displayName,
     List<String> groups,
-    long issuedMillis) {
+    long issuedMillis,
+    Map<String, List<String>> attributeClaims) {
   static final int GROUPS_MAX = 1_000;
 
   /** The limit of OpenID Connect for a subject, and of Weir for a role name. */
@@ -75,7 +77,8 @@ public record VerifiedIdentity(
         defaultName ? fallbackName(settings, source, claims, subject) : null,
         text(claims, "name").orElse(""),
         groups(claims, settings.getRolesClaim()),
-        issuedMillis);
+        issuedMillis,
+        AttributeClaims.read(settings, claims));
   }
 
   /** Returns this identity with the login that another token of the same grant has. */
@@ -90,7 +93,8 @@ public record VerifiedIdentity(
         fallbackName,
         displayName,
         groups,
-        issuedMillis);
+        issuedMillis,
+        attributeClaims);
   }
 
   /** Returns this identity with a stated name. */
@@ -105,7 +109,8 @@ public record VerifiedIdentity(
         fallbackName,
         displayName,
         groups,
-        issuedMillis);
+        issuedMillis,
+        attributeClaims);
   }
 
   private static @Nullable Claim subjectClaim(Map<String, ?> claims, String name) {
@@ -187,12 +192,18 @@ public record VerifiedIdentity(
         : Optional.empty();
   }
 
-  private static List<String> groups(Map<String, ?> claims, String path) {
+  /** Returns a trusted claim, or throws UNAUTHENTICATED if the provider only refers to it. */
+  static @Nullable Object findInline(Map<String, ?> claims, String path) {
     Object claim = findTrusted(claims, path);
     // Microsoft Entra ID replaces a long list of groups with a reference to its own API.
     if (claim == null && find(claims, "_claim_names." + path) != null) {
       throw unusable("The provider sent a reference instead of the claim '" + path + "'.", path);
     }
+    return claim;
+  }
+
+  private static List<String> groups(Map<String, ?> claims, String path) {
+    Object claim = findInline(claims, path);
     List<?> values =
         claim == null ? List.of() : claim instanceof List<?> list ? list : List.of(claim);
     if (values.size() > GROUPS_MAX) {

@@ -6,6 +6,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Teams;
 import dev.weir.meta.access.AccessDirectory;
+import dev.weir.meta.access.StoredAttributes;
 import dev.weir.meta.access.Subject;
 import dev.weir.meta.oidc.VerifiedIdentity;
 import dev.weir.meta.raft.ConditionalWrite;
@@ -16,7 +17,10 @@ import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.v1.PrincipalRecord;
 import dev.weir.meta.state.v1.ProviderAccount;
+import dev.weir.meta.state.v1.StringList;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -79,14 +83,20 @@ final class ProviderUserStore {
       return before;
     }
     if (newerBy <= 0) {
-      // The order of two statements within one second is unknown, so a group needs both.
+      // The order of two statements within one second is unknown, so a value needs both.
       Set<String> groups = Set.copyOf(stated.getGroupsList());
+      Map<String, StringList> claims = new HashMap<>(before.getClaimsMap());
+      claims.entrySet().retainAll(stated.getClaimsMap().entrySet());
       return before.toBuilder()
+          .clearClaims()
+          .putAllClaims(claims)
           .clearGroups()
           .addAllGroups(before.getGroupsList().stream().filter(groups::contains).toList())
           .build();
     }
-    boolean unchanged = stated.getGroupsList().equals(before.getGroupsList());
+    boolean unchanged =
+        stated.getGroupsList().equals(before.getGroupsList())
+            && stated.getClaimsMap().equals(before.getClaimsMap());
     return unchanged && newerBy < groupsMillis / CONFIRMATIONS_PER_LIFETIME ? before : stated;
   }
 
@@ -96,6 +106,8 @@ final class ProviderUserStore {
         .setUsername(Objects.requireNonNullElse(identity.username(), before.getUsername()))
         .clearGroups()
         .addAllGroups(identity.groups())
+        .clearClaims()
+        .putAllClaims(StoredAttributes.write(identity.attributeClaims()))
         .setConfirmedMillis(confirmedMillis)
         .build();
   }

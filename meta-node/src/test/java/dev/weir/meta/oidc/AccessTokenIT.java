@@ -6,7 +6,12 @@ import static dev.weir.meta.oidc.SignInFixture.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.meta.UserDirectory;
+import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
 import dev.weir.contracts.meta.v1.ResolveRequest;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.UserAttributes;
 import dev.weir.contracts.testing.TestingIdentityProvider;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -75,6 +80,38 @@ class AccessTokenIT {
 
     assertThat(weir.authenticate(token).principal()).isEqualTo("cal");
     assertRefused(provider.accessToken("cal"), "another audience");
+  }
+
+  @Test
+  void shouldTakeAttributesFromTheNewestClaimsUntilTheyExpire() {
+    weir.configure(
+        settings ->
+            settings.putAttributeClaims("stores", "org.stores").putAttributeClaims("site", "site"));
+    Map<String, Object> claims = weir.claims("atty");
+    claims.putAll(Map.of("org", Map.of("stores", List.of(7, "8")), "site", "O'Hare"));
+    String older = weir.sign(claims);
+    assertThat(weir.authenticate(older).attributes()).hasToString("{site=[O'Hare], stores=[7, 8]}");
+
+    weir.meta.changePrincipal(
+        ChangePrincipalRequest.newBuilder()
+            .setTenant(SignInFixture.TENANT)
+            .setName("atty")
+            .putAllAttributes(UserAttributes.encodeChanges(Map.of("site", "Oslo")))
+            .build());
+    weir.advance(Duration.ofSeconds(2));
+    claims.putAll(Map.of("org", Map.of("stores", "9"), "iat", weir.nowSeconds()));
+    assertThat(weir.authenticate(weir.sign(claims)).attributes())
+        .hasToString("{site=[Oslo], stores=[9]}");
+    assertThat(weir.authenticate(older).attributes()).containsEntry("stores", List.of("9"));
+    assertRefused(signWith("site", Map.of("a", "b")), "user attributes");
+
+    weir.advance(SignInFixture.SESSION);
+    UserDirectory users = new UserDirectory(weir.meta);
+    Caller expired = users.findByName(SignInFixture.TENANT, "atty").orElseThrow();
+    assertThat(expired.attributes()).containsOnlyKeys("site");
+    SignInFixture.assertFails(
+            ErrorCode.PERMISSION_DENIED, () -> users.findForJob(SignInFixture.TENANT, expired.id()))
+        .contains("expired");
   }
 
   @Test

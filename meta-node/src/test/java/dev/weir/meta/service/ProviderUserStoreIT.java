@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -137,7 +138,8 @@ class ProviderUserStoreIT {
       @Nullable Claim claim,
       @Nullable String name) {
     VerifiedIdentity identity =
-        new VerifiedIdentity(ISSUER, source, subject, login, claim, name, null, "", List.of(), 1);
+        new VerifiedIdentity(
+            ISSUER, source, subject, login, claim, name, null, "", List.of(), 1, Map.of());
     return users.signIn(identity, 1).principal().getName();
   }
 

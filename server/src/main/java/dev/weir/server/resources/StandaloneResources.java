@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.WeirResource;
+import dev.weir.crds.role.WarehouseRole;
 import dev.weir.crds.validation.UnimplementedField;
 import dev.weir.crds.yaml.ParsedResource;
 import dev.weir.crds.yaml.ResourceParser;
@@ -70,8 +71,8 @@ public final class StandaloneResources implements AutoCloseable {
     // The reconciler may apply the resource as soon as it is stored.
     if (store
         .find(key)
-        .filter(old -> !old.document().path("spec").equals(document.path("spec")))
-        .isPresent()) {
+        .map(old -> !old.document().path("spec").equals(document.path("spec")))
+        .orElse(resource instanceof WarehouseRole)) {
       warnings.addAll(reconciler.listWarnings(resource));
     }
     ResourceStore.Outcome outcome = store.put(document, source);

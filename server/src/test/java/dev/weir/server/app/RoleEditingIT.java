@@ -116,7 +116,7 @@ class RoleEditingIT {
             "true) OR (true",
             "day = `soon`",
             "sum(id) > 1",
-            "id::VARCHAR = current_user")) {
+            "id::VARCHAR = current_role")) {
       assertThat(check.apply("'rowFilter': '" + filter + "'").path("problems"))
           .as(filter)
           .hasSize(1);

@@ -102,6 +102,7 @@ public final class GuestService {
     }
     checkSites(request.sites());
     String roleId = checkRole(caller, dashboard, request.role());
+    Map<String, List<String>> attributes = GuestAttributes.check(caller, request.attributes());
     long now = clock.millis();
     long expires = now + lifetimeSeconds(request.lifetimeSeconds()) * 1000;
     byte[] secret = new byte[SECRET_BYTES];
@@ -117,7 +118,8 @@ public final class GuestService {
                 request.sites(),
                 caller.id(),
                 expires,
-                Boolean.TRUE.equals(request.allowHistory())),
+                Boolean.TRUE.equals(request.allowHistory()),
+                attributes),
             now,
             TOKENS_MAX);
     if (!inserted) {
@@ -126,7 +128,15 @@ public final class GuestService {
           "The dashboard has reached the limit of " + TOKENS_MAX + " guest tokens.",
           "Use shorter token lifetimes, or revoke existing tokens.");
     }
-    audit.record(caller, "create", "Guest of role " + request.role() + " on " + slug, AuditLog.OK);
+    audit.record(
+        caller,
+        "create",
+        "Guest of role "
+            + request.role()
+            + " on "
+            + slug
+            + (attributes.isEmpty() ? "" : " with attributes " + attributes),
+        AuditLog.OK);
     return new GuestResponse(publicUrl + "/embed/" + slug + "/" + token, expires);
   }
 
@@ -167,7 +177,8 @@ public final class GuestService {
                     active.computeIfAbsent(
                         List.of(token.slug(), token.role(), token.createdBy()),
                         key -> findGuest(token).isPresent()),
-                    token.allowHistory()))
+                    token.allowHistory(),
+                    token.attributes()))
         .toList();
   }
 
@@ -242,7 +253,8 @@ public final class GuestService {
 
   /**
    * Returns the identity under which a guest token's requests run. Returns empty if the token's
-   * creator is no longer allowed to embed the dashboard with that role.
+   * creator is no longer allowed to embed the dashboard with that role. The creator limits the
+   * guest, because a role can show each member different rows.
    */
   private Optional<Caller> findGuest(GuestToken token) {
     return users
@@ -252,7 +264,11 @@ public final class GuestService {
                 creator.admin()
                     || (creator.hasRole(token.role())
                         && dashboards.isOwnedBy(creator, token.slug())))
-        .flatMap(creator -> users.findGuest(token.tenant(), token.role()))
+        .flatMap(
+            creator ->
+                users
+                    .findGuest(token.tenant(), token.role())
+                    .map(guest -> guest.withAttributes(token.attributes()).limitedBy(creator)))
         .map(guest -> dashboards.limitToAuthors(guest, token.slug()));
   }
 

@@ -11,6 +11,7 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.Removal;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.crds.ApiGroup;
+import dev.weir.crds.role.WarehouseRole;
 import dev.weir.crds.table.DynamicSpec;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.yaml.ResourceParser;
@@ -23,15 +24,18 @@ import dev.weir.types.SqlTypeNames;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.chart.QueryChecks;
 import dev.weir.web.model.ModelService;
+import dev.weir.web.role.ModelExposure;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Warns of the content that applying a changed Table or Model would break. It runs no query.
- * Callers must be administrators or teams. Thread-safe.
+ * Warns of the content that applying a changed Table or Model would break, and of the base tables
+ * that a WarehouseRole leaves open. It runs no query. Callers must be administrators or teams.
+ * Thread-safe.
  */
 public record ResourceWarnings(
+    ModelExposure exposure,
     QueryGateway gateway,
     CatalogService catalog,
     ModelService models,
@@ -48,6 +52,9 @@ public record ResourceWarnings(
           models
               .changes()
               .listWarnings(caller, object, json, content -> isVisible(caller, content));
+      case ROLE ->
+          exposure.listWarnings(
+              caller, ResourceParser.parseOne(WarehouseRole.class, "request", json).getSpec());
       case TABLE -> {
         DynamicSpec dynamic =
             ResourceParser.parseOne(Table.class, "request", json).getSpec().dynamic();

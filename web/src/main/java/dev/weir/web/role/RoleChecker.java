@@ -10,11 +10,14 @@ import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.sql.PolicySubqueries;
+import dev.weir.sql.PolicyValues;
 import dev.weir.sql.SqlText;
 import dev.weir.web.api.access.RoleCheck;
 import dev.weir.web.api.access.RoleCheck.GrantCheck;
@@ -25,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +50,10 @@ public final class RoleChecker {
 
   private final MetaServiceCalls meta;
   private final QueryGateway gateway;
+  private final ModelExposure exposure;
 
-  public RoleChecker(MetaServiceCalls meta, QueryGateway gateway) {
+  public RoleChecker(MetaServiceCalls meta, QueryGateway gateway, ModelExposure exposure) {
+    this.exposure = exposure;
     this.meta = meta;
     this.gateway = gateway;
   }
@@ -77,16 +83,26 @@ public final class RoleChecker {
     long deadline = System.nanoTime() + COUNT_TIMEOUT.toNanos();
     return new RoleCheck(
         grants.stream()
-            .map(grant -> new Check(caller, grant, deadline).run(grants, catalog))
-            .toList());
+            .map(grant -> new Check(caller, grant, catalog, deadline).run(grants))
+            .toList(),
+        exposure.list(caller, grants));
   }
 
-  private static boolean covers(String object, String name) {
+  static boolean covers(String object, String name) {
     String plain = unquoted(object);
     return object.equals("*") || name.equals(plain) || name.startsWith(plain + ".");
   }
 
-  private static String unquoted(String object) {
+  /** Returns whether the subquery of a policy can read the relation with this qualified name. */
+  static boolean isOwnTable(ListRelationsResponse catalog, String name) {
+    return catalog.getRelationsList().stream()
+        .anyMatch(
+            relation ->
+                relation.getKind() == RelationKind.TABLE
+                    && dotted(relation.getName()).equalsIgnoreCase(unquoted(name)));
+  }
+
+  static String unquoted(String object) {
     return object.replace("\"", "");
   }
 
@@ -98,6 +114,15 @@ public final class RoleChecker {
     return SqlText.table(table.getNamespaceList().toArray(String[]::new), table.getName());
   }
 
+  private static List<String> levels(TableName table) {
+    return Stream.concat(table.getNamespaceList().stream(), Stream.of(table.getName())).toList();
+  }
+
+  private static String from(TableName table, String qualifiedExpression) {
+    return sqlName(table)
+        + (PolicySubqueries.occurIn(qualifiedExpression) ? " AS " + PolicySubqueries.ROW : "");
+  }
+
   private static boolean isRestricted(Grant grant) {
     return !grant.getRowFilter().isBlank() || grant.getColumnMasksCount() > 0;
   }
@@ -106,19 +131,21 @@ public final class RoleChecker {
   private final class Check {
     private final Caller caller;
     private final Grant grant;
+    private final ListRelationsResponse catalog;
     private final long deadlineNanos;
     private final List<String> problems = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private @Nullable Long visibleRows;
     private @Nullable Long totalRows;
 
-    Check(Caller caller, Grant grant, long deadlineNanos) {
+    Check(Caller caller, Grant grant, ListRelationsResponse catalog, long deadlineNanos) {
+      this.catalog = catalog;
       this.caller = caller;
       this.grant = grant;
       this.deadlineNanos = deadlineNanos;
     }
 
-    GrantCheck run(List<Grant> all, ListRelationsResponse catalog) {
+    GrantCheck run(List<Grant> all) {
       List<TableName> tables =
           catalog.getRelationsList().stream()
               .map(relation -> relation.getName())
@@ -170,35 +197,43 @@ public final class RoleChecker {
         warnings.add(
             "Only the first " + TABLES_MAX + " of " + tables.size() + " tables were checked.");
       }
-      if (tables.size() == 1 && problems.isEmpty() && !filter.isBlank()) {
+      if (tables.size() == 1
+          && problems.isEmpty()
+          && !filter.isBlank()
+          && !PolicyValues.isPersonal(filter)) {
         countRows(tables.getFirst());
       }
     }
 
-    /** Both kinds of expression are bound in WHERE, which rejects aggregates and windows. */
     private void checkOn(TableName table) {
-      String from = " FROM " + sqlName(table) + " WHERE (";
-      String filter = grant.getRowFilter();
-      if (!filter.isBlank()) {
-        checkExpression("The row filter", table, filter, "SELECT 1" + from + filter + "\n)");
+      if (!grant.getRowFilter().isBlank()) {
+        checkExpression("The row filter", table, grant.getRowFilter(), "1", "");
       }
       new TreeMap<>(grant.getColumnMasksMap())
           .forEach(
               (column, mask) ->
                   checkExpression(
-                      "The mask of " + column,
-                      table,
-                      mask,
-                      "SELECT " + SqlText.name(column) + from + mask + "\n) IS NULL"));
+                      "The mask of " + column, table, mask, SqlText.name(column), " IS NULL"));
     }
 
-    private void checkExpression(String subject, TableName table, String expression, String sql) {
+    /** Both kinds of expression are bound in WHERE, which rejects aggregates and windows. */
+    private void checkExpression(
+        String subject, TableName table, String expression, String selected, String test) {
+      String bound = PolicySubqueries.qualify(PolicyValues.withNulls(expression), levels(table));
       try {
-        var unused = gateway.describe(request(sql, 0));
-        for (String name : PolicySyntax.userNames(expression)) {
+        var unused =
+            gateway.describe(
+                request(
+                    "SELECT %s FROM %s WHERE (%s%n)%s"
+                        .formatted(selected, from(table, bound), bound, test),
+                    0));
+        if (PolicySubqueries.occurIn(bound)) {
+          checkSubqueries(subject, table, bound);
+        }
+        for (String name : PolicySyntax.userNames(bound)) {
           if (!hasColumn(table, name)) {
             problems.add(
-                subject + " cannot use " + name + ": a policy must be the same for all members.");
+                subject + " cannot use " + name + ": write current_user for the user's name.");
           }
         }
       } catch (WeirException e) {
@@ -210,6 +245,17 @@ public final class RoleChecker {
       }
     }
 
+    private void checkSubqueries(String subject, TableName table, String bound) {
+      var unused = gateway.describe(request(PolicySubqueries.scopeCheck(bound, sqlName(table)), 0));
+      PolicySubqueries.tables(bound).stream()
+          .filter(source -> !isOwnTable(catalog, String.join(".", source)))
+          .forEach(
+              source ->
+                  problems.add(
+                      "%s cannot read %s: a subquery reads only the warehouse's own tables, not views."
+                          .formatted(subject, String.join(".", source))));
+    }
+
     private boolean hasColumn(TableName table, String name) {
       return gateway.describe(request("SELECT * FROM " + sqlName(table), 0)).columns().stream()
           .anyMatch(column -> column.name().equalsIgnoreCase(name));
@@ -217,9 +263,10 @@ public final class RoleChecker {
 
     /** Also finds the values that fail only when they are converted, such as an invalid date. */
     private void countRows(TableName table) {
+      String filter = PolicySubqueries.qualify(grant.getRowFilter(), levels(table));
       String sql =
           "SELECT count(*) FILTER (WHERE (%s%n)), count(*) FROM %s"
-              .formatted(grant.getRowFilter(), sqlName(table));
+              .formatted(filter, from(table, filter));
       long millis = Math.max(1, Duration.ofNanos(deadlineNanos - System.nanoTime()).toMillis());
       try {
         JsonNode counts =

@@ -56,7 +56,7 @@ final class RoleMessages {
     return role.build();
   }
 
-  static RoleResponse toResponse(Role role, List<ClosedTable> closed) {
+  static RoleResponse toResponse(Role role, List<ClosedTable> closed, List<String> warnings) {
     return new RoleResponse(
         role.getName(),
         List.copyOf(role.getMembersList()),
@@ -66,7 +66,8 @@ final class RoleMessages {
         closed.stream()
             .filter(table -> table.getRole().equals(role.getName()))
             .map(table -> new ClosedTableEntry(table.getTable(), table.getReason()))
-            .toList());
+            .toList(),
+        warnings);
   }
 
   private static Grant grant(String path, @Nullable GrantEntry requested, List<String> problems) {

@@ -27,8 +27,10 @@ public final class RoleService {
 
   private final MetaServiceCalls meta;
   private final AuditLog audit;
+  private final ModelExposure exposure;
 
-  public RoleService(MetaServiceCalls meta, AuditLog audit) {
+  public RoleService(MetaServiceCalls meta, AuditLog audit, ModelExposure exposure) {
+    this.exposure = exposure;
     this.meta = meta;
     this.audit = audit;
   }
@@ -37,7 +39,9 @@ public final class RoleService {
   public List<RoleResponse> list(Caller caller) {
     Administrators.require(caller, "manage roles");
     List<ClosedTable> closed = listClosed(caller, "");
-    return roles(caller).stream().map(role -> RoleMessages.toResponse(role, closed)).toList();
+    return roles(caller).stream()
+        .map(role -> RoleMessages.toResponse(role, closed, List.of()))
+        .toList();
   }
 
   /**
@@ -47,9 +51,7 @@ public final class RoleService {
    */
   public RoleResponse read(Caller caller, String name) {
     Administrators.require(caller, "manage roles");
-    return find(caller, name)
-        .map(role -> RoleMessages.toResponse(role, listClosed(caller, name)))
-        .orElseThrow(() -> notFound(name));
+    return find(caller, name).map(role -> describe(caller, role)).orElseThrow(() -> notFound(name));
   }
 
   /**
@@ -98,7 +100,14 @@ public final class RoleService {
     Role before = find(caller, role.getName()).orElse(Role.getDefaultInstance());
     Role stored = meta.call(stub -> stub.putRole(role.build()));
     audit.record(caller, "apply", RoleChange.describe(before, stored), AuditLog.OK);
-    return RoleMessages.toResponse(stored, listClosed(caller, stored.getName()));
+    return describe(caller, stored);
+  }
+
+  private RoleResponse describe(Caller caller, Role role) {
+    return RoleMessages.toResponse(
+        role,
+        listClosed(caller, role.getName()),
+        exposure.listWarnings(caller, role.getGrantsList()));
   }
 
   /** Lists the tables that are closed to a role or, if the name is empty, to any role. */

@@ -3,12 +3,14 @@ package dev.weir.web.user;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TokenInfo;
+import dev.weir.contracts.query.UserAttributes;
 import dev.weir.database.session.Invitation;
 import dev.weir.web.api.access.UserResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,8 @@ final class UserList {
       List<String> roles,
       List<TokenInfo> tokens,
       @Nullable Long invitationExpires) {
+    Map<String, List<String>> claimed = new TreeMap<>(UserAttributes.of(user));
+    claimed.keySet().removeAll(user.getAssignedAttributesMap().keySet());
     return new UserResponse(
         user.getName(),
         user.getDisplayName(),
@@ -58,6 +62,8 @@ final class UserList {
         user.getSingleSignOn(),
         roles,
         user.getRolesList().stream().filter(role -> !roles.contains(role)).toList(),
+        UserAttributes.decode(user.getAssignedAttributesMap()),
+        claimed,
         tokens.size(),
         tokens.stream()
             .flatMap(token -> token.getRevokedIssuersList().stream())

@@ -12,6 +12,7 @@ import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TokenInfo;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.UserAttributes;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.session.Invitation;
@@ -83,6 +84,8 @@ public final class UserService {
                 UserFields.displayName(Objects.requireNonNullElse(request.displayName(), name)))
             .setEmail(UserFields.email(Objects.requireNonNullElse(request.email(), "")))
             .setAdmin(Boolean.TRUE.equals(request.admin()))
+            .putAllAssignedAttributes(
+                UserAttributes.encode(UserAttributes.check(request.attributes())))
             .build();
     if (records.findUser(caller.tenant(), name).isPresent()) {
       throw new WeirException(
@@ -91,17 +94,24 @@ public final class UserService {
           "Choose another name.");
     }
     List<String> roles = editableRoles(caller, request.roles());
-    meta.call(
-        stub ->
-            stub.putPrincipal(
-                PutPrincipalRequest.newBuilder().setPrincipal(user).setOnlyNew(true).build()));
+    Principal stored =
+        meta.call(
+            stub ->
+                stub.putPrincipal(
+                    PutPrincipalRequest.newBuilder().setPrincipal(user).setOnlyNew(true).build()));
     audit.record(
         caller,
         "create",
-        "User " + name + (user.getAdmin() ? " as administrator" : ""),
+        "User "
+            + name
+            + (user.getAdmin() ? " as administrator" : "")
+            + (user.getAssignedAttributesCount() == 0
+                ? ""
+                : " with attributes " + UserAttributes.of(stored)),
         AuditLog.OK);
     permitLinks(records.requireUser(caller.tenant(), name));
     roles.forEach(role -> changeMembership(caller, name, role, true));
+    UserAttributes.requireStored(user.getAssignedAttributesMap(), stored);
     return read(caller, name);
   }
 
@@ -160,10 +170,15 @@ public final class UserService {
       request.setDisabled(change.disabled());
       changes.add(change.disabled() ? "disabled" : "enabled");
     }
+    if (change.attributes() != null && !change.attributes().isEmpty()) {
+      request.putAllAttributes(UserAttributes.encodeChanges(change.attributes()));
+      changes.add("attributes " + UserAttributes.decode(request.getAttributesMap()));
+    }
     if (!changes.isEmpty()) {
-      meta.call(stub -> stub.changePrincipal(request.build()));
+      Principal stored = meta.call(stub -> stub.changePrincipal(request.build()));
       audit.record(
           caller, "update", "User " + name + ": " + String.join(", ", changes), AuditLog.OK);
+      UserAttributes.requireStored(request.getAttributesMap(), stored);
     }
   }
 

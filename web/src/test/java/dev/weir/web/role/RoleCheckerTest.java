@@ -21,8 +21,9 @@ class RoleCheckerTest {
       Table any = warehouse.catalog().loadTable(TableIdentifier.of("default", "flights"));
       String macro = MacroNames.stored("twice");
       warehouse.meta().show("ada", macro, any, Policy.newBuilder());
+      MetaServiceCalls meta = new MetaServiceCalls(warehouse.meta().stub());
       RoleChecker checker =
-          new RoleChecker(new MetaServiceCalls(warehouse.meta().stub()), warehouse.gateway());
+          new RoleChecker(meta, warehouse.gateway(), new ModelExposure(meta, tenant -> List.of()));
       List<GrantEntry> grants =
           List.of(
               new GrantEntry("default", List.of("SELECT"), "id < 2", null),

@@ -53,6 +53,7 @@ final class AccessStatements {
       case AccessCommand.CreateRole create -> createRole(create, caller);
       case AccessCommand.DropRole drop -> dropRole(drop, caller);
       case AccessCommand.CreateUser create -> createUser(create, caller);
+      case AccessCommand.AlterUser alter -> AttributeStatements.alter(meta, alter, caller);
       case AccessCommand.DropUser drop -> dropUser(drop, caller);
       case AccessCommand.ChangeGrant change -> changeGrant(change, context);
       case AccessCommand.ChangeMembership change -> changeMembership(change, caller);

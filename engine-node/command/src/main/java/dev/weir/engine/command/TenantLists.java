@@ -43,6 +43,7 @@ final class TenantLists {
     return switch (subject) {
       case NAMESPACES -> namespaces(caller);
       case USERS -> users(caller);
+      case ATTRIBUTES -> AttributeStatements.show(meta, caller);
       case ROLES -> roles(caller);
       case GRANTS -> grants(caller);
       case USAGE -> usage(caller);

@@ -127,11 +127,13 @@ public final class ContentAppliers {
   }
 
   /**
-   * Warns of the content that applying a changed Table or Model would break. Writes nothing, and
-   * returns no warnings if the warehouse is unreachable or runs an earlier release.
+   * Warns of the content that applying a changed Table or Model would break, and of the base tables
+   * that a WarehouseRole leaves open. Writes nothing, and returns no warnings if the warehouse is
+   * unreachable or runs an earlier release.
    */
   public List<String> listWarnings(WeirResource<?, ?> resource) {
     if (!(resource instanceof Model
+        || resource instanceof WarehouseRole
         || (resource instanceof Table table && table.getSpec().dynamic() != null))) {
       return List.of();
     }

@@ -65,9 +65,14 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
           Reason.TABLE_CLOSED,
           String.join("; ", closed) + ". Change rowFilter or columnMasks in spec.grants.");
     }
+    String warnings =
+        String.join(" ", stored.path("warnings").valueStream().map(JsonNode::asText).toList());
     return ApplyOutcome.asSpecified(
             status,
-            ApplyOutcome.count(members, "member") + ", " + ApplyOutcome.count(grants, "grant"))
+            ApplyOutcome.count(members, "member")
+                + ", "
+                + ApplyOutcome.count(grants, "grant")
+                + (warnings.isEmpty() ? "" : "; warning: " + warnings))
         .with(budget);
   }
 

@@ -202,6 +202,7 @@ public final class WarehouseSettingsFactory {
             .setClientSecret(secretKey(oidc.clientSecretRef()))
             .addAllScopes(oidc.scopes())
             .setRolesClaim(oidc.rolesClaim())
+            .putAllAttributeClaims(oidc.attributeClaims())
             .setUsernameClaim(Objects.requireNonNullElse(oidc.usernameClaim(), ""))
             .setSubjectClaim(Objects.requireNonNullElse(oidc.subjectClaim(), ""))
             .setAcceptIdTokens(Boolean.TRUE.equals(oidc.acceptIdTokens()))

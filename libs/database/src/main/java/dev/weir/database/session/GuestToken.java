@@ -1,6 +1,7 @@
 package dev.weir.database.session;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * A token that allows other sites to embed one dashboard in an iframe until it expires.
@@ -13,6 +14,7 @@ import java.util.List;
  * @param createdBy ID of the user who created the token
  * @param expiresEpochMillis expiry time
  * @param allowHistory whether the guest may read earlier snapshots, which include deleted rows
+ * @param attributes the values that row filters read; they contain no control characters
  */
 public record GuestToken(
     String hash,
@@ -22,4 +24,5 @@ public record GuestToken(
     List<String> sites,
     String createdBy,
     long expiresEpochMillis,
-    boolean allowHistory) {}
+    boolean allowHistory,
+    Map<String, List<String>> attributes) {}

@@ -3,7 +3,12 @@ package dev.weir.database.session;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.jdbc.JdbcStatements;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Stores the guest tokens with which other sites embed dashboards. Thread-safe. */
 public final class GuestTokenRepository {
@@ -35,8 +40,8 @@ public final class GuestTokenRepository {
               && JdbcStatements.update(
                       connection,
                       "INSERT INTO guest_token"
-                          + " (token_hash, tenant, slug, role_name, sites, made_by, expires_at, allow_history)"
-                          + " VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+                          + " (token_hash, tenant, slug, role_name, sites, made_by, expires_at, allow_history, attributes)"
+                          + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
                       token.hash(),
                       token.tenant(),
                       token.slug(),
@@ -44,7 +49,8 @@ public final class GuestTokenRepository {
                       String.join("\n", token.sites()),
                       token.createdBy(),
                       token.expiresEpochMillis(),
-                      token.allowHistory() ? 1 : 0)
+                      token.allowHistory() ? 1 : 0,
+                      encode(token.attributes()))
                   > 0;
         });
   }
@@ -71,7 +77,7 @@ public final class GuestTokenRepository {
         connection ->
             JdbcStatements.list(
                 connection,
-                "SELECT token_hash, tenant, slug, role_name, sites, made_by, expires_at, allow_history"
+                "SELECT token_hash, tenant, slug, role_name, sites, made_by, expires_at, allow_history, attributes"
                     + " FROM guest_token WHERE "
                     + condition,
                 row ->
@@ -83,8 +89,24 @@ public final class GuestTokenRepository {
                         List.of(row.getString(5).split("\n")),
                         row.getString(6),
                         row.getLong(7),
-                        row.getInt(8) == 1),
+                        row.getInt(8) == 1,
+                        decode(row.getString(9))),
                 values));
+  }
+
+  private static String encode(Map<String, List<String>> attributes) {
+    return attributes.entrySet().stream()
+        .map(attribute -> attribute.getKey() + "\t" + String.join("\t", attribute.getValue()))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static Map<String, List<String>> decode(@Nullable String stored) {
+    Map<String, List<String>> attributes = new TreeMap<>();
+    Objects.requireNonNullElse(stored, "")
+        .lines()
+        .map(line -> List.of(line.split("\t", -1)))
+        .forEach(fields -> attributes.put(fields.getFirst(), fields.subList(1, fields.size())));
+    return attributes;
   }
 
   /** Revokes one token of a dashboard and returns whether it existed. */

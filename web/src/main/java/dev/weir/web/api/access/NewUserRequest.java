@@ -1,6 +1,7 @@
 package dev.weir.web.api.access;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,10 +9,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param displayName null for the user's name
  * @param roles existing roles that no resource manages
+ * @param attributes the values that row filters read, each a string or a list of strings
  */
 public record NewUserRequest(
     String name,
     @Nullable String displayName,
     @Nullable String email,
     @Nullable Boolean admin,
-    @Nullable List<String> roles) {}
+    @Nullable List<String> roles,
+    @Nullable Map<String, Object> attributes) {}

@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
  * The result of checking a role.
  *
  * @param grants one entry for each grant of the request, in the same order
+ * @param openTables the base tables of models that the row filters leave open
  */
-public record RoleCheck(List<GrantCheck> grants) {
+public record RoleCheck(List<GrantCheck> grants, List<OpenBaseTable> openTables) {
   /**
    * The result for one grant.
    *

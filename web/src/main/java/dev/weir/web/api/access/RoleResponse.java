@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  *     changes
  * @param closedTables at most 100 tables that stay closed until the grant's row filter or masks
  *     change; absent if there are none
+ * @param warnings about base tables of models that the row filters leave open; absent if there are
+ *     none, and in a list of roles
  */
 public record RoleResponse(
     String name,
@@ -21,4 +23,5 @@ public record RoleResponse(
     List<GrantEntry> grants,
     long version,
     boolean managed,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<ClosedTableEntry> closedTables) {}
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<ClosedTableEntry> closedTables,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> warnings) {}

@@ -1,6 +1,7 @@
 package dev.weir.web.api.access;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param email empty to remove the address
  * @param disabled disabling revokes the user's tokens, sessions and invitation
+ * @param attributes the attributes to set, each a string or a list of strings. An empty list
+ *     removes the attribute
  */
 public record UserChange(
     @Nullable String displayName,
@@ -16,4 +19,5 @@ public record UserChange(
     @Nullable Boolean admin,
     @Nullable Boolean disabled,
     @Nullable List<String> addRoles,
-    @Nullable List<String> removeRoles) {}
+    @Nullable List<String> removeRoles,
+    @Nullable Map<String, Object> attributes) {}

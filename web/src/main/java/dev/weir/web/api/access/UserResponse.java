@@ -1,6 +1,7 @@
 package dev.weir.web.api.access;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param singleSignOn whether the identity provider authenticates the user
  * @param roles the roles that list the user as a member
  * @param groupRoles the roles that the user has only through groups of the identity provider
+ * @param attributes the attributes that an administrator has set
+ * @param claimAttributes the attributes that the user has only through claims of the identity
+ *     provider
  * @param tokens the number of the user's valid tokens
  * @param revokedIssuers the {@link TokenResponse#revokedIssuers} of those tokens
  * @param invitationExpiresEpochMillis when the user's unused invitation expires or has expired;
@@ -29,6 +33,8 @@ public record UserResponse(
     boolean singleSignOn,
     List<String> roles,
     List<String> groupRoles,
+    Map<String, List<String>> attributes,
+    Map<String, List<String>> claimAttributes,
     int tokens,
     List<String> revokedIssuers,
     @Nullable Long invitationExpiresEpochMillis) {}

@@ -1,6 +1,7 @@
 package dev.weir.web.api.sharing;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * A guest token of a dashboard, without its secret.
@@ -13,6 +14,7 @@ import java.util.List;
  * @param active false if the token's creator is no longer allowed to embed the dashboard with this
  *     role
  * @param allowHistory whether the guest may read earlier snapshots, which include deleted rows
+ * @param attributes the values that row filters read
  */
 public record GuestEntry(
     String id,
@@ -22,4 +24,5 @@ public record GuestEntry(
     String createdBy,
     long expiresEpochMillis,
     boolean active,
-    boolean allowHistory) {}
+    boolean allowHistory,
+    Map<String, List<String>> attributes) {}

@@ -2,6 +2,7 @@ package dev.weir.web.server.access;
 
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.UserAttributes;
 import dev.weir.web.AccessServices;
 import dev.weir.web.WeirVersion;
 import dev.weir.web.api.access.SessionRequest;
@@ -157,6 +158,7 @@ public class SessionEndpoint {
         viewAs != null && viewAs.role() && !viewAs.ended() ? viewAs.name() : caller.displayName(),
         caller.roles(),
         caller.admin(),
+        UserAttributes.digest(caller.attributes()),
         WeirVersion.CURRENT,
         viewAs);
   }

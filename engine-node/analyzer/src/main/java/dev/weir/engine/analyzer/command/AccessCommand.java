@@ -4,6 +4,7 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.engine.analyzer.command.Descriptor.Retry;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Statements that manage users, roles and privileges. Administrators only. */
@@ -30,6 +31,20 @@ public sealed interface AccessCommand extends WarehouseCommand {
     @Override
     public Descriptor descriptor() {
       return Descriptor.immediateDdl("CREATE USER", Audit.TEXT, Target.NONE);
+    }
+  }
+
+  /**
+   * A parsed {@code ALTER USER} statement.
+   *
+   * @param attributes an empty list removes the attribute
+   * @param unsetAll whether all attributes are removed
+   */
+  record AlterUser(String user, Map<String, List<String>> attributes, boolean unsetAll)
+      implements AccessCommand {
+    @Override
+    public Descriptor descriptor() {
+      return Descriptor.immediateDdl("ALTER USER", Audit.TEXT, Target.NONE);
     }
   }
 

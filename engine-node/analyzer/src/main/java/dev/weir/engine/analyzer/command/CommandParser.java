@@ -156,6 +156,9 @@ public final class CommandParser {
           "external tables are not created one by one",
           "Use CREATE CONNECTION, which adds the tables of a bucket, an Iceberg catalog or a database.");
     }
+    if (head.equals("ALTER") && reader.peek(1).isWord("USER")) {
+      return AlterUserParser.parse(reader);
+    }
     boolean access = reader.peek(1).isWord("ROLE") || reader.peek(1).isWord("USER");
     if (access && !head.equals("ALTER")) {
       return AccessParser.createOrDrop(reader);

@@ -142,6 +142,7 @@ public sealed interface ShowCommand extends WarehouseCommand {
   enum Subject {
     NAMESPACES("namespace"),
     USERS("name, display_name, admin BOOLEAN, roles"),
+    ATTRIBUTES("user, attribute, value, source"),
     ROLES("name, members"),
     GRANTS("role, object, privileges, row_filter, masked_columns"),
     USAGE(

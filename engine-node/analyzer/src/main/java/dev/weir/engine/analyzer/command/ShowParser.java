@@ -31,6 +31,7 @@ final class ShowParser {
       case "TABLES" -> new ShowCommand.ShowTables(namespace(reader), false, like(reader));
       case "SCHEMAS", "NAMESPACES", "DATABASES" -> new ShowCommand.ShowList(Subject.NAMESPACES);
       case "USERS" -> new ShowCommand.ShowList(Subject.USERS);
+      case "ATTRIBUTES" -> new ShowCommand.ShowList(Subject.ATTRIBUTES);
       case "ROLES" -> new ShowCommand.ShowList(Subject.ROLES);
       case "GRANTS" -> new ShowCommand.ShowList(Subject.GRANTS);
       case "USAGE" -> new ShowCommand.ShowList(Subject.USAGE);

@@ -1,0 +1,46 @@
+package dev.weir.web.embed;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.UserAttributes;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Validates the attributes that the creator of a guest token chooses. Stateless. */
+final class GuestAttributes {
+  /** Lower than a user's limit, because one response lists thousands of tokens. */
+  private static final int CHARACTERS_MAX = 2_048;
+
+  private GuestAttributes() {}
+
+  /**
+   * Returns the attributes to store. Fewer values can show more rows, as with NOT IN, so the guest
+   * must also be limited by its creator.
+   *
+   * @throws WeirException BAD_REQUEST; PERMISSION_DENIED for a value that contradicts the creator's
+   *     own
+   */
+  static Map<String, List<String>> check(Caller creator, @Nullable Map<String, ?> requested) {
+    Map<String, List<String>> attributes = UserAttributes.check(requested);
+    if (attributes.values().stream().flatMap(List::stream).mapToInt(String::length).sum()
+        > CHARACTERS_MAX) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The attributes' values have more than " + CHARACTERS_MAX + " characters.",
+          "Store the values in a table, and read it with a subquery in the row filter.");
+    }
+    attributes.forEach(
+        (name, values) -> {
+          if (!creator.admin()
+              && !creator.attributes().getOrDefault(name, values).containsAll(values)) {
+            throw new WeirException(
+                ErrorCode.PERMISSION_DENIED,
+                "You can give a guest only your own values of the attribute '" + name + "'.",
+                "List them with SHOW ATTRIBUTES, or ask an administrator to create the token.");
+          }
+        });
+    return attributes;
+  }
+}

@@ -1,0 +1,99 @@
+package dev.weir.web.role;
+
+import dev.weir.content.ContentCache;
+import dev.weir.content.query.QuerySource;
+import dev.weir.contracts.meta.MetaServiceCalls;
+import dev.weir.contracts.meta.Scopes;
+import dev.weir.contracts.meta.v1.Grant;
+import dev.weir.contracts.meta.v1.ListRelationsResponse;
+import dev.weir.contracts.query.Caller;
+import dev.weir.crds.role.WarehouseRoleSpec;
+import dev.weir.web.api.access.GrantEntry;
+import dev.weir.web.api.access.OpenBaseTable;
+import dev.weir.web.api.access.RoleRequest;
+import dev.weir.web.session.Administrators;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** Checks a role's grants against the stored models; see {@link OpenBaseTables}. Thread-safe. */
+public final class ModelExposure {
+  /** Warnings become part of a condition's message, whose length is limited. */
+  private static final int WARNED_TABLES_MAX = 5;
+
+  private static final int WARNED_FILTER_LENGTH_MAX = 1_000;
+
+  private final MetaServiceCalls meta;
+  private final Function<String, List<QuerySource>> modelsOfTenant;
+
+  ModelExposure(MetaServiceCalls meta, Function<String, List<QuerySource>> modelsOfTenant) {
+    this.meta = meta;
+    this.modelsOfTenant = modelsOfTenant;
+  }
+
+  /** Returns the check for the models of a cache. */
+  public static ModelExposure of(MetaServiceCalls meta, ContentCache<QuerySource> models) {
+    return new ModelExposure(
+        meta,
+        tenant ->
+            models.list(tenant).stream()
+                .map(model -> model.key().slug())
+                .sorted()
+                .flatMap(slug -> models.find(tenant, slug).stream())
+                .map(ContentCache.Entry::parsed)
+                .toList());
+  }
+
+  List<OpenBaseTable> list(Caller caller, List<Grant> grants) {
+    Administrators.require(caller, "manage roles");
+    if (grants.stream().allMatch(grant -> grant.getRowFilter().isBlank())) {
+      return List.of();
+    }
+    List<QuerySource> models = modelsOfTenant.apply(caller.tenant());
+    // Every reconciliation of a role gets here, so the catalog is listed only if a table is open.
+    if (new OpenBaseTables(grants, table -> false).find(models).isEmpty()) {
+      return List.of();
+    }
+    ListRelationsResponse catalog =
+        meta.call(stub -> stub.listRelations(Scopes.list(caller).build()));
+    return new OpenBaseTables(grants, table -> RoleChecker.isOwnTable(catalog, table.text()))
+        .find(models);
+  }
+
+  /** Lists the warnings for a resource that is about to be applied. */
+  public List<String> listWarnings(Caller caller, WarehouseRoleSpec spec) {
+    List<GrantEntry> grants =
+        spec.grants().stream()
+            .map(
+                grant ->
+                    new GrantEntry(
+                        grant.object(),
+                        grant.privileges().stream().map(Enum::name).toList(),
+                        grant.rowFilter(),
+                        null))
+            .toList();
+    return listWarnings(
+        caller,
+        RoleMessages.toMessage(caller.tenant(), "", new RoleRequest(List.of(), grants))
+            .getGrantsList());
+  }
+
+  /** A filter is a separate warning, because the API server shortens long warnings. */
+  List<String> listWarnings(Caller caller, List<Grant> grants) {
+    List<OpenBaseTable> open = list(caller, grants);
+    List<String> warnings = new ArrayList<>();
+    for (OpenBaseTable table : open.stream().limit(WARNED_TABLES_MAX).toList()) {
+      warnings.add(table.message());
+      if (table.rowFilter() != null) {
+        warnings.add(
+            table.rowFilter().length() > WARNED_FILTER_LENGTH_MAX
+                ? "The role's page shows the row filter that closes it."
+                : "Close it with rowFilter: " + table.rowFilter());
+      }
+    }
+    if (open.size() > WARNED_TABLES_MAX) {
+      warnings.add("The role's page lists all " + open.size() + " open base tables.");
+    }
+    return warnings;
+  }
+}

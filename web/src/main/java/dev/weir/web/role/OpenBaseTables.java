@@ -1,0 +1,183 @@
+package dev.weir.web.role;
+
+import dev.weir.content.query.QuerySource;
+import dev.weir.content.query.TableName;
+import dev.weir.contracts.meta.v1.Grant;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.crds.model.ModelJoin;
+import dev.weir.sql.SqlText;
+import dev.weir.web.api.access.OpenBaseTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the base tables of models that a role reads in full while it filters a joined table. A
+ * model's joins retain rows without a match, so such a filter does not restrict its totals.
+ *
+ * @param isOwnTable whether the subquery of a row filter can read a relation
+ */
+record OpenBaseTables(List<Grant> grants, Predicate<TableName> isOwnTable) {
+  private static final int BASE = -1;
+
+  /** A join whose rows the role filters. */
+  private record FilteredJoin(QuerySource model, int index) {
+    TableName table() {
+      return model.tableOf(model.joins().get(index));
+    }
+  }
+
+  /** Returns one entry for each open table, whose filter closes it for all of its models. */
+  List<OpenBaseTable> find(List<QuerySource> models) {
+    Map<String, List<FilteredJoin>> byBase = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    for (QuerySource model : models) {
+      if (!unfilteredGrants(model.table()).isEmpty()) {
+        IntStream.range(0, model.joins().size())
+            .filter(i -> isFiltered(model, model.joins().get(i)))
+            .forEach(
+                i ->
+                    byBase
+                        .computeIfAbsent(model.table().text(), base -> new ArrayList<>())
+                        .add(new FilteredJoin(model, i)));
+      }
+    }
+    return byBase.values().stream().map(this::describe).toList();
+  }
+
+  private OpenBaseTable describe(List<FilteredJoin> joins) {
+    TableName base = joins.getFirst().model().table();
+    List<Optional<String>> conditions = joins.stream().map(this::findCondition).distinct().toList();
+    String filter =
+        conditions.contains(Optional.<String>empty())
+            ? null
+            : conditions.stream().map(Optional::orElseThrow).collect(Collectors.joining(" AND "));
+    List<Integer> open = unfilteredGrants(base);
+    Optional<String> wider =
+        open.stream()
+            .map(i -> grants.get(i).getObject())
+            .filter(object -> !RoleChecker.unquoted(object).equalsIgnoreCase(base.text()))
+            .findFirst();
+    String message =
+        "The row filter on %s does not restrict %s, the base table of a model, so totals include all of its rows."
+            .formatted(
+                joins.stream()
+                    .map(join -> join.table().text())
+                    .distinct()
+                    .collect(Collectors.joining(", ")),
+                base.text());
+    return new OpenBaseTable(
+        base.text(),
+        joins.stream().map(join -> join.model().model()).distinct().toList(),
+        message
+            + wider
+                .map(object -> " Replace the grant on " + object + " with grants on tables.")
+                .orElse("")
+            + (filter == null ? " Write a row filter for the base table." : ""),
+        filter,
+        wider.isPresent() ? List.of() : open);
+  }
+
+  /** Repeats the joined table's filter, because a policy's subquery reads unfiltered rows. */
+  private Optional<String> findCondition(FilteredJoin join) {
+    List<String> filters = filters(join.table());
+    if (filters.isEmpty() || !filters.stream().allMatch(filter -> isMovable(filter, join))) {
+      return Optional.empty();
+    }
+    String format = filters.size() == 1 ? "%s" : "(%s)";
+    return toBase(
+        join.model(),
+        join.index(),
+        filters.stream()
+            .map(filter -> format.formatted(filter.contains("--") ? filter + "\n" : filter))
+            .collect(Collectors.joining(" OR ")));
+  }
+
+  /** Unqualified tables resolve in the filtered table's namespace, which the move may change. */
+  private static boolean isMovable(String filter, FilteredJoin join) {
+    return PolicySyntax.findProblem(filter).isEmpty()
+        && PolicySyntax.tables(filter, levels(join.table()))
+            .equals(PolicySyntax.tables(filter, levels(join.model().table())));
+  }
+
+  /** Turns a condition on a joined table into a condition on the base table, one join at a time. */
+  private Optional<String> toBase(QuerySource model, int index, String condition) {
+    if (index == BASE) {
+      return Optional.of(condition);
+    }
+    ModelJoin join = model.joins().get(index);
+    List<Integer> parents =
+        join.keys().stream().map(key -> parentOf(model, index, key.field())).distinct().toList();
+    List<String> fields =
+        join.keys().stream()
+            .flatMap(key -> model.findColumn(key.field()).stream())
+            .map(field -> SqlText.name(field.column()))
+            .toList();
+    if (parents.size() != 1
+        || fields.size() != join.keys().size()
+        || !isOwnTable.test(model.tableOf(join))) {
+      return Optional.empty();
+    }
+    return toBase(
+        model,
+        parents.getFirst(),
+        "%s IN (SELECT %s FROM %s WHERE %s)"
+            .formatted(
+                fields.size() == 1 ? fields.getFirst() : "(" + String.join(", ", fields) + ")",
+                join.keys().stream()
+                    .map(key -> SqlText.name(key.column()))
+                    .collect(Collectors.joining(", ")),
+                levels(model.tableOf(join)).stream()
+                    .map(SqlText::name)
+                    .collect(Collectors.joining(".")),
+                condition));
+  }
+
+  private static int parentOf(QuerySource model, int index, String field) {
+    return IntStream.range(0, index)
+        .filter(i -> fold(field).startsWith(fold(model.joins().get(i).name()) + "."))
+        .findFirst()
+        .orElse(BASE);
+  }
+
+  private boolean isFiltered(QuerySource model, ModelJoin join) {
+    Stream<TableName> behindViews =
+        model.joinTables().stream()
+            .filter(status -> status.name().equals(join.name()))
+            .flatMap(status -> status.tables().stream())
+            .map(table -> TableName.of(table, model.namespace()));
+    return Stream.concat(Stream.of(model.tableOf(join)), behindViews)
+        .anyMatch(table -> !filters(table).isEmpty());
+  }
+
+  /** Returns no filters if the role sees all rows of the table, or may not read it. */
+  private List<String> filters(TableName table) {
+    List<String> filters =
+        covering(table).mapToObj(i -> grants.get(i).getRowFilter().strip()).distinct().toList();
+    return filters.contains("") ? List.of() : filters;
+  }
+
+  private List<Integer> unfilteredGrants(TableName table) {
+    return covering(table).filter(i -> grants.get(i).getRowFilter().isBlank()).boxed().toList();
+  }
+
+  private IntStream covering(TableName table) {
+    return IntStream.range(0, grants.size())
+        .filter(i -> grants.get(i).getPrivilegesList().contains(Privilege.SELECT))
+        .filter(i -> RoleChecker.covers(fold(grants.get(i).getObject()), fold(table.text())));
+  }
+
+  static List<String> levels(TableName table) {
+    return List.of(table.text().split("\\.", -1));
+  }
+
+  private static String fold(String name) {
+    return name.toLowerCase(Locale.ROOT);
+  }
+}
