@@ -34,6 +34,8 @@ public record SchemaLeaf(String path, JsonNode one, JsonNode other) {
           "9m",
           "https://a.example.com",
           "https://b.example.com",
+          "https://example.com/a.git",
+          "https://example.com/b.git",
           "a@example.com",
           "b@example.com",
           "EUR",
