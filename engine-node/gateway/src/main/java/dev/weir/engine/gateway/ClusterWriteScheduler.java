@@ -76,7 +76,7 @@ public final class ClusterWriteScheduler implements WriteScheduler {
   private String billedCluster(QueryContext context) {
     ClusterDefinitions definitions = clusters.definitions();
     try {
-      return definitions.resolve(context.request().cluster());
+      return definitions.select(context.caller(), context.request().cluster());
     } catch (WeirException unknown) {
       return definitions.resolve(null);
     }
