@@ -181,6 +181,7 @@ class TeamsIT {
   }
 
   @Test
+  @Tag("long")
   void shouldMoveExistingContentWhenTheWarehousesNamespaceGetsARole() {
     teams.apply(PLATFORM, "Report", "wide", report(blue, BUCKET), READY);
     teams.apply(PLATFORM, "Table", "wide", dynamic(red, blue), READY);
@@ -188,6 +189,12 @@ class TeamsIT {
     teams.apply(PLATFORM, "Dashboard", "pruned", dashboard(red), READY);
     teams.delete(PLATFORM, "Dashboard", "pruned");
     String refresh = "ALTER DYNAMIC TABLE " + red + ".wide REFRESH";
+
+    teams.list("{namespace: central, role: %s, kinds: [Model]}".formatted(blue));
+
+    teams.await(PLATFORM, "Table", "narrow", "NotAllowed");
+    assertThat(admin.fail(refresh.replace("wide", "narrow")).toString())
+        .contains("not allowed to have a table");
 
     teams.list(entry(PLATFORM, red));
 

@@ -38,7 +38,26 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
   }
 
   ApplyResult apply(RestClient api, R resource, ResourceLookup lookup, Instant now) {
-    return attemptAs(api, resource, lookup, now, actor -> claimAndApply(actor, resource, lookup));
+    ApplyResult result =
+        attemptAs(api, resource, lookup, now, actor -> claimAndApply(actor, resource, lookup));
+    boolean handedOver =
+        result.isReady() || handOver(Actor.of(api, resource, lookup), resource, lookup);
+    return handedOver ? result : new ApplyResult(result.status(), true);
+  }
+
+  /**
+   * Stops the object of a refused, invalid or waiting resource from running as the administrator,
+   * once the Warehouse's namespace has a role. Returns false if that must be retried.
+   */
+  private boolean handOver(Actor actor, R resource, ResourceLookup lookup) {
+    try {
+      if (actor.isTeam() && !Actor.isAttached(resource)) {
+        new Claim(actor, resource, lookup).handOver();
+      }
+      return true;
+    } catch (WeirException unavailable) {
+      return false;
+    }
   }
 
   /** Runs the pipeline as the principal that the Warehouse assigns to the resource. */

@@ -98,7 +98,9 @@ final class CatalogReader {
    * @throws WeirException PERMISSION_DENIED if the user was dropped
    */
   Caller loadAuthor(DynamicTableDefinition.Author author) {
-    new TeamDirectory(meta).requireActive(service.tenant(), author.id(), "table");
+    TeamDirectory teams = new TeamDirectory(meta);
+    teams.requireActive(service.tenant(), author.id(), "table");
+    author.limitedBy().forEach(limit -> teams.requireActive(service.tenant(), limit, "table"));
     ListPrincipalsRequest request =
         ListPrincipalsRequest.newBuilder()
             .setTenant(service.tenant())
