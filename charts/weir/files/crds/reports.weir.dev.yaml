@@ -317,8 +317,8 @@ spec:
                           type: string
                         urlSecretRef:
                           description: Secret key that holds the URL, for URLs that
-                            are confidential. Only reports last changed by an administrator
-                            may use it.
+                            are confidential. Only the reports of teams, and those
+                            last changed by an administrator, may use it.
                           properties:
                             key:
                               description: Key within the Secret.
