@@ -179,6 +179,9 @@ public final class TestingWeb implements AutoCloseable {
         resource.putObject("status").put("url", address() + path);
         ObjectNode entry = JSON.createObjectNode();
         entry.set("resource", resource);
+        if (path.startsWith("/api/v1/service-users/") && !tree.path("token").asText().isEmpty()) {
+          entry.putObject("current").put("id", "first").put("createdEpochMillis", 1);
+        }
         stored.put(path, entry);
         respond(exchange, 200, entry);
       }
