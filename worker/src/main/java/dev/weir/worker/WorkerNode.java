@@ -17,6 +17,7 @@ import dev.weir.worker.maintenance.ReportSnapshots;
 import dev.weir.worker.maintenance.VacuumRunner;
 import dev.weir.worker.notebook.CellJobPublisher;
 import dev.weir.worker.notebook.NotebookRunner;
+import dev.weir.worker.notebook.StopNotifier;
 import dev.weir.worker.query.QueryRunner;
 import dev.weir.worker.report.ReportRunner;
 import dev.weir.worker.report.ThumbnailRunner;
@@ -80,7 +81,12 @@ public final class WorkerNode implements AutoCloseable {
             ports.coordination().jobs(),
             List.of(
                 new NotebookRunner(
-                    ports.database(), ports.gateway(), authors, ports.cells(), clock),
+                    ports.database(),
+                    ports.gateway(),
+                    authors,
+                    ports.cells(),
+                    new StopNotifier(authors.users(), ports.reports().settings()),
+                    clock),
                 new QueryRunner(
                     ports.gateway(),
                     authors,

@@ -2,6 +2,7 @@ package dev.weir.meta.access;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.RoleExpiry;
 import dev.weir.contracts.meta.v1.AttributeValues;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.query.Caller;
@@ -174,7 +175,8 @@ public final class AccessDirectory {
   /**
    * Returns the permissions that a principal has in common with all users in {@code limitedBy}.
    *
-   * @throws WeirException UNAUTHENTICATED if the principal or one of these users does not exist
+   * @throws WeirException UNAUTHENTICATED if the principal or one of these users does not exist,
+   *     PERMISSION_DENIED if the groups of one of these users have expired
    */
   public EffectiveAccess access(
       StateView view, String tenant, String principal, List<String> limitedBy) {
@@ -203,6 +205,7 @@ public final class AccessDirectory {
         throw new WeirException(
             ErrorCode.UNAUTHENTICATED, "the user '" + Ids.name(id) + "' was dropped");
       }
+      RoleExpiry.requireCurrentAuthor(limit.principal());
       subjects.add(limit);
     }
     return new EffectiveAccess(subjects);

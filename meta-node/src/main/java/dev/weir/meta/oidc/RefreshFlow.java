@@ -87,6 +87,12 @@ public record RefreshFlow(IdentityProvider provider) {
         && VerifiedIdentity.find(claims, provider.settings().getRolesClaim()) == null) {
       throw refused("The identity provider returned neither an ID token nor the roles claim.");
     }
+    for (String claim : provider.settings().getAttributeClaimsMap().values()) {
+      if (tokens.getIDToken() == null && VerifiedIdentity.find(claims, claim) == null) {
+        throw refused(
+            "The identity provider returned neither an ID token nor the claim '" + claim + "'.");
+      }
+    }
     return claims;
   }
 

@@ -14,7 +14,6 @@ import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
@@ -36,11 +35,12 @@ class ScheduleWarningsIT {
   @Inject StandaloneNode node;
 
   @Test
-  void shouldWarnAndThenRefuseToRefreshWithFewerRoles() throws IOException {
+  void shouldWarnAndThenRefuseToRefreshWithFewerRoles() throws Exception {
     MetaServiceBlockingStub meta = node.meta();
     WarehouseSettings before = new WarehouseSettingsCache(meta).load();
     TestingApi admin = new TestingApi(base, node.adminToken());
-    try (TestingIdentityProvider provider = TestingIdentityProvider.start(Map.of())) {
+    try (TestingIdentityProvider provider = TestingIdentityProvider.start(Map.of());
+        TestingMailbox mailbox = new TestingMailbox()) {
       OidcSettings.Builder oidc =
           OidcSettings.newBuilder()
               .setIssuerUrl(provider.issuer())
@@ -76,12 +76,41 @@ class ScheduleWarningsIT {
           .allSatisfy(text -> assertThat(text).contains("schedules of absentee stop at"));
       assertThat(admin.get(WARNINGS).body()).isEqualTo("[]");
       assertThat(author.get(WARNINGS + "?report=absent").body()).isEqualTo("[]");
+      TestingAccess access =
+          new TestingAccess("absentreader", admin, meta, node.metadata().coordination().jobs());
+      author.succeed("CREATE VIEW absent.shown AS FROM absent.source");
+      // The author retains a role without rows, which would empty the administrator's table.
+      TestingAccess.ok(
+          access.tryPut(
+              admin,
+              "/api/v1/roles/#",
+              """
+          {"members": ["absentee"], "grants": [
+            {"object": "absent.source", "privileges": ["Select"], "rowFilter": "id = 2"}]}"""));
+      admin.succeed(
+          "CREATE DYNAMIC TABLE absent.copied TARGET_LAG = '1 hour' AS FROM absent.shown");
+      TestingAccess.ok(
+          TestingApi.send(
+              admin
+                  .request("/api/v1/users/absentee")
+                  .header("Content-Type", "application/json")
+                  .method(
+                      "PATCH", BodyPublishers.ofString("{\"email\": \"absentee@example.com\"}"))));
 
       meta.putWarehouseSettings(before.toBuilder().setOidc(oidc.setRolesLifetimeMillis(1)).build());
 
       assertThat(admin.get(WARNINGS + "?report=absent").body()).contains("stopped at");
       assertThat(admin.fail("ALTER DYNAMIC TABLE absent.derived REFRESH").toString())
           .contains("have expired");
+      assertThat(admin.fail("ALTER DYNAMIC TABLE absent.copied REFRESH").toString())
+          .contains("absentee", "expired roles");
+      assertThat(admin.rows("FROM absent.copied")).hasToString("[[1]]");
+      for (int run = 0; run < 2; run++) {
+        assertThat(access.runNotebook("absent").path("state").asText()).isEqualTo("FAILED");
+        assertThat(mailbox.mailsTo("absentee@example.com")).hasSize(1);
+      }
+      assertThat(TestingMailbox.text(mailbox.mailsTo("absentee@example.com").getFirst()))
+          .contains("have expired", "ServiceUser");
     } finally {
       meta.putWarehouseSettings(before);
       admin.delete("/api/v1/reports/absent");

@@ -57,6 +57,7 @@ public final class NotebookRunner implements JobHandler {
   private final QueryGateway gateway;
   private final JobAuthorResolver authors;
   private final CellPreparer preparer;
+  private final StopNotifier notifier;
   private final InstantSource clock;
 
   public NotebookRunner(
@@ -64,12 +65,14 @@ public final class NotebookRunner implements JobHandler {
       QueryGateway gateway,
       JobAuthorResolver authors,
       CellPreparer preparer,
+      StopNotifier notifier,
       InstantSource clock) {
     this.contents = new ContentRepository(database);
     this.runs = new NotebookRunRepository(database);
     this.gateway = gateway;
     this.authors = authors;
     this.preparer = preparer;
+    this.notifier = notifier;
     this.clock = clock;
   }
 
@@ -140,6 +143,10 @@ public final class NotebookRunner implements JobHandler {
         failed == null || failed.access() == null ? OutputAccess.personal(author) : failed.access();
     run.errorAccess(access);
     if (contents.holdsKey(stored.summary())) {
+      if (failure != null && failure.code() == ErrorCode.PERMISSION_DENIED) {
+        // The error of a cell is not public.
+        notifyOnce(job, stored, "A cell was denied a permission that it needs.");
+      }
       runs.put(
           new NotebookRun(
               key.tenant(),
@@ -168,6 +175,7 @@ public final class NotebookRunner implements JobHandler {
       return authors.load(run, notebook.summary(), List.of());
     } catch (WeirException e) {
       if (e.code() == ErrorCode.PERMISSION_DENIED) {
+        notifyOnce(run.job(), notebook, e.getMessage() + " " + e.hint());
         long now = clock.millis();
         runs.put(
             new NotebookRun(
@@ -183,6 +191,17 @@ public final class NotebookRunner implements JobHandler {
                 new RunDocument().finish()));
       }
       throw e;
+    }
+  }
+
+  /** Notifies of the first of consecutive denied runs. Must precede storing the run. */
+  private void notifyOnce(Job job, StoredContent notebook, String reason) {
+    if (runs.findWithoutResults(job.tenant(), notebook.key().slug())
+        .map(NotebookRun::failure)
+        .flatMap(StatusText::findCode)
+        .filter(ErrorCode.PERMISSION_DENIED::equals)
+        .isEmpty()) {
+      notifier.send(job, notebook.summary(), reason);
     }
   }
 

@@ -30,6 +30,20 @@ public final class RoleExpiry {
     }
   }
 
+  /**
+   * Like {@link #requireCurrent}, for the author of a view or model that limits another user's
+   * work. An administrator limits nothing, whatever roles have expired.
+   */
+  public static void requireCurrentAuthor(Principal author) {
+    if (author.getGroupsExpired() && !author.getAdmin()) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "The statement runs with the permissions of its author %s, whose roles from the identity provider have expired."
+              .formatted(author.getName()),
+          "Ask that user to sign in, or change the object that this user last changed, to become its author.");
+    }
+  }
+
   /** Returns the warning for an author's schedules; empty if they do not depend on a sign-in. */
   public static Optional<String> findWarning(Principal user) {
     if (user.getGroupsExpiryMillis() == 0) {

@@ -109,7 +109,9 @@ final class AuthorLimits {
           .getRelationsList()
           .forEach(relation -> relations.put(RelationName.of(relation.getName()), relation));
     } catch (WeirException e) {
-      throw e.code() == ErrorCode.PERMISSION_DENIED ? denied(view, "an author was dropped", e) : e;
+      throw e.code() == ErrorCode.PERMISSION_DENIED
+          ? denied(view, "an author was dropped, or must sign in again to renew expired roles", e)
+          : e;
     }
     return relations;
   }
