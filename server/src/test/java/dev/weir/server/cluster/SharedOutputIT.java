@@ -19,6 +19,7 @@ import dev.weir.contracts.meta.MetaAuthenticator;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
+import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryState;
@@ -39,6 +40,7 @@ import dev.weir.worker.WorkerNode;
 import dev.weir.worker.report.ReportDeliveryConfig;
 import dev.weir.worker.report.ReportRunner;
 import io.prometheus.client.CollectorRegistry;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -242,7 +244,7 @@ class SharedOutputIT {
   }
 
   @Test
-  void shouldReuseAnExportUntilItsResultMayDiffer() {
+  void shouldReuseAnExportUntilItsResultMayDiffer() throws Exception {
     ExportService exports =
         new ExportService(
             cluster.sql(),
@@ -264,6 +266,25 @@ class SharedOutputIT {
       assertThat(export(exports, reader, random)).isNotEqualTo(export(exports, reader, random));
       cluster.run("REVOKE SELECT ON exported FROM ROLE exported");
       assertThatThrownBy(() -> export(exports, reader, sql)).isInstanceOf(WeirException.class);
+      assertDownloadsAfterACommitToAPolicySource(exports, reader);
+    }
+  }
+
+  private static void assertDownloadsAfterACommitToAPolicySource(
+      ExportService exports, Caller reader) throws Exception {
+    Role.Builder role =
+        Role.newBuilder().setTenant("default").setName("exported").addMembers("exported");
+    role.addGrants(
+        TestingWarehouse.select("exported")
+            .setObject("default.exported")
+            .setRowFilter("n IN (SELECT min(n) FROM exported)"));
+    var unused = cluster.meta().putRole(role.build());
+    String id = export(exports, reader, "SELECT city FROM exported");
+
+    cluster.run("INSERT INTO exported VALUES ('Bern', 3)");
+
+    try (InputStream file = exports.open(reader, id).bytes()) {
+      assertThat(file).asString(StandardCharsets.UTF_8).contains("Oslo").doesNotContain("Rome");
     }
   }
 }

@@ -209,7 +209,10 @@ public final class ExportService {
           gateway.describe(
               QueryRequest.of(caller, query.sql(), Origin.of(Origin.Kind.REST))
                   .withDefaultNamespace(query.namespace()));
-    } else if (!guard.forViewer(caller).allows(access)) {
+    } else if (!guard
+        .forViewer(caller)
+        .allows(
+            access, job.principalId(), Objects.requireNonNullElse(job.endedEpochMillis(), 0L))) {
       throw OutputGuard.denied();
     }
   }

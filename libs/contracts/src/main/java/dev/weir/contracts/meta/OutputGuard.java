@@ -38,8 +38,9 @@ public final class OutputGuard {
   private static final int NAMES_MAX = 1_000;
 
   /**
-   * How long a query's own user may fetch its result although a table that a policy's subquery read
-   * has changed. Otherwise any commit during the query would make the result unreadable.
+   * How long the user of a query or export may fetch its output although a table that a policy's
+   * subquery read has changed. Otherwise any commit during the query would make the result
+   * unreadable.
    */
   private static final Duration FETCH_PERIOD = Duration.ofMinutes(1);
 
@@ -82,6 +83,12 @@ public final class OutputGuard {
       return allows(access, false);
     }
 
+    /** Like {@link #allows}, for a result or file that its own user may still be fetching. */
+    public boolean allows(@Nullable OutputAccess access, String producerId, long endEpochMillis) {
+      boolean recent = clock.millis() - endEpochMillis < FETCH_PERIOD.toMillis();
+      return allows(access, recent && viewer.id().equals(producerId));
+    }
+
     private boolean allows(@Nullable OutputAccess access, boolean fetching) {
       if (viewer.admin()) {
         return true;
@@ -103,8 +110,8 @@ public final class OutputGuard {
     public boolean allows(QueryStatus status, String producerId) {
       if (status.access() != null || viewer.admin()) {
         long endMillis = status.submittedEpochMillis() + status.stats().totalMicros() / 1_000;
-        boolean recent = clock.millis() - endMillis < FETCH_PERIOD.toMillis();
-        return allows(status.access(), recent && viewer.id().equals(producerId));
+        return allows(
+            status.access(), producerId, status.state().isFinal() ? endMillis : clock.millis());
       }
       if (!viewer.id().equals(producerId)) {
         return false;
@@ -200,7 +207,7 @@ public final class OutputGuard {
     return new WeirException(
         ErrorCode.PERMISSION_DENIED,
         "You may no longer read this result: your permissions have changed, or a table "
-            + "was dropped, was renamed or lost a column.",
+            + "was dropped, was renamed or lost a column. A commit to a table that your row filter or mask reads also counts as a change of permissions.",
         HINT);
   }
 

@@ -109,9 +109,7 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
         "SET GLOBAL TimeZone = 'UTC'",
         "SET GLOBAL errors_as_json = true",
         // The projection of a table's view separates its row filter from the caller's expressions.
-        // Without
-        // it, join ordering can evaluate them first, and their errors reveal the values of hidden
-        // rows.
+        // Without it, join ordering can evaluate them first, and their errors reveal hidden values.
         "SET disabled_optimizers = 'projection_pullup'",
         "SET GLOBAL parquet_metadata_cache = true",
         "SET autoinstall_known_extensions = false",
