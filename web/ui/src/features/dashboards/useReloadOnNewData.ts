@@ -47,4 +47,15 @@ export function useReloadOnNewData(slug: string, results: ChartData[], on: boole
   useEffect(() => {
     if (changed) void client.invalidateQueries({ queryKey: ['chart', slug] });
   }, [changed, client, slug]);
+
+  // The user may not list the snapshots of a policy's tables. The result cache serves unchanged charts.
+  const polled = on && results.some(({ freshness }) => 'hiddenSources' in freshness);
+  useEffect(() => {
+    if (!polled) return;
+    const timer = setInterval(() => {
+      if (document.hidden) return;
+      void client.invalidateQueries({ queryKey: ['chart', slug] }, { cancelRefetch: false });
+    }, EVERY_MILLIS);
+    return () => clearInterval(timer);
+  }, [polled, client, slug]);
 }

@@ -13,13 +13,17 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.query.UserAttributes;
 import dev.weir.server.testing.TestingQueryRunner;
+import dev.weir.web.rows.RowsEncoder;
 import io.prometheus.client.CollectorRegistry;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -328,6 +332,40 @@ class RelationalFiltersIT {
     assertThat(guard.forViewer(ann).allows(stored, ann.id())).as("still being fetched").isTrue();
     OutputGuard later = new OutputGuard(warehouse.meta(), () -> Instant.now().plusSeconds(120));
     assertThat(later.forViewer(ann).allows(stored, ann.id())).isFalse();
+    grant(on("items", GERMAN));
+    assertThat(guard.forViewer(ann).allows(stored, ann.id())).as("another policy").isFalse();
+  }
+
+  @Test
+  void shouldMarkChartsThatDependOnHiddenTables() {
+    grant(on("items", GERMAN), on("orders", "country = 'de'"));
+    assertThat(encodeChart(IDS)).contains("\"hiddenSources\":true").doesNotContain("orders");
+    assertThat(encodeChart("FROM orders")).doesNotContain("hiddenSources");
+  }
+
+  private String encodeChart(String sql) {
+    QueryHandle result = requests.sql().run(TestingQueryRunner.request(ann, sql));
+    return new String(RowsEncoder.encode(result, 10).json(), StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void shouldCheckLoadedRows() throws Exception {
+    gateway.run("CREATE TABLE loaded (id INT, order_id INT)");
+    grant(on("loaded", GERMAN));
+
+    load("1,0\n2,3\n");
+
+    assertThatThrownBy(() -> load("3,0\n4,1\n")).hasMessageContaining("would be hidden");
+    assertThat(gateway.rows("FROM loaded ORDER BY 1")).isEqualTo("[[1,0],[2,3]]");
+  }
+
+  private void load(String rows) throws Exception {
+    String upload =
+        requests
+            .uploads()
+            .store(ann, "a.csv", file -> Files.writeString(file, "id,order_id\n" + rows))
+            .reference();
+    requests.sql().run(TestingQueryRunner.request(ann, "COPY loaded FROM '" + upload + "'"));
   }
 
   private Caller begin() {

@@ -71,7 +71,7 @@ public final class RowsEncoder {
       STATS.writeValue(json, stats);
       json.writeStringField("queryId", handle.id());
       json.writeFieldName("freshness");
-      FRESHNESS.writeValue(json, freshness(stats));
+      FRESHNESS.writeValue(json, freshness(status));
       writeUnlessEmpty(json, "ignoredFilters", remarks.ignored().filters());
       writeUnlessEmpty(json, "ignoredCrossFilters", remarks.ignored().crossFilters());
       writeUnlessEmpty(json, "notices", remarks.notices());
@@ -99,7 +99,8 @@ public final class RowsEncoder {
     }
   }
 
-  private static Freshness freshness(QueryStats stats) {
+  private static Freshness freshness(QueryStatus status) {
+    QueryStats stats = status.stats();
     List<PinnedTable> tables = stats.tables();
     Long newest =
         tables.stream()
@@ -107,7 +108,8 @@ public final class RowsEncoder {
             .filter(Objects::nonNull)
             .max(Long::compare)
             .orElse(null);
-    return new Freshness(newest, stats.cacheHit());
+    boolean hidden = status.access() != null && status.access().hasPolicySources();
+    return new Freshness(newest, stats.cacheHit(), hidden ? true : null);
   }
 
   /** An in-memory output stream with a size limit. */

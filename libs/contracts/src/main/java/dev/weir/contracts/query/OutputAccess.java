@@ -111,6 +111,13 @@ public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
   }
 
   /**
+   * Returns whether a row filter or mask read a table, whose snapshots follow a slash in its hash.
+   */
+  public boolean hasPolicySources() {
+    return sources.stream().anyMatch(source -> source.restriction().contains("/"));
+  }
+
+  /**
    * Combines these permissions with {@code other}, for an output that is built from two outputs of
    * the same caller.
    */
