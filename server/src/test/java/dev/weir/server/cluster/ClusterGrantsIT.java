@@ -3,9 +3,12 @@ package dev.weir.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.meta.MetaServiceCalls;
+import dev.weir.contracts.meta.TeamDirectory;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.ClusterGrants;
+import dev.weir.contracts.meta.v1.TeamDefinition;
 import dev.weir.contracts.meta.v1.TrinoCluster;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Caller;
@@ -60,6 +63,8 @@ class ClusterGrantsIT {
     settings =
         WarehouseSettings.newBuilder()
             .setDefaultCluster("main")
+            .addTeams(TeamDefinition.newBuilder().setNamespace("books").setRole("finance"))
+            .addTeams(TeamDefinition.newBuilder().setNamespace("shop").setRole("staff"))
             .addClusters(TestingCluster.definition("adhoc"))
             .addClusters(TestingCluster.definition("finance").setGrants(finance))
             .addClusters(
@@ -168,6 +173,25 @@ class ClusterGrantsIT {
     assertThat(cluster.meta().putWarehouseSettings(settings).getChanged()).isFalse();
     for (Caller caller : List.of(session, user("eve"), user("zoe"))) {
       assertDenied(() -> assertAllowed(caller));
+    }
+  }
+
+  @Test
+  void shouldApplyGrantsToATeamAndItsStatus() throws Exception {
+    TeamDirectory teams = new TeamDirectory(new MetaServiceCalls(cluster.meta()));
+    Caller shop = teams.assume(TestingQueryRunner.ADMIN, "shop");
+    assertAllowed(teams.assume(TestingQueryRunner.ADMIN, "books"));
+    assertDenied(() -> assertAllowed(shop));
+    String revision = teams.listRevisions("default").get("shop");
+    WarehouseSettings.Builder wider = settings.toBuilder();
+    wider.getClustersBuilder(1).getGrantsBuilder().putRoles("staff", "");
+
+    cluster.store(wider.build());
+    try {
+      assertAllowed(shop);
+      assertThat(teams.listRevisions("default").get("shop")).isNotEqualTo(revision);
+    } finally {
+      cluster.store(settings);
     }
   }
 

@@ -2,11 +2,13 @@ package dev.weir.contracts.meta;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.GetWarehouseSettingsRequest;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.TeamDefinition;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.Teams;
@@ -65,9 +67,13 @@ public final class TeamDirectory {
     }
   }
 
-  /** Returns a revision for each namespace, which changes with its entry and with its role. */
+  /**
+   * Returns a revision for each namespace, which changes with its entry, its role and the grants of
+   * clusters.
+   */
   public Map<String, String> listRevisions(String tenant) {
-    List<TeamDefinition> teams = list();
+    WarehouseSettings settings = loadSettings();
+    List<TeamDefinition> teams = settings.getTeamsList();
     if (teams.isEmpty()) {
       return Map.of();
     }
@@ -79,7 +85,19 @@ public final class TeamDirectory {
     Map<String, String> revisions = new HashMap<>();
     for (TeamDefinition team : teams) {
       revisions.putIfAbsent(
-          team.getNamespace(), team.getRole() + team.getKindsList() + versions.get(team.getRole()));
+          team.getNamespace(),
+          team.getRole()
+              + team.getKindsList()
+              + versions.get(team.getRole())
+              + settings.getClustersList().stream()
+                  .filter(ClusterDefinition::hasGrants)
+                  .map(
+                      cluster ->
+                          cluster.getName()
+                              + ":"
+                              + cluster.getGrants().getRolesOrDefault(team.getRole(), ""))
+                  .toList()
+                  .hashCode());
     }
     return revisions;
   }
@@ -122,9 +140,12 @@ public final class TeamDirectory {
   }
 
   private List<TeamDefinition> list() {
+    return loadSettings().getTeamsList();
+  }
+
+  private WarehouseSettings loadSettings() {
     return meta.call(
-            stub -> stub.getWarehouseSettings(GetWarehouseSettingsRequest.getDefaultInstance()))
-        .getTeamsList();
+        stub -> stub.getWarehouseSettings(GetWarehouseSettingsRequest.getDefaultInstance()));
   }
 
   private static WeirException denied(String message, String action) {
