@@ -5,6 +5,8 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
+import dev.weir.crds.ApiGroup;
+import dev.weir.crds.DraftMark;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Problems;
 import dev.weir.database.activity.AuditLog;
@@ -40,7 +42,8 @@ record FolderRule(FolderRepository folders, UserDirectory users) {
       JsonNode resource,
       ContentValidation validation,
       Optional<StoredContent> stored) {
-    String folder = validation.folder();
+    // A draft names the folder of its source, but must stay private.
+    String folder = isDraft(resource, stored) ? null : validation.folder();
     FolderGrants after = folders.load(caller.tenant(), folder);
     Optional<ContentSummary> old = stored.map(StoredContent::summary);
     FolderGrants before = old.map(ContentSummary::inherited).orElse(FolderGrants.NONE);
@@ -85,6 +88,15 @@ record FolderRule(FolderRepository folders, UserDirectory users) {
               .formatted(label, from, Objects.requireNonNullElse(saved.folder(), "")),
           AuditLog.OK);
     }
+  }
+
+  /** Editors omit the mark of a draft, which only an applier removes. */
+  private static boolean isDraft(JsonNode resource, Optional<StoredContent> stored) {
+    return !resource.at("/metadata/annotations").has(ApiGroup.MANAGED_BY)
+        && (DraftMark.isDraft(resource)
+            || stored
+                .filter(old -> DraftMark.isDraft(ResourceDocument.read(old.resource())))
+                .isPresent());
   }
 
   private static WeirException notOwner() {

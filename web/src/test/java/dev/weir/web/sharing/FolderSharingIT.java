@@ -3,11 +3,14 @@ package dev.weir.web.sharing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.content.ResourceDocument;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
+import dev.weir.crds.DraftMark;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.identity.ContentKind;
@@ -147,6 +150,20 @@ class FolderSharingIT {
     assertThat(audited)
         .contains("Folder Ops: role readers can edit, user eve can view")
         .anyMatch(entry -> entry.endsWith("moved from folder 'Ops' to 'Own'"));
+  }
+
+  @Test
+  void shouldLeaveADraftOutsideTheFolderOfItsSource() {
+    share("Operations", BOB_VIEWS, new SharingGrant("eve", null, true));
+    ObjectNode draft = ResourceDocument.read(TestingDashboards.onTime("On time"));
+    draft.withObjectProperty("spec").put("visibility", "Private");
+    DraftMark.of("source", draft).addTo(draft);
+
+    dashboards.put(bob, SLUG, draft.toString(), OptionalLong.of(0));
+    put(bob, "Operations/Next", "Private");
+
+    assertVisible(bob, true);
+    assertVisible(eve, false);
   }
 
   private void share(String path, SharingGrant... grants) {
