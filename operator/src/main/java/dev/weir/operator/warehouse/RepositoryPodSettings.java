@@ -12,7 +12,8 @@ import java.util.Objects;
 
 /**
  * Mounts the Secrets of {@code spec.repositories} into the web pods. The volumes are optional:
- * without them only proposals fail.
+ * without them only proposals fail. {@link ReportPodSettings} sets the directory's variable, which
+ * server-side apply accepts only once.
  */
 final class RepositoryPodSettings {
   private RepositoryPodSettings() {}
@@ -21,12 +22,11 @@ final class RepositoryPodSettings {
     List<ObjectRef> secrets = listSecrets(spec);
     for (int i = 0; i < secrets.size(); i++) {
       String folder = WarehouseSettingsFactory.mountedRepositorySecret(secrets.get(i));
-      pod.environment(PodEnvironment.SECRETS, PodEnvironment.SECRETS_FOLDER)
-          .optionalSecretVolume(
-              "git-" + i,
-              PodEnvironment.SECRETS_FOLDER + "/" + folder,
-              secrets.get(i).name(),
-              Map.of());
+      pod.optionalSecretVolume(
+          "git-" + i,
+          PodEnvironment.SECRETS_FOLDER + "/" + folder,
+          secrets.get(i).name(),
+          Map.of());
     }
   }
 

@@ -89,6 +89,22 @@ class WarehousePodsTest {
     return pods;
   }
 
+  @Test
+  void shouldMountARepositorySecretWithoutRepeatingAVariable() {
+    Warehouse warehouse =
+        warehouse("repositories: [{url: 'https://git.example.com/a', secretRef: {name: git}}]");
+
+    Container web =
+        pods(objects(warehouse, DEFAULTS)).get("web").getSpec().getContainers().getFirst();
+
+    assertThat(web.getEnv())
+        .extracting(EnvVar::getName)
+        .contains("WEIR_SECRETS")
+        .doesNotHaveDuplicates();
+    assertThat(web.getVolumeMounts())
+        .anyMatch(mount -> mount.getMountPath().startsWith("/etc/weir/secrets/_git-"));
+  }
+
   private static Map<String, PodTemplateSpec> pods(String spec) {
     return pods(objects(warehouse(spec), TestingConfig.withoutLeaderElection()));
   }
