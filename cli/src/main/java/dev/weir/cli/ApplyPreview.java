@@ -15,8 +15,10 @@ import dev.weir.crds.yaml.ParsedResource;
 import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.crds.yaml.ResourceWriter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -32,6 +34,9 @@ final class ApplyPreview {
 
   /** The slugs of the stored dashboards that use a changed model. */
   private final Set<String> affected = new TreeSet<>();
+
+  /** The errors of the changed models that cannot run on the current tables, by slug. */
+  private final Map<String, String> modelErrors = new HashMap<>();
 
   private boolean valid = true;
 
@@ -55,15 +60,9 @@ final class ApplyPreview {
     }
   }
 
-  /** Prints the change. Returns false if any resource would be rejected. */
+  /** Prints the change. Returns false if a new or changed dashboard would be rejected. */
   boolean print() {
-    List<Model> models =
-        resources.stream()
-            .filter(Model.class::isInstance)
-            .map(Model.class::cast)
-            .filter(model -> !spec(model).equals(findSpec(model)))
-            .toList();
-    DataPreview data = new DataPreview(client, report, models);
+    DataPreview data = new DataPreview(client, report, checkModels());
     resources.forEach(resource -> print(data, resource));
     resources.stream().filter(Dashboard.class::isInstance).map(Slugs::of).forEach(affected::remove);
     for (String slug : affected) {
@@ -77,6 +76,26 @@ final class ApplyPreview {
       data.compareCharts(dashboard, dashboard);
     }
     return valid;
+  }
+
+  /**
+   * Returns the new and changed models that are valid. An invalid model does not fail the command,
+   * because the same change may create or alter its tables.
+   */
+  private List<Model> checkModels() {
+    DataPreview current = new DataPreview(client, report, List.of());
+    List<Model> models = new ArrayList<>();
+    for (WeirResource<?, ?> resource : resources) {
+      if (resource instanceof Model model && !spec(model).equals(findSpec(model))) {
+        try {
+          current.check(null, List.of(model));
+          models.add(model);
+        } catch (WeirException e) {
+          modelErrors.put(Slugs.of(model), String.valueOf(e.getMessage()));
+        }
+      }
+    }
+    return models;
   }
 
   private void print(DataPreview data, WeirResource<?, ?> desired) {
@@ -103,20 +122,24 @@ final class ApplyPreview {
     } else if (!stored.getSpec().equals(desired.getSpec())) {
       report.resource(name, "changes");
       report.details(SpecDifference.lines(spec(stored), spec(desired)));
-    } else if (used.isEmpty()) {
-      report.resource(name, "is unchanged");
-      return;
     } else {
-      report.resource(name, "uses a changed model");
+      report.resource(name, "is unchanged");
+      if (desired instanceof Dashboard dashboard && !used.isEmpty()) {
+        report.details(List.of("It uses a changed model."));
+        data.compareCharts(dashboard, dashboard);
+      }
+      return;
     }
     if (desired instanceof Dashboard dashboard
         && accepts(() -> check(data, dashboard, used))
         && stored instanceof Dashboard old) {
       data.compareCharts(old, dashboard);
     }
-    if (desired instanceof Model model
-        && accepts(() -> data.check(null, List.of(model)))
-        && stored instanceof Model old) {
+    String error = modelErrors.get(Slugs.of(desired));
+    if (desired instanceof Model && error != null) {
+      report.details(
+          List.of("It fails on the current tables, so its effect is not shown: " + error));
+    } else if (desired instanceof Model model && stored instanceof Model old) {
       data.compareMeasures(old, model);
       response.path("usedBy").forEach(this::addUser);
     }
@@ -134,18 +157,27 @@ final class ApplyPreview {
 
   private void check(DataPreview data, Dashboard dashboard, List<Model> models) {
     ObjectNode body = ResourceWriter.toTree(dashboard);
-    if (models.isEmpty()) {
+    if (!models.isEmpty()) {
       try {
-        JsonNode unused = client.post(contentPath(dashboard) + "/check", body);
+        data.check(body, models);
         return;
       } catch (WeirException e) {
-        // A reviewer need not have the permission to store the dashboard.
-        if (e.code() != ErrorCode.PERMISSION_DENIED) {
+        // SQL can be validated only on the applied models.
+        if (e.code() != ErrorCode.STATEMENT_NOT_SUPPORTED) {
           throw e;
         }
+        report.details(List.of("It is validated on the applied models: " + e.getMessage()));
       }
     }
-    data.check(body, models);
+    try {
+      JsonNode unused = client.post(contentPath(dashboard) + "/check", body);
+    } catch (WeirException e) {
+      // A reviewer need not have the permission to store the dashboard.
+      if (e.code() != ErrorCode.PERMISSION_DENIED) {
+        throw e;
+      }
+      data.check(body, List.of());
+    }
   }
 
   private boolean accepts(Runnable check) {
@@ -153,12 +185,9 @@ final class ApplyPreview {
       check.run();
       return true;
     } catch (WeirException e) {
-      boolean undecided = e.code() == ErrorCode.STATEMENT_NOT_SUPPORTED;
-      report.details(
-          List.of(
-              (undecided ? "It is not validated: " : "It would be rejected: ") + e.getMessage()));
-      valid &= undecided;
-      return undecided;
+      report.details(List.of("It would be rejected: " + e.getMessage()));
+      valid = false;
+      return false;
     }
   }
 

@@ -29,7 +29,11 @@ final class RowsDifference {
    */
   private static final double RELATIVE_TOLERANCE = 1e-9;
 
-  private static final MathContext SHOWN = new MathContext(10);
+  private static final MathContext SHOWN = new MathContext(6);
+
+  /** Enough digits to show any difference beyond the tolerance. */
+  private static final MathContext PRECISE = new MathContext(10);
+
   private static final JsonNode ABSENT = TextNode.valueOf("–");
 
   private final JsonNode old;
@@ -136,8 +140,15 @@ final class RowsDifference {
                 : cell(pair.now(), after.indexOf(key)));
       }
       for (String column : compared) {
-        row.add(rounded(cell(pair.old(), before.indexOf(column))));
-        row.add(rounded(cell(pair.now(), after.indexOf(column))));
+        JsonNode a = cell(pair.old(), before.indexOf(column));
+        JsonNode b = cell(pair.now(), after.indexOf(column));
+        boolean hidden =
+            differs(pair, column)
+                && a.isNumber()
+                && b.isNumber()
+                && a.decimalValue().round(SHOWN).compareTo(b.decimalValue().round(SHOWN)) == 0;
+        MathContext digits = hidden ? PRECISE : SHOWN;
+        row.add(rounded(a, digits)).add(rounded(b, digits));
       }
     }
     return new Table(summary, headers, rows);
@@ -189,15 +200,12 @@ final class RowsDifference {
     return row == null || at < 0 ? ABSENT : row.path(at);
   }
 
-  /**
-   * Rounds a fractional number to ten significant digits, which show any difference beyond the
-   * tolerance.
-   */
-  private static JsonNode rounded(JsonNode cell) {
+  /** Rounds a fractional number for display. */
+  private static JsonNode rounded(JsonNode cell, MathContext digits) {
     if (!cell.isNumber() || cell.isIntegralNumber()) {
       return cell;
     }
-    BigDecimal brief = cell.decimalValue().round(SHOWN).stripTrailingZeros();
+    BigDecimal brief = cell.decimalValue().round(digits).stripTrailingZeros();
     return TextNode.valueOf(brief.toPlainString());
   }
 

@@ -85,6 +85,8 @@ class DifferencesTest {
 
     assertThat(text(old, now, List.of("hour"), List.of()))
         .contains("2 of 2 rows differ within the chart's row limit", "1234567.25", "1234567.5");
+    assertThat(text(old, json(HOURS.formatted("[[2, 0.123456789]]")), List.of("hour"), List.of()))
+        .contains(" 0.123457\n");
   }
 
   @Test
