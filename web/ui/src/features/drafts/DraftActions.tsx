@@ -4,6 +4,7 @@ import { Link, useLocation } from 'wouter';
 import { type DraftTarget, openDraft } from '../../api/drafts.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
+import { Pencil } from '../../ui/icons.ts';
 import { useCanShare } from '../sharing/roles.ts';
 import { objectPath } from '../shell/sections.ts';
 
@@ -36,11 +37,12 @@ function EditButton({ kind, slug }: DraftTarget) {
     <>
       <button
         type="button"
-        className="btn not-on-phone"
+        className="btn draft-button not-on-phone"
         title="Change a private copy, then propose the change"
         disabled={open.isPending}
         onClick={() => open.mutate()}
       >
+        <Pencil size={14} aria-hidden="true" />
         Edit as draft
       </button>
       {open.error && (
