@@ -51,7 +51,10 @@ export function ProposalDialog({
             />
           </label>
         )}
-        <p className="sm t2">The draft's sharing is not part of the change.</p>
+        <p className="sm t2">
+          The draft's {draft.kind === 'report' ? 'paused state' : 'sharing'} is not part of the change.
+          {draft.kind === 'notebook' && ' The schedule changes only if the draft has its own.'}
+        </p>
         {push.error && <ErrorNote error={push.error} />}
         {push.data && (
           <p role="status">

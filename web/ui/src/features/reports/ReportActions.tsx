@@ -28,6 +28,7 @@ interface ReportActionsProps {
 export function ReportActions({ report, action }: ReportActionsProps) {
   const { slug, resource, editable } = report;
   const { spec, metadata } = resource;
+  const isDraft = editable && 'weir.dev/draft-of' in (metadata.annotations ?? {});
   const client = useQueryClient();
   const trash = useMoveToTrash();
   const [, navigate] = useLocation();
@@ -58,7 +59,7 @@ export function ReportActions({ report, action }: ReportActionsProps) {
           <button
             type="button"
             className="btn"
-            disabled={action.isPending}
+            disabled={action.isPending || isDraft}
             onClick={() => action.mutate(() => store({ ...spec, suspend: !spec.suspend }, report.version))}
           >
             {spec.suspend ? 'Resume' : 'Pause'}
@@ -85,7 +86,7 @@ export function ReportActions({ report, action }: ReportActionsProps) {
             : []),
         ]}
       />
-      <button type="button" className="btn primary" onClick={() => setOpen('send')}>
+      <button type="button" className="btn primary" disabled={isDraft} onClick={() => setOpen('send')}>
         Send now
       </button>
       {open === 'send' && <SendDialog report={report} onClose={close} />}

@@ -99,13 +99,14 @@ class ProposalsIT {
         proposeTitle(git, kind.equals("Report") ? admin : analyst, kind);
       }
       showChangedNumbers();
+      proposeForTeam(git);
       String draft = open(analyst, "notebook");
       rename(analyst, draft, "Retained");
       refuseOtherUsers(draft);
       reportGitFailures(git, draft);
       reportChangedSources(git, draft);
       assertThat(read(analyst, draft).at("/spec/title").asText()).isEqualTo("Retained");
-      assertThat(git.git("branch", "--list", "weir/*").lines()).hasSize(KINDS.size());
+      assertThat(git.git("branch", "--list", "weir/*").lines()).hasSize(KINDS.size() + 1);
     }
   }
 
@@ -136,8 +137,9 @@ class ProposalsIT {
         metadata: {name: local}
         spec:
           profile: Development
+          teams: [{namespace: tills, role: till-north}]
           repositories:
-            - {namespace: sales, url: "%1$s", branch: missing}
+            - {namespace: tills, url: "%1$s", path: team, secretRef: {name: till-git}}
             - {url: "%1$s", path: ./content/, secretRef: {name: till-git}, roles: [till_analyst]}
         ---
         %2$s"""
@@ -156,6 +158,12 @@ class ProposalsIT {
     String label = kind.toLowerCase(Locale.ROOT);
     String draft = open(user, label);
     assertThat(read(user, draft).path("spec").has("folder")).isFalse();
+    if (kind.equals("Report")) {
+      assertThat(read(user, draft).at("/spec/suspend").asBoolean()).isTrue();
+      assertError(user.post(path(draft) + "/run", "{}"), "BAD_REQUEST", "cannot be sent");
+    } else {
+      assertThat(read(user, draft).path("spec").has("schedule")).isFalse();
+    }
     assertError(push(user, draft), "BAD_REQUEST", "no changes");
 
     rename(user, draft, "Proposed");
@@ -175,9 +183,34 @@ class ProposalsIT {
     assertError(push(user, draft), "ALREADY_EXISTS", branch);
   }
 
+  private void proposeForTeam(TestingGitServer git) throws IOException {
+    String source =
+        CONTENT
+            .substring(0, CONTENT.indexOf("    - {name: written"))
+            .replace("{name: local}", "{name: local, namespace: default}");
+    git.commit("team/till.yaml", source);
+    created.add("/api/v1/resources/Model/till?namespace=tills");
+    created.add("/api/v1/resources/Dashboard/till?namespace=tills");
+    put(
+        admin,
+        "/api/v1/resources",
+        source.replace("{name: till}", "{name: till, namespace: tills}"));
+    TestingAccess.await(
+        "the team's dashboard", () -> admin.get(path("dashboard/tills~till")).statusCode() == 200);
+    String draft = open(analyst, "dashboard", "tills~till");
+    rename(analyst, draft, "Proposed");
+
+    String branch = succeed(push(analyst, draft)).path("branch").asText();
+
+    assertThat(git.git("show", branch + ":team/till.yaml"))
+        .isEqualTo(source.replace("title: Dashboard", "title: Proposed"));
+  }
+
   private void showChangedNumbers() throws Exception {
     String model = CONTENT.substring(0, CONTENT.indexOf("---")).replace("gross", "net");
-    Path file = Files.writeString(folder.resolve("model.yaml"), model);
+    Path file =
+        Files.writeString(
+            folder.resolve("model.yaml"), model + "---\n" + model.replace("till", "planned"));
     ProcessBuilder cli =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -197,6 +230,8 @@ class ProposalsIT {
     assertThat(new String(process.getInputStream().readAllBytes(), UTF_8))
         .contains(
             "`Model/till` changes",
+            "`Model/planned` is new",
+            "It fails on the current tables",
             "\n| 120 | 100 |",
             "`Dashboard/till` uses a changed model",
             "| `north` | 120 | 100 |",
@@ -252,10 +287,14 @@ class ProposalsIT {
 
   /** Returns the user's draft as {@code KIND/SLUG}. */
   private String open(TestingApi user, String kind) {
+    return open(user, kind, "till");
+  }
+
+  private String open(TestingApi user, String kind, String slug) {
     String draft =
         kind
             + "/"
-            + succeed(user.post("/api/v1/drafts/" + kind + "/till", "")).path("slug").asText();
+            + succeed(user.post("/api/v1/drafts/" + kind + "/" + slug, "")).path("slug").asText();
     created.add(path(draft));
     return draft;
   }
@@ -264,7 +303,7 @@ class ProposalsIT {
   private static void rename(TestingApi user, String draft, String title) {
     ObjectNode resource = read(user, draft);
     resource.remove("status");
-    resource.withObjectProperty("metadata").retain("name");
+    resource.withObjectProperty("metadata").retain("name", "namespace");
     resource.withObjectProperty("spec").put("title", title);
     put(user, path(draft), resource.toString());
   }

@@ -36,7 +36,8 @@ public final class DraftService {
   private static final int NAME_PREFIX_MAX = 40;
 
   /** The fields that a proposal takes from the source, because a draft has its own. */
-  private static final List<String> SOURCE_FIELDS = List.of("warehouseRef", "visibility", "grants");
+  private static final List<String> SOURCE_FIELDS =
+      List.of("warehouseRef", "visibility", "grants", "suspend");
 
   private final ContentRepository contents;
   private final Map<ContentKind, Writer> writers;
@@ -94,9 +95,11 @@ public final class DraftService {
     mark.addTo(resource);
     ObjectNode spec = resource.withObjectProperty("spec");
     spec.put("title", draftTitle(source.summary().title()));
-    // The members of a folder can view its private objects.
-    spec.remove(List.of("grants", "folder"));
-    if (type != ContentKind.REPORT) {
+    spec.remove(omittedFields(type)).remove("grants");
+    if (type == ContentKind.REPORT) {
+      // During an upgrade, an older scheduler ignores the mark.
+      spec.put("suspend", true);
+    } else {
       spec.put("visibility", "Private");
     }
     writers.get(type).put(caller, draft.text(), resource.toString(), OptionalLong.of(0));
@@ -130,8 +133,11 @@ public final class DraftService {
     ObjectNode after = ResourceDocument.read(draft.resource());
     ObjectNode spec = after.withObjectProperty("spec").remove(SOURCE_FIELDS);
     spec.setAll(before.withObjectProperty("spec").deepCopy().retain(SOURCE_FIELDS));
-    if (!spec.has("folder") && before.path("spec").has("folder")) {
-      spec.set("folder", before.at("/spec/folder"));
+    for (String field : omittedFields(source.key().kind())) {
+      JsonNode own = spec.path(field);
+      if (!own.isTextual() && own.isEmpty() && before.path("spec").has(field)) {
+        spec.set(field, before.path("spec").get(field));
+      }
     }
     String title = draft.summary().title();
     if (title.endsWith(TITLE_SUFFIX) && !title.equals(source.summary().title())) {
@@ -143,6 +149,16 @@ public final class DraftService {
       throw badRequest("The draft has no changes.", "Edit and save the draft first.");
     }
     return change;
+  }
+
+  /**
+   * Returns the fields that a draft starts without, and proposes only if it sets them. The members
+   * of a folder can view its private objects, and a notebook cannot be suspended like a report.
+   */
+  private static List<String> omittedFields(ContentKind kind) {
+    return kind == ContentKind.NOTEBOOK
+        ? List.of("folder", "schedule", "after")
+        : List.of("folder");
   }
 
   private static String draftTitle(String title) {

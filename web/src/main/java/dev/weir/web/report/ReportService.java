@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.ContentCache;
 import dev.weir.content.ContentWriter;
+import dev.weir.content.ResourceDocument;
 import dev.weir.content.Slug;
+import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
@@ -173,10 +175,18 @@ public final class ReportService {
   /**
    * Sends a report now, even if it is suspended or its condition is not met.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND
+   * @throws WeirException RESOURCE_NOT_FOUND; BAD_REQUEST for a draft
    */
   public JobResponse run(Caller caller, String slug) {
     StoredContent stored = find(caller, slug).stored();
+    // A draft of a team's report has the team's recipients, but an administrator's rows and
+    // Secrets.
+    if (DraftMark.isDraft(ResourceDocument.read(stored.resource()))) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "A draft cannot be sent to the recipients of its source.",
+          "Choose Preview to download its file.");
+    }
     return JobResponse.of(
         queue.submit(
             NewJob.of(
