@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { after, before, describe, test } from 'node:test';
 import { checkAccessibility } from './axe.mjs';
-import { browserForTests, screenshot, token, url } from './browser.mjs';
+import { browserForTests, eventually, screenshot, token, url } from './browser.mjs';
 import { acceptInvitation, createRole, findAuditEntries, invite } from './team/inviting.mjs';
 
 const TABLE = 'default.admin_staff';
@@ -71,6 +71,58 @@ describe('administration', () => {
     });
   });
   after(removeObjects);
+
+  test('attributes select the rows of a user, and the editor closes a base table', async (t) => {
+    const name = 'admin-test-sites';
+    const shifts = 'default.admin_shifts';
+    t.after(async () => {
+      for (const kind of ['users', 'roles', 'models']) await api('DELETE', `/${kind}/${name}`);
+      await sql(`DROP TABLE IF EXISTS ${shifts}`);
+    });
+    await sql(`CREATE TABLE ${shifts} AS SELECT name AS worker FROM ${TABLE}`);
+    const joins = [{ name: 'staff', table: TABLE, keys: [{ field: 'worker', column: 'name' }] }];
+    await api('PUT', `/models/${name}`, {
+      apiVersion: 'weir.dev/v1alpha1',
+      kind: 'Model',
+      metadata: { name },
+      spec: { warehouseRef: { name: 'local' }, title: 'Shifts', table: shifts, joins },
+    });
+    const page = await open(null);
+    await createRole(page, { name, tables: [TABLE, shifts] });
+    await button(page, 'Add condition').first().click();
+    await page.getByLabel('Column', { exact: true }).selectOption('site');
+    await page.getByLabel('Operator').selectOption('matches user attribute');
+    await page.getByPlaceholder('Attribute name').fill('sites');
+    await button(page, `Add this filter to ${shifts}`).waitFor();
+    await checkAccessibility(page, 'admin-open-table');
+    await screenshot(page, 'admin-open-table');
+    await button(page, `Add this filter to ${shifts}`).click();
+    await button(page, 'Save').click();
+    await page.getByText('Saved', { exact: true }).waitFor();
+    assert.equal((await api('GET', `/roles/${name}`)).warnings, undefined);
+
+    await api('POST', '/users', { name, roles: [name], attributes: { sites: 'South' } });
+    await tab(page, 'Users');
+    await button(page, `Edit ${name}`).click();
+    await page.getByLabel('Values of attribute 1').fill(`North\n${TRICKY}`);
+    await checkAccessibility(page, 'admin-attributes');
+    await screenshot(page, 'admin-attributes');
+    await button(page, 'Save').click();
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+
+    const member = await open(null, { signedIn: false });
+    await member.clock.install();
+    await member.goto(
+      `${url}/login?next=/d/${DASHBOARD}#token=${(await api('POST', '/tokens', { user: name })).token}`,
+    );
+    await member.getByText('Cy', { exact: true }).waitFor();
+    assert.deepEqual(await chartRows(member), ['Ada,10', 'Cy,30']);
+    await sql(`ALTER USER "${name}" SET ATTRIBUTES (sites = 'South')`);
+    await eventually(async () => {
+      await member.clock.fastForward(30_000);
+      return member.getByText('Bo', { exact: true }).isVisible();
+    }, Boolean);
+  });
 
   test('a role is built without SQL, and a concurrent edit loses nothing', async () => {
     const page = await open(null);
