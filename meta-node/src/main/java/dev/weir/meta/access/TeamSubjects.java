@@ -15,8 +15,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Derives the principal of a team from the warehouse's settings and the team's role. */
-final class TeamSubjects {
+public final class TeamSubjects {
   private TeamSubjects() {}
+
+  /** Returns whether a name is the principal of a team that the Warehouse lists. */
+  public static boolean isListed(StateView view, String name) {
+    return name.startsWith(Teams.PREFIX)
+        && findRole(view, name.substring(Teams.PREFIX.length())).isPresent();
+  }
 
   /**
    * Returns a disabled principal without grants if the team is not listed or its role is missing.

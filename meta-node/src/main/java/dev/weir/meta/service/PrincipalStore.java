@@ -4,9 +4,9 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
 import dev.weir.contracts.meta.v1.Principal;
-import dev.weir.contracts.query.Teams;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.access.StoredAttributes;
+import dev.weir.meta.access.TeamSubjects;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.NameValidator;
@@ -83,10 +83,10 @@ public final class PrincipalStore {
               .putAllAttributes(before.getAttributesMap())
               .build());
     }
-    if (principal.getName().startsWith(Teams.PREFIX)) {
+    if (TeamSubjects.isListed(view, principal.getName())) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "names that start with '" + Teams.PREFIX + "' are reserved for teams",
+          "the name '" + principal.getName() + "' is reserved for a team of the Warehouse",
           "Choose another name.");
     }
     UserRules.requireFreeEmail(view, tenant, principal.getName(), principal.getEmail());

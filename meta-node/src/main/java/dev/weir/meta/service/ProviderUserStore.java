@@ -4,10 +4,10 @@ import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Teams;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.access.StoredAttributes;
 import dev.weir.meta.access.Subject;
+import dev.weir.meta.access.TeamSubjects;
 import dev.weir.meta.oidc.VerifiedIdentity;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
@@ -221,15 +221,15 @@ final class ProviderUserStore {
     if (name.length() > NAME_LENGTH_MAX
         || !NameValidator.isPrintable(name)
         || !name.equals(name.strip())
-        || name.startsWith(Caller.ROLE_PREFIX)
-        || name.startsWith(Teams.PREFIX)) {
+        || name.startsWith(Caller.ROLE_PREFIX)) {
       throw refused(
-          "The user name from the provider has more than %d characters, a control character, a surrounding space or the prefix '%s' or '%s'."
-              .formatted(NAME_LENGTH_MAX, Caller.ROLE_PREFIX, Teams.PREFIX),
+          "The user name from the provider has more than %d characters, a control character, a surrounding space or the prefix '%s'."
+              .formatted(NAME_LENGTH_MAX, Caller.ROLE_PREFIX),
           hint);
     }
     // The administrator's name stays reserved after a drop, because a restart recreates that user.
     if (name.equalsIgnoreCase(administrator)
+        || TeamSubjects.isListed(view, name)
         || view.find(StateKeys.principal(tenant, name)) != null
         || view.find(StateKeys.principal(tenant, name.toLowerCase(Locale.ROOT))) != null) {
       throw refused(
