@@ -30,7 +30,7 @@ record AuthorRule(UserDirectory users, ContentSummary old, ObjectNode before) {
   Authorship apply(Caller caller, ObjectNode after, Sharing sharing, Authorship change) {
     Authorship authors = decide(caller, after, sharing, change);
     // An administrator's manual edit must not lift the limits of a team's remaining queries.
-    return Teams.isTeam(old.ownerId()) && old.identity().declared()
+    return Teams.isTeam(old.ownerId()) && (old.identity().declared() || isMarked(after))
         ? new Authorship(union(authors.userIds(), List.of(old.ownerId())), authors.epochMillis())
         : authors;
   }

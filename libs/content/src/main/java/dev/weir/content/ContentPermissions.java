@@ -79,6 +79,7 @@ public final class ContentPermissions {
    */
   static void checkEditor(
       Caller caller, ContentSummary old, Sharing wanted, OptionalLong expectedVersion) {
+    checkNotUsersObject(caller, old);
     boolean creating = expectedVersion.equals(OptionalLong.of(0));
     if (creating && !old.mayRead(caller)) {
       throw nameUnavailable(ErrorCode.COMMIT_CONFLICT, old.key());
@@ -86,8 +87,7 @@ public final class ContentPermissions {
     if (expectedVersion.isEmpty() && old.isHiddenFrom(caller)) {
       throw nameUnavailable(ErrorCode.PERMISSION_DENIED, old.key());
     }
-    // A team's resource never replaces a user's object, even one that its role may edit.
-    if (!old.mayEdit(caller) || Teams.isTeam(caller.id())) {
+    if (!old.mayEdit(caller)) {
       checkOwner(caller, old);
     }
     if (!creating && !old.isOwnedBy(caller) && !old.sharing().names().equals(wanted)) {
@@ -115,6 +115,18 @@ public final class ContentPermissions {
                   "missing, but the existing %s '%s' of %s is private"
                       .formatted(old.key().kind().label(), old.key().slug(), old.owner()),
                   "set it to Private or Everyone to replace that object, or use another name")));
+    }
+  }
+
+  /** A team's resource never replaces a user's object, even one that its role may edit. */
+  private static void checkNotUsersObject(Caller caller, ContentSummary old) {
+    if (Teams.isTeam(caller.id()) && !old.isOwnedBy(caller)) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "A user has saved a %s under the name '%s'."
+              .formatted(old.key().kind().label(), old.key().slug()),
+          "Rename the resource, or ask an administrator to move that object to the trash, from"
+              + " which its owner can restore it under another name.");
     }
   }
 

@@ -17,6 +17,8 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -96,6 +98,8 @@ class TeamsIT {
         .isEqualTo("PERMISSION_DENIED");
     assertThat(teams.as(red).post("/api/v1/tokens", "{}").statusCode()).isBetween(400, 499);
     assertThat(admin.fail("CREATE USER \"team/" + red + "\"").toString()).contains("reserved");
+    admin.succeed("CREATE USER \"team/unlisted\"");
+    admin.succeed("DROP USER \"team/unlisted\"");
     String token = Objects.requireNonNull(admin.asNewUser(red + "user", meta).token());
     assertThat(
             new TestingApi(base, new TeamToken(red, token).format())
@@ -178,6 +182,52 @@ class TeamsIT {
     } finally {
       hook.stop(0);
     }
+  }
+
+  @Test
+  void shouldApplyTheRolesFolderAndClusterGrantsAndRunSchedulesAsTheTeam() {
+    teams.apply(red, "Notebook", "etl", notebook(red, "CREATE USER intruder"), "Ready");
+    TestingApi user = admin.asNewUser(red + "user", meta);
+    String path = "/api/v1/dashboards/" + red + "~sales";
+    TestingAccess.ok(
+        put(
+            user,
+            path,
+            """
+            {"apiVersion": "weir.dev/v1alpha1", "kind": "Dashboard",
+             "metadata": {"name": "sales", "namespace": "%s"},
+             "spec": {"warehouseRef": {"name": "main"}, "title": "Mine", "visibility": "Private",
+                      "charts": [{"name": "c", "type": "Table", "sql": "SELECT 1"}]}}
+            """
+                .formatted(red)));
+    teams.apply(red, "Dashboard", "sales", dashboard(red), "move that object to the trash");
+    TestingAccess.ok(
+        admin.post("/api/v1/trash", "{\"kind\": \"dashboard\", \"slug\": \"" + red + "~sales\"}"));
+
+    String sharing = "/api/v1/folders/sharing?path=" + red;
+    TestingAccess.ok(
+        put(admin, sharing, "{\"grants\": [{\"role\": \"" + red + "\", \"editor\": true}]}"));
+    teams.applyCluster(blue, "");
+    teams.applyCluster(red, "grants: [{role: " + red + "}]");
+    String inFolder = ", folder: " + red;
+    String onCluster = ", computeClusterRef: {name: " + red + "}";
+    teams.apply(blue, "Dashboard", "sales", dashboard(blue) + inFolder, "may not add content");
+    teams.apply(blue, "Dashboard", "sales", dashboard(blue) + onCluster, "may not use cluster");
+    String allowed = dashboard(red) + inFolder + onCluster;
+    teams.apply(red, "Dashboard", "sales", allowed, READY);
+    assertThat(user.get(path).statusCode()).isIn(403, 404);
+    String grant = ", grants: [{user: " + red + "user, privileges: [Select]}]";
+    teams.apply(red, "Dashboard", "sales", allowed + grant, READY);
+    assertThat(TestingAccess.ok(user.get(path)).path("owner").asText()).isEqualTo("team/" + red);
+    assertThat(chart(user, red)).doesNotContain("of-" + red);
+    admin.delete(sharing);
+
+    TestingAccess.await(
+        "the scheduled run",
+        () ->
+            get("notebooks/" + red + "~etl/runs")
+                .toString()
+                .contains("CREATE USER is restricted to administrators"));
   }
 
   @Test
@@ -314,6 +364,14 @@ class TeamsIT {
     Files.writeString(
         Files.createDirectories(node.folder().root().resolve("secrets/" + name)).resolve(key),
         value);
+  }
+
+  private static HttpResponse<String> put(TestingApi caller, String path, String json) {
+    return TestingApi.send(
+        caller
+            .request(path)
+            .header("Content-Type", "application/json")
+            .PUT(BodyPublishers.ofString(json)));
   }
 
   private JsonNode get(String path) {

@@ -49,6 +49,11 @@ final class TestingTeams implements AutoCloseable {
     await(PLATFORM, "Warehouse", "main", "served by this process");
   }
 
+  void applyCluster(String name, String spec) {
+    send(PLATFORM, "ComputeCluster", name, "", "warehouseRef: {name: main}, " + spec);
+    await(PLATFORM, "ComputeCluster", name, "AsSpecified");
+  }
+
   /** Applies a resource and returns the response, once its Ready condition contains a string. */
   String apply(String namespace, String kind, String name, String spec, String expected) {
     return applyAnnotated(namespace, kind, name, "", spec, expected);
