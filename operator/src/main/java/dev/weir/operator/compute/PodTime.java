@@ -21,9 +21,14 @@ final class PodTime {
 
   private static final double MILLIS = 1e3;
 
-  /** A pod that occupies a Kubernetes node. */
+  /**
+   * A pod that occupies a Kubernetes node.
+   *
+   * @param terminating whether it is about to end; false long after its grace period, because a pod
+   *     on a lost node can remain for days
+   */
   record LivePod(long startSecond, long milliCores, boolean terminating) {
-    static Optional<LivePod> of(Pod pod) {
+    static Optional<LivePod> of(Pod pod, Instant now) {
       PodStatus status = pod.getStatus();
       if (status == null
           || status.getStartTime() == null
@@ -43,7 +48,9 @@ final class PodTime {
           new LivePod(
               Instant.parse(status.getStartTime()).getEpochSecond(),
               milliCores,
-              pod.isMarkedForDeletion()));
+              pod.isMarkedForDeletion()
+                  && now.isBefore(
+                      Instant.parse(pod.getMetadata().getDeletionTimestamp()).plus(INTERVAL))));
     }
   }
 

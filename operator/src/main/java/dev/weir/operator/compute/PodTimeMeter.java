@@ -61,7 +61,7 @@ final class PodTimeMeter {
   /** Changes the counters only if the pods have changed or {@link PodTime#INTERVAL} has passed. */
   Metered observe(
       KubernetesClient client, ComputeCluster cluster, ComputeClusterStatus status, Instant now) {
-    List<LivePod> pods = listPods(client, cluster);
+    List<LivePod> pods = listPods(client, cluster, now);
     if (status.usage() == null && pods.isEmpty()) {
       return new Metered(status, null);
     }
@@ -133,7 +133,8 @@ final class PodTimeMeter {
   }
 
   /** Includes the pods of the engine that the cluster had before. */
-  private static List<LivePod> listPods(KubernetesClient client, ComputeCluster cluster) {
+  private static List<LivePod> listPods(
+      KubernetesClient client, ComputeCluster cluster, Instant now) {
     Map<String, String> labels = new HashMap<>(ComputeModel.selectorOf(cluster));
     labels.remove(Labels.COMPONENT);
     return client
@@ -148,7 +149,7 @@ final class PodTimeMeter {
         .list()
         .getItems()
         .stream()
-        .map(LivePod::of)
+        .map(pod -> LivePod.of(pod, now))
         .flatMap(Optional::stream)
         .toList();
   }
