@@ -3,9 +3,7 @@ package dev.weir.server.component;
 import dev.weir.contracts.bill.BillLine;
 import dev.weir.contracts.bill.BudgetUse;
 import dev.weir.contracts.bill.MeteredWork;
-import dev.weir.contracts.bill.PayingTeam;
 import dev.weir.contracts.bill.WorkMeter;
-import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryUsage;
 import dev.weir.database.activity.BillReader;
@@ -26,10 +24,9 @@ final class GatewayBilling implements WorkMeter, UsageSource, AutoCloseable {
   private final BudgetMonitor budgets;
 
   GatewayBilling(GatewayComponent.Adapters adapters) {
-    WarehouseSettingsCache settings = new WarehouseSettingsCache(adapters.meta());
     this.history = adapters.history();
     this.bill = new BillReader(adapters.database(), adapters.meta(), InstantSource.system());
-    this.log = history.openWorkLog(work -> PayingTeam.of(work, settings.load()));
+    this.log = history.openWorkLog(new PayerDirectory(adapters.meta())::load);
     this.budgets = new BudgetMonitor(bill, ProcessComponents.SERVICE.tenant());
   }
 

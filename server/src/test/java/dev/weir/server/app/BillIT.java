@@ -12,6 +12,10 @@ import dev.weir.contracts.bill.PodTimeReading;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
+import dev.weir.contracts.owner.ManagedKind;
+import dev.weir.contracts.owner.Ownership;
+import dev.weir.contracts.owner.OwnershipStore;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
@@ -170,6 +174,50 @@ class BillIT {
     assertRefused(
         () -> bill.putPodTime(ADMIN, "spare", new PodTimeReading(now, Long.MAX_VALUE, 1, 1)),
         ErrorCode.BAD_REQUEST);
+  }
+
+  @Test
+  void shouldBillStreamsAndMaintenanceToTheTeamOfTheTable() throws Exception {
+    List.of(
+            "CREATE NAMESPACE shop",
+            "CREATE ROLE sales",
+            "CREATE ROLE ops",
+            "GRANT CREATE ON NAMESPACE shop TO ROLE sales")
+        .forEach(local::run);
+    var meta = local.node().meta();
+    var settings = new WarehouseSettingsCache(meta).load().toBuilder();
+    settings.addTeamsBuilder().setNamespace("sales").setRole("sales").addKinds("Table");
+    settings.addTeamsBuilder().setNamespace("ops").setRole("ops").addKinds("Table");
+    WarehouseSettingsCache.put(meta, settings.build());
+    Ownership managed =
+        Ownership.none(ManagedKind.TABLE, "shop.ops").withOwner("ops/ops").withTeam("ops");
+    assertThat(new OwnershipStore(meta).put(ADMIN.tenant(), managed)).isTrue();
+
+    for (String team : List.of("sales", "ops")) {
+      String table = "shop." + team;
+      budgets.put(ADMIN, team, new BudgetRequest(null, 1e3, null, true), false);
+      local.run("CREATE TABLE " + table + " PRIMARY KEY (id) AS SELECT 1 AS id");
+      var unused =
+          local
+              .node()
+              .rows()
+              .send(
+                  new RowBatch(ADMIN, table, RowBatch.NDJSON, Map.of()),
+                  new ByteArrayInputStream("{\"id\": 2}".getBytes(StandardCharsets.UTF_8)));
+      local.run("DELETE FROM " + table + " WHERE id = 1");
+      local.run("OPTIMIZE " + table);
+
+      BillRequest ofTeam =
+          new BillRequest(null, null, BillGrouping.WORKLOAD, team, null, null, null);
+      Failsafe.with(EVENTUALLY)
+          .run(
+              () -> {
+                assertThat(bill.read(ADMIN, ofTeam).groups())
+                    .extracting(BillGroup::key)
+                    .containsExactlyInAnyOrder("STREAM", "MAINTENANCE");
+                assertThat(budgets.read(ADMIN, team).used()).isPositive();
+              });
+    }
   }
 
   @Test

@@ -91,6 +91,7 @@ record ScheduledChangeApplier(
     return scheduler.run(
         context,
         Workload.STREAM,
+        changes.table().toString(),
         task,
         (rows, bytes, percent) -> {},
         cluster -> executor.apply(changes, budget, cluster, context, prepared -> {}));

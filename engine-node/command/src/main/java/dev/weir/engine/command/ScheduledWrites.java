@@ -65,6 +65,7 @@ public final class ScheduledWrites {
         .run(
             context,
             Workload.EXPORT,
+            null,
             () -> Optional.of(planner.plan(export, context)),
             progress,
             cluster -> executor.execute(export, false, cluster, context, progress))
@@ -125,6 +126,7 @@ public final class ScheduledWrites {
     return scheduler.run(
         context,
         workloadOf(command),
+        TableAccess.qualified(table, context).toString(),
         () -> planner.plan(command, table, replace, context),
         progress,
         cluster -> executor.execute(command, replace, cluster, context, progress));

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface WriteScheduler {
   /** Runs every write at once, in this process and within the node's limits. */
-  WriteScheduler DIRECT = (context, workload, task, progress, local) -> local.run(null);
+  WriteScheduler DIRECT = (context, workload, table, task, progress, local) -> local.run(null);
 
   /** Executes the write in this process. */
   @FunctionalInterface
@@ -44,12 +44,14 @@ public interface WriteScheduler {
   /**
    * Runs a write to completion.
    *
+   * @param table {@code namespace.table} of the target, for the bill; null for an export
    * @param task plans the write as a task for a cluster; supplies empty if it needs no cluster
    * @throws InterruptedException if the write was cancelled before it committed
    */
   WriteOutcome run(
       QueryContext context,
       Workload workload,
+      @Nullable String table,
       Supplier<Optional<WriteTask>> task,
       Progress progress,
       LocalWrite local)

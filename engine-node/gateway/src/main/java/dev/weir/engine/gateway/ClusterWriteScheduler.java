@@ -41,6 +41,7 @@ public final class ClusterWriteScheduler implements WriteScheduler {
   public WriteOutcome run(
       QueryContext context,
       Workload workload,
+      @Nullable String table,
       Supplier<Optional<WriteTask>> task,
       Progress progress,
       LocalWrite local)
@@ -53,7 +54,7 @@ public final class ClusterWriteScheduler implements WriteScheduler {
         };
     WriteTask planned = task.get().orElse(null);
     WorkAccount account =
-        new WorkAccount(clusters.meter(), context, billedCluster(context), workload);
+        new WorkAccount(clusters.meter(), context, billedCluster(context), workload, table);
     account.checkBudgets(progress::warn);
     if (context.source() != null) {
       return runWithTrino(account, progress, counted);

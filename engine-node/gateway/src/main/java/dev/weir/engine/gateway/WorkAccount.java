@@ -12,11 +12,17 @@ import dev.weir.engine.session.QueryContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks one query or write against its caller's budgets, and charges its slot time to the bill.
  */
-record WorkAccount(WorkMeter meter, QueryContext context, String cluster, Workload workload) {
+record WorkAccount(
+    WorkMeter meter,
+    QueryContext context,
+    String cluster,
+    Workload workload,
+    @Nullable String table) {
   private static final String STREAM_ORIGIN = "stream/";
 
   WorkAccount {
@@ -27,6 +33,10 @@ record WorkAccount(WorkMeter meter, QueryContext context, String cluster, Worklo
         && origin.name().startsWith(STREAM_ORIGIN)) {
       workload = Workload.STREAM;
     }
+  }
+
+  WorkAccount(WorkMeter meter, QueryContext context, String cluster, Workload workload) {
+    this(meter, context, cluster, workload, null);
   }
 
   /**
@@ -68,6 +78,12 @@ record WorkAccount(WorkMeter meter, QueryContext context, String cluster, Worklo
   void charge(Duration busy) {
     meter.record(
         new MeteredWork(
-            context.caller().actor(), context.origin(), cluster, workload, Instant.now(), busy));
+            context.caller().actor(),
+            context.origin(),
+            cluster,
+            workload,
+            Instant.now(),
+            busy,
+            table));
   }
 }

@@ -2,6 +2,8 @@ package dev.weir.contracts.bill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TeamDefinition;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Caller;
@@ -27,8 +29,29 @@ class PayingTeamTest {
             "main",
             Workload.QUERY,
             Instant.EPOCH,
-            Duration.ZERO),
+            Duration.ZERO,
+            null),
         SETTINGS);
+  }
+
+  private static Role creator(String name, String... objects) {
+    Role.Builder role = Role.newBuilder().setName(name);
+    for (String object : objects) {
+      role.addGrantsBuilder().setObject(object).addPrivileges(Privilege.CREATE);
+    }
+    return role.build();
+  }
+
+  @Test
+  void shouldAssignATableByTheMostSpecificUnsharedGrant() {
+    List<Role> roles =
+        List.of(
+            creator("sellers", "shop", "shared"), creator("operators", "*", "shop.logs", "shared"));
+
+    assertThat(PayingTeam.findByGrant("Shop.orders", SETTINGS, roles)).contains("sales");
+    assertThat(PayingTeam.findByGrant("shop.logs.web", SETTINGS, roles)).contains("ops");
+    assertThat(PayingTeam.findByGrant("shop2.orders", SETTINGS, roles)).isEmpty();
+    assertThat(PayingTeam.findByGrant("shared.t", SETTINGS, roles)).isEmpty();
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.weir.database.activity;
 
 import dev.weir.contracts.bill.BillLine;
 import dev.weir.contracts.bill.MeteredWork;
+import dev.weir.contracts.bill.Payer;
 import dev.weir.contracts.bill.Workload;
 import dev.weir.contracts.query.Caller;
 import dev.weir.database.jdbc.JdbcStatements;
@@ -39,8 +40,8 @@ final class BillIncrements {
     return Stream.concat(Stream.of("tenant", "used_day", "cluster_name"), Stream.of(more)).toList();
   }
 
-  void addWork(MeteredWork work, String team) {
-    Caller caller = work.caller();
+  void addWork(MeteredWork work, Payer payer) {
+    Caller caller = payer.caller();
     long end = work.end().toEpochMilli();
     SortedMap<Long, Long> days =
         splitByDay(end - work.busy().toMillis(), end, TimeUnit.MICROSECONDS.convert(work.busy()));
@@ -55,7 +56,7 @@ final class BillIncrements {
               day,
               work.cluster(),
               work.workload().name(),
-              team,
+              payer.team(),
               caller.id(),
               work.origin().kind().name());
           for (String role : caller.roleRevisions().keySet()) {

@@ -1,6 +1,7 @@
 package dev.weir.database.activity;
 
 import dev.weir.contracts.bill.MeteredWork;
+import dev.weir.contracts.bill.Payer;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.query.Caller;
@@ -130,11 +131,11 @@ public final class QueryHistory implements AutoCloseable {
   /**
    * Opens the log of a gateway's work, which {@link #flush} then includes. The caller closes it.
    *
-   * @param teams returns the team that pays for work
+   * @param payerOf returns the payer of work
    */
-  public WorkLog openWorkLog(Function<MeteredWork, String> teams) {
+  public WorkLog openWorkLog(Function<MeteredWork, Payer> payerOf) {
     WorkLog opened =
-        new WorkLog(repository::database, teams, entries -> audit.recordGap("bill", entries));
+        new WorkLog(repository::database, payerOf, entries -> audit.recordGap("bill", entries));
     workLog = opened;
     return opened;
   }

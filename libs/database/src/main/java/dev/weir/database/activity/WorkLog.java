@@ -1,6 +1,7 @@
 package dev.weir.database.activity;
 
 import dev.weir.contracts.bill.MeteredWork;
+import dev.weir.contracts.bill.Payer;
 import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.jdbc.JdbcStatements;
@@ -25,22 +26,22 @@ public final class WorkLog implements AutoCloseable {
 
   private final String id = UUID.randomUUID().toString();
   private final Supplier<MetadataDatabase> database;
-  private final Function<MeteredWork, String> teams;
+  private final Function<MeteredWork, Payer> payerOf;
   private final LongConsumer onDropped;
   private final BatchWriter<Entry> writer;
   private final PeriodicTask pruning;
   private long recorded;
 
   /**
-   * @param teams returns the team that pays for work; not called on the request path
+   * @param payerOf returns the payer of work; not called on the request path
    * @param onDropped receives the number of entries that exceeded the buffer during an outage
    */
   WorkLog(
       Supplier<MetadataDatabase> database,
-      Function<MeteredWork, String> teams,
+      Function<MeteredWork, Payer> payerOf,
       LongConsumer onDropped) {
     this.database = database;
-    this.teams = teams;
+    this.payerOf = payerOf;
     this.onDropped = onDropped;
     this.writer = new BatchWriter<>("bill", BUFFER_BYTES_MAX, new Sink());
     this.pruning =
@@ -69,7 +70,7 @@ public final class WorkLog implements AutoCloseable {
   private final class Sink implements BatchWriter.Sink<Entry> {
     @Override
     public void write(List<Entry> batch) {
-      List<String> payers = batch.stream().map(Entry::work).map(teams).toList();
+      List<Payer> payers = batch.stream().map(Entry::work).map(payerOf).toList();
       database
           .get()
           .transact(

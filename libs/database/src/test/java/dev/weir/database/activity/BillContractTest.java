@@ -9,6 +9,7 @@ import dev.weir.contracts.bill.BillMeasures;
 import dev.weir.contracts.bill.BudgetUse;
 import dev.weir.contracts.bill.BudgetUse.BudgetState;
 import dev.weir.contracts.bill.MeteredWork;
+import dev.weir.contracts.bill.Payer;
 import dev.weir.contracts.bill.PodTimeReading;
 import dev.weir.contracts.bill.Workload;
 import dev.weir.contracts.error.ErrorCode;
@@ -45,7 +46,8 @@ abstract class BillContractTest {
   abstract MetadataDatabase database();
 
   private WorkLog openLog(Supplier<MetadataDatabase> source) {
-    return new WorkLog(source, work -> work.caller().principal(), dropped -> {});
+    return new WorkLog(
+        source, work -> new Payer(work.caller(), work.caller().principal()), dropped -> {});
   }
 
   private MeteredWork work(String user, long endSecond, long seconds) {
@@ -55,7 +57,8 @@ abstract class BillContractTest {
         "main",
         Workload.QUERY,
         START.plusSeconds(endSecond),
-        Duration.ofSeconds(seconds));
+        Duration.ofSeconds(seconds),
+        null);
   }
 
   private void report(String cluster, long sinceSecond, long second, double podSeconds) {
