@@ -166,6 +166,7 @@ public final class GatewayComponent implements AutoCloseable {
           lifecycle.add(
               new RowIngestion(
                   new TableAccess(new MetaServiceCalls(adapters.meta())),
+                  new WarehouseSettingsCache(adapters.meta()).clusterAccess(),
                   io,
                   engine.sessions(),
                   streams.log(),

@@ -8,9 +8,11 @@ import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.rows.ChannelStatus;
@@ -165,6 +167,40 @@ class RowStreamsIT {
             rows.send(
                 new RowBatch(ADMIN, "unused", "text/csv", Map.of()),
                 new ByteArrayInputStream(new byte[] {'1'})));
+  }
+
+  @Test
+  void shouldAcceptRowsOnlyIfTheSenderMayUseTheCluster() throws Exception {
+    createTable("reserved");
+    Caller user = authenticate(createUser("sender"));
+    local.run("GRANT INSERT, UPDATE ON reserved TO ROLE sender");
+    WarehouseSettings open = new WarehouseSettingsCache(local.node().meta()).load();
+    WarehouseSettings.Builder restricted =
+        open.toBuilder().clearClusters().setDefaultCluster("other");
+    for (String role : List.of("other", "sender")) {
+      restricted
+          .addClustersBuilder()
+          .setName(role)
+          .setQueueMax(100)
+          .setConcurrentQueriesMax(8)
+          .getGrantsBuilder()
+          .putRoles(role, "");
+    }
+
+    WarehouseSettingsCache.put(local.node().meta(), restricted.build());
+    try {
+      assertFails(
+          ErrorCode.PERMISSION_DENIED,
+          "may not use cluster other",
+          () -> send(user, "reserved", "", "{\"id\": 1}"));
+      local.run("ALTER TABLE reserved SET (stream_cluster = 'sender')");
+      send(user, "reserved", "wait=visible", "{\"id\": 2}");
+
+      assertThat(local.rows("SELECT id FROM reserved")).isEqualTo("[[2]]");
+      local.run("DROP TABLE reserved");
+    } finally {
+      WarehouseSettingsCache.put(local.node().meta(), open);
+    }
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.weir.engine.stream.ingest;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.ClusterAccess;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.Origin;
@@ -74,12 +75,13 @@ public final class RowIngestion implements RowStreams, AutoCloseable {
    */
   public RowIngestion(
       TableAccess access,
+      ClusterAccess clusters,
       FileIO io,
       SessionOpener sessions,
       StreamLog log,
       Consumer<FinishedQuery> history,
       String cluster) {
-    this.targets = new StreamTargets(access, io, sessions);
+    this.targets = new StreamTargets(access, clusters, io, sessions);
     this.log = log;
     this.activity = new StreamActivity(history, cluster);
   }
@@ -144,6 +146,7 @@ public final class RowIngestion implements RowStreams, AutoCloseable {
       throws E, InterruptedException {
     Caller caller = batch.caller();
     Target target = targets.resolve(caller, batch.table());
+    targets.authorizeCluster(target);
     String channel = options.channel();
     String source =
         "user "

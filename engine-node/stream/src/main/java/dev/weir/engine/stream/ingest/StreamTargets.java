@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.ClusterAccess;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
@@ -23,6 +24,7 @@ import dev.weir.engine.write.table.ReplicaGuard;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.storage.StorageFailures;
 import dev.weir.storage.iceberg.MetadataFiles;
+import dev.weir.storage.iceberg.StreamOptions;
 import dev.weir.types.ColumnTypes;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,13 +48,15 @@ final class StreamTargets {
    * A table that the caller may send at least one kind of change to.
    *
    * @param rowFilter empty if the caller may change all rows
+   * @param cluster the ComputeCluster that commits the rows; empty for the default cluster
    */
   record Target(
       Caller caller,
       Relation relation,
       StreamLog.Target log,
       SegmentSchema schema,
-      String rowFilter) {
+      String rowFilter,
+      String cluster) {
     /** Throws PERMISSION_DENIED unless the caller may make all changes of the segment. */
     void requirePrivileges(Segment segment) {
       if (segment.contains(Operation.UPSERT)) {
@@ -67,11 +71,12 @@ final class StreamTargets {
     }
   }
 
-  private record Layout(String location, SegmentSchema schema, ColumnTypes types) {}
+  private record Layout(String location, SegmentSchema schema, ColumnTypes types, String cluster) {}
 
   private record FilterKey(TableIdentifier table, Policy policy) {}
 
   private final TableAccess access;
+  private final ClusterAccess clusters;
   private final FileIO io;
   private final SessionOpener sessions;
 
@@ -82,8 +87,9 @@ final class StreamTargets {
   private final Cache<FilterKey, String> filters =
       Caffeine.newBuilder().maximumSize(CACHED_MAX).expireAfterAccess(CACHED_TIME).build();
 
-  StreamTargets(TableAccess access, FileIO io, SessionOpener sessions) {
+  StreamTargets(TableAccess access, ClusterAccess clusters, FileIO io, SessionOpener sessions) {
     this.access = access;
+    this.clusters = clusters;
     this.io = io;
     this.sessions = sessions;
   }
@@ -123,7 +129,27 @@ final class StreamTargets {
         relation,
         new StreamLog.Target(name, relation.getUuid(), layout.location()),
         layout.schema(),
-        rowFilter);
+        rowFilter,
+        layout.cluster());
+  }
+
+  /**
+   * Checks that the sender may use the table's cluster. The commit cannot check it, because it
+   * combines the rows of all senders and runs as Weir.
+   */
+  void authorizeCluster(Target target) {
+    try {
+      clusters.require(target.caller(), target.cluster());
+    } catch (WeirException e) {
+      if (e.code() != ErrorCode.PERMISSION_DENIED) {
+        throw e;
+      }
+      throw new WeirException(
+          e.code(),
+          e.getMessage(),
+          e.hint() + " The table's stream_cluster selects the cluster.",
+          e);
+    }
   }
 
   private static TableIdentifier parse(String table) {
@@ -169,6 +195,10 @@ final class StreamTargets {
           "cannot stream rows into " + name + ": it has no primary key",
           "Send the rows to a table with a PRIMARY KEY, or load them with INSERT or COPY.");
     }
-    return new Layout(table.location(), schema, ColumnTypes.of(table.schema(), table.properties()));
+    return new Layout(
+        table.location(),
+        schema,
+        ColumnTypes.of(table.schema(), table.properties()),
+        StreamOptions.cluster(table.properties()).orElse(""));
   }
 }
