@@ -22,6 +22,7 @@ import {
 } from '../dashboard-model/spec.ts';
 import { warehouseName } from '../resources/create.ts';
 import { useSession } from '../session/session.ts';
+import { useFolderSharing } from '../sharing/folders.ts';
 import { ChartEditor } from './ChartEditor.tsx';
 import { EditGrid } from './EditGrid.tsx';
 import { EditorHeader } from './EditorHeader.tsx';
@@ -48,6 +49,7 @@ export function DashboardEditor({ slug }: { slug?: string }) {
     enabled: from === null,
     staleTime: Number.POSITIVE_INFINITY,
   });
+  const copiedFolder = useFolderSharing(slug ? '' : (found.data?.resource.spec.folder ?? ''));
   const error = found.error ?? warehouse.error;
   if (error) {
     return (
@@ -58,13 +60,17 @@ export function DashboardEditor({ slug }: { slug?: string }) {
     );
   }
   const ready = from === null ? warehouse.data !== undefined : found.data !== undefined;
-  if (!ready || !session.data) return <Loading label="Loading the dashboard" />;
+  if (!ready || !session.data || (copiedFolder.isLoading && !copiedFolder.isFetched))
+    return <Loading label="Loading the dashboard" />;
   const spec = found.data?.resource.spec ?? emptySpec(warehouse.data ?? '');
+  // A folder's grant list would share the private copy.
+  const { folder: _, ...unfiled } = spec;
+  const copy = copiedFolder.data?.restricted === false ? spec : unfiled;
   return (
     <DraftEditor
       user={session.data.principal}
       stored={slug ? found.data : undefined}
-      spec={slug || !found.data ? spec : { ...spec, title: `${spec.title} (copy)` }}
+      spec={slug || !found.data ? spec : { ...copy, title: `${spec.title} (copy)` }}
     />
   );
 }
