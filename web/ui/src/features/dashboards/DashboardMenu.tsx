@@ -22,6 +22,7 @@ import { Menu } from '../../ui/Menu.tsx';
 import { saveFile } from '../../ui/saveFile.ts';
 import { DraftActions } from '../drafts/DraftActions.tsx';
 import { useLibraryActions } from '../library/useLibraryActions.tsx';
+import { folderOf } from '../sharing/folders.ts';
 import { useCanShare } from '../sharing/roles.ts';
 import { ShareButton } from '../sharing/ShareButton.tsx';
 import { useModelAccess } from '../sharing/useModelAccess.ts';
@@ -87,7 +88,7 @@ export function DashboardMenu({
           <Mail size={14} aria-hidden="true" />
           Subscribe
         </button>
-        <ShareButton spec={resource.spec} onClick={() => setOpen('share')} />
+        <ShareButton spec={resource.spec} folder={folderOf(resource)} onClick={() => setOpen('share')} />
       </span>
       {editable === false ? (
         <>

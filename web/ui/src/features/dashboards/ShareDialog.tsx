@@ -7,6 +7,7 @@ import { type AttributeDraft, changedAttributes } from '../../ui/attributes.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime } from '../../ui/format.ts';
+import { folderOf } from '../sharing/folders.ts';
 import { useCanShare, useRoles } from '../sharing/roles.ts';
 import { SharingDialog } from '../sharing/SharingDialog.tsx';
 
@@ -17,7 +18,7 @@ export function ShareDialog({ dashboard, onClose }: { dashboard: DashboardRespon
   return (
     <SharingDialog
       kind="dashboard"
-      folder={dashboard.resource.spec.folder}
+      folder={folderOf(dashboard.resource)}
       slug={dashboard.slug}
       title={dashboard.resource.spec.title}
       onClose={onClose}

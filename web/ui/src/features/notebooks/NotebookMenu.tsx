@@ -9,6 +9,7 @@ import { Copy, Download, Ellipsis, FileText, History, LayoutGrid, Trash2, Users 
 import { Menu } from '../../ui/Menu.tsx';
 import { saveFile } from '../../ui/saveFile.ts';
 import { useLibraryActions } from '../library/useLibraryActions.tsx';
+import { folderOf } from '../sharing/folders.ts';
 import { useCanShare } from '../sharing/roles.ts';
 import { ShareButton } from '../sharing/ShareButton.tsx';
 import { useMoveToTrash } from '../trash/useMoveToTrash.ts';
@@ -67,7 +68,7 @@ export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
           Save a copy
         </button>
       )}
-      <ShareButton spec={resource.spec} onClick={() => setOpen('share')} />
+      <ShareButton spec={resource.spec} folder={folderOf(resource)} onClick={() => setOpen('share')} />
       <Menu
         label="Notebook menu"
         button={<Ellipsis size={16} aria-hidden="true" />}

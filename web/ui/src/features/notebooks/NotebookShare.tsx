@@ -1,4 +1,5 @@
 import type { NotebookResponse, NotebookSpec } from '../../api/types.ts';
+import { folderOf } from '../sharing/folders.ts';
 import { SharingDialog } from '../sharing/SharingDialog.tsx';
 
 interface NotebookShareProps {
@@ -15,7 +16,7 @@ export function NotebookShare({ notebook, spec, onClose }: NotebookShareProps) {
       kind="notebook"
       slug={notebook.slug}
       title={spec.title}
-      folder={spec.folder}
+      folder={folderOf({ ...notebook.resource, spec })}
       onClose={onClose}
     />
   );

@@ -12,6 +12,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Folder } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { useFolderSharing } from './folders.ts';
+import { labelOf } from './grants.ts';
 import { InheritedLists } from './InheritedAccess.tsx';
 import { RecipientList } from './RecipientList.tsx';
 import { RecipientPicker } from './RecipientPicker.tsx';
@@ -83,6 +84,7 @@ function GrantList({ path, stored }: { path: string; stored: FolderSharing }) {
       void client.invalidateQueries({ queryKey: ['folders'] });
     },
   });
+  const [unconfirmed, setUnconfirmed] = useState<SharingGrant | 'remove' | null>(null);
   const { editable } = stored;
   const recipients = stored.lists.find((list) => list.path === stored.path)?.recipients;
   const grants = save.isPending ? save.variables : recipients?.map(({ grant }) => grant);
@@ -95,8 +97,28 @@ function GrantList({ path, stored }: { path: string; stored: FolderSharing }) {
           shares all dashboards and notebooks in a folder and its subfolders, including private ones, and
           hides them from other users. Owners and the recipients of an object retain their access.
         </p>
-        {grants && editable && (
-          <RecipientPicker listed={grants} onAdd={(grant) => save.mutate([...grants, grant])} />
+        {grants && editable && <RecipientPicker listed={grants} onAdd={setUnconfirmed} />}
+        {grants && unconfirmed && (
+          <div className="row">
+            <p className="sm warn grow" role="alert">
+              {unconfirmed === 'remove'
+                ? `Objects in “${stored.path}” with the visibility “Everyone” will be visible to all users, unless another grant list applies.`
+                : `This shares every dashboard and notebook in “${stored.path}” and its subfolders with ${labelOf(unconfirmed)}, including the private ones of other users. Their owners are not notified.`}
+            </p>
+            <button type="button" className="btn" onClick={() => setUnconfirmed(null)}>
+              Cancel
+            </button>
+            <button
+              type="button"
+              className="btn primary"
+              onClick={() => {
+                save.mutate(unconfirmed === 'remove' ? null : [...grants, unconfirmed]);
+                setUnconfirmed(null);
+              }}
+            >
+              Confirm
+            </button>
+          </div>
         )}
         {grants && (
           <RecipientList
@@ -107,7 +129,11 @@ function GrantList({ path, stored }: { path: string; stored: FolderSharing }) {
         )}
         {editable ? (
           <div className="row">
-            <button type="button" className="btn" onClick={() => save.mutate(grants ? null : [])}>
+            <button
+              type="button"
+              className="btn"
+              onClick={() => (grants ? setUnconfirmed('remove') : save.mutate([]))}
+            >
               {grants ? 'Remove grant list' : 'Add grant list'}
             </button>
             <span className="sm mut share-state" aria-live="polite">

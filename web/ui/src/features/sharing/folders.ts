@@ -4,6 +4,15 @@ import { loadFolderSharing } from '../../api/folders.ts';
 /** Whether a path has a level that is not blank. */
 export const isFolder = (path: string) => /[^\s/]/.test(path);
 
+interface FiledResource {
+  metadata: { annotations?: Record<string, string> };
+  spec: { folder?: string };
+}
+
+/** Returns the folder whose grants a stored resource inherits. A draft is in no folder. */
+export const folderOf = ({ metadata: { annotations = {} }, spec }: FiledResource) =>
+  'weir.dev/draft-of' in annotations && !('weir.dev/managed-by' in annotations) ? '' : (spec.folder ?? '');
+
 export const useFolderSharing = (path: string) =>
   useQuery({
     queryKey: ['folder', path],
