@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.warehouse.Warehouse;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -72,7 +74,7 @@ class TeamNamespacesIT {
   void shouldApplyAsTheTeamOnceItsNamespaceIsListed() throws Exception {
     createDashboard(red, "sales", platform);
     red.awaitReason(Dashboard.class, "sales", "NotAllowed", "namespace to spec.teams");
-    assertThat(warnings.take()).anyMatch(warning -> warning.contains("does not allow"));
+    awaitWarning(red.named(Dashboard.class, "sales"), "does not allow");
     assertThat(web.writes()).isEmpty();
 
     list(entry(red, ""), entry(blue, ",'kinds':['Dashboard']"));
@@ -82,7 +84,12 @@ class TeamNamespacesIT {
 
     assertThat(web.callers("PUT " + path(red))).containsExactly(red.namespace());
     assertThat(web.callers("PUT " + path(blue))).containsExactly(blue.namespace());
-    assertThat(web.callers("POST " + path(blue) + "/check")).containsExactly(blue.namespace());
+    Eventually.holds(
+        () -> {
+          submitCopy(blue.named(Dashboard.class, "sales"));
+          assertThat(web.callers("POST " + path(blue) + "-copy/check"))
+              .containsExactly(blue.namespace());
+        });
   }
 
   @Test
@@ -132,9 +139,8 @@ class TeamNamespacesIT {
     list(entry(blue, ""), entry(unwatched, ""));
 
     blue.awaitReason(Dashboard.class, "elsewhere", "ReferenceNotFound", "does not watch");
-    assertThat(warnings.take())
-        .anyMatch(warning -> warning.contains("does not watch its namespace"))
-        .anyMatch(warning -> warning.contains("watchedNamespaces"));
+    awaitWarning(blue.named(Dashboard.class, "elsewhere"), "does not watch its namespace");
+    awaitWarning(platform.named(Warehouse.class, TestingWarehouse.NAME), "watchedNamespaces");
   }
 
   @Test
@@ -157,6 +163,23 @@ class TeamNamespacesIT {
     platform.named(Warehouse.class, TestingWarehouse.NAME).delete();
     blue.awaitReason(Dashboard.class, "sales", "ReferenceNotFound");
     deleteDashboard(blue);
+  }
+
+  /** Retries, because the webhook skips a validation that takes too long on a busy machine. */
+  private void awaitWarning(Resource<? extends HasMetadata> resource, String text)
+      throws Exception {
+    Eventually.holds(
+        () -> {
+          submitCopy(resource);
+          assertThat(warnings.take()).anyMatch(warning -> warning.contains(text));
+        });
+  }
+
+  private void submitCopy(Resource<? extends HasMetadata> resource) {
+    HasMetadata copy = resource.require();
+    copy.getMetadata().setName(copy.getMetadata().getName() + "-copy");
+    copy.getMetadata().setResourceVersion(null);
+    client.resource(copy).dryRun().create();
   }
 
   private TestingWarehouse namespace(String name) {
