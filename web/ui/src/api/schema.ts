@@ -40,6 +40,52 @@ export interface AuditResponse {
   next?: string | null;
 }
 
+export interface BillGroup {
+  key: string;
+  share: BillMeasures;
+}
+
+export interface BillMeasures {
+  operations: number;
+  busySeconds: number;
+  podSeconds: number;
+  estimatedIdleSeconds: number;
+  coreSeconds: number;
+  estimatedCost?: number | null;
+}
+
+export interface BillResponse {
+  from: string;
+  to: string;
+  retentionCut: boolean;
+  allUsers: boolean;
+  currency?: string | null;
+  total: BillMeasures;
+  groups: BillGroup[];
+  omittedGroups: number;
+}
+
+export interface BudgetRequest {
+  amount?: number | null;
+  podHours?: number | null;
+  warnPercent?: number | null;
+  refuse?: boolean | null;
+}
+
+export type BudgetState = "OK" | "WARNING" | "EXHAUSTED" | "NO_PRICE";
+
+export interface BudgetUse {
+  role: string;
+  month: string;
+  limit: number;
+  unit?: string | null;
+  used?: number | null;
+  warnPercent: number;
+  refuses: boolean;
+  managed: boolean;
+  state: BudgetState;
+}
+
 export interface CacheUsage {
   fileBytes: number;
   fileCapacityBytes: number;
@@ -707,7 +753,7 @@ export interface DescriptionRequest {
 }
 
 export interface Detail {
-  code: "SYNTAX_ERROR" | "STATEMENT_NOT_SUPPORTED" | "FUNCTION_NOT_ALLOWED" | "TABLE_NOT_FOUND" | "COLUMN_NOT_FOUND" | "NAMESPACE_NOT_FOUND" | "NAMESPACE_NOT_EMPTY" | "IN_USE" | "ALREADY_EXISTS" | "TYPE_MISMATCH" | "VALUE_ERROR" | "CYCLIC_VIEW" | "PRIMARY_KEY_MISSING" | "PRIMARY_KEY_NULL" | "PRIMARY_KEY_DUPLICATE" | "NULL_NOT_ALLOWED" | "CHECK_VIOLATION" | "UNIQUE_VIOLATION" | "BAD_INPUT_FILE" | "CORRUPT_DATA_FILE" | "BAD_REQUEST" | "INVALID_RESOURCE" | "RESOURCE_NOT_FOUND" | "BODY_TOO_LARGE" | "STATEMENT_TOO_LARGE" | "TOO_MANY_COLUMNS" | "RESULT_TOO_LARGE" | "OUT_OF_MEMORY" | "DISK_FULL" | "QUEUE_FULL" | "BACKLOG_FULL" | "RATE_LIMITED" | "OFFSET_OUT_OF_ORDER" | "DEADLINE_EXCEEDED" | "CANCELLED" | "QUERY_NOT_FOUND" | "UNAUTHENTICATED" | "SCOPE_REFUSED" | "PERMISSION_DENIED" | "COMMIT_CONFLICT" | "TRANSACTION_NOT_FOUND" | "COMMIT_STATE_UNKNOWN" | "UNAVAILABLE" | "PORT_IN_USE" | "DATA_FOLDER_IN_USE" | "DATA_FOLDER_UNUSABLE" | "INVALID_CONFIGURATION" | "INTERNAL";
+  code: "SYNTAX_ERROR" | "STATEMENT_NOT_SUPPORTED" | "FUNCTION_NOT_ALLOWED" | "TABLE_NOT_FOUND" | "COLUMN_NOT_FOUND" | "NAMESPACE_NOT_FOUND" | "NAMESPACE_NOT_EMPTY" | "IN_USE" | "ALREADY_EXISTS" | "TYPE_MISMATCH" | "VALUE_ERROR" | "CYCLIC_VIEW" | "PRIMARY_KEY_MISSING" | "PRIMARY_KEY_NULL" | "PRIMARY_KEY_DUPLICATE" | "NULL_NOT_ALLOWED" | "CHECK_VIOLATION" | "UNIQUE_VIOLATION" | "BAD_INPUT_FILE" | "CORRUPT_DATA_FILE" | "BAD_REQUEST" | "INVALID_RESOURCE" | "RESOURCE_NOT_FOUND" | "BODY_TOO_LARGE" | "STATEMENT_TOO_LARGE" | "TOO_MANY_COLUMNS" | "RESULT_TOO_LARGE" | "OUT_OF_MEMORY" | "DISK_FULL" | "QUEUE_FULL" | "BACKLOG_FULL" | "RATE_LIMITED" | "BUDGET_EXCEEDED" | "OFFSET_OUT_OF_ORDER" | "DEADLINE_EXCEEDED" | "CANCELLED" | "QUERY_NOT_FOUND" | "UNAUTHENTICATED" | "SCOPE_REFUSED" | "PERMISSION_DENIED" | "COMMIT_CONFLICT" | "TRANSACTION_NOT_FOUND" | "COMMIT_STATE_UNKNOWN" | "UNAVAILABLE" | "PORT_IN_USE" | "DATA_FOLDER_IN_USE" | "DATA_FOLDER_UNUSABLE" | "INVALID_CONFIGURATION" | "INTERNAL";
   message: string;
   hint?: string | null;
   line?: number | null;
@@ -738,6 +784,10 @@ export interface DirectoryUser {
   name: string;
   displayName: string;
   hasEmail: boolean;
+}
+
+export interface DraftResponse {
+  slug: string;
 }
 
 export interface DrillRequest {
@@ -868,6 +918,22 @@ export interface FilterValue {
   exclude?: boolean | null;
 }
 
+export interface FolderGrantList {
+  path: string;
+  recipients: SharingRecipient[];
+}
+
+export interface FolderSharing {
+  path: string;
+  restricted: boolean;
+  lists: FolderGrantList[];
+  editable: boolean;
+}
+
+export interface FolderSharingRequest {
+  grants: SharingGrant[];
+}
+
 export interface FrequentQuery {
   sql: string;
   reads: number;
@@ -883,6 +949,7 @@ export interface FrequentValue {
 export interface Freshness {
   snapshotEpochMillis?: number | null;
   cacheHit: boolean;
+  hiddenSources?: boolean | null;
 }
 
 export interface GrantCheck {
@@ -1538,6 +1605,15 @@ export interface Origin {
 
 export type Outcome = "created" | "configured" | "unchanged";
 
+export interface PatchRequest {
+  file?: SourceFile | null;
+}
+
+export interface PatchResponse {
+  path: string;
+  patch: string;
+}
+
 export type PeriodGrain = "Year" | "Quarter" | "Month" | "Week" | "Day" | "Hour";
 
 export interface PersonResponse {
@@ -1553,9 +1629,30 @@ export interface PinnedTable {
   committedEpochMillis?: number | null;
 }
 
+export interface PodTimeReading {
+  sinceEpochMillis: number;
+  timeEpochMillis: number;
+  podSeconds: number;
+  coreSeconds: number;
+}
+
+export interface PreviewRequest {
+  dashboard?: string | null;
+  models?: string[] | null;
+}
+
 export interface PriceRequest {
   cpuHour: number;
   currency: string;
+}
+
+export interface ProposalRequest {
+  message: string;
+}
+
+export interface ProposalResponse {
+  branch: string;
+  commit: string;
 }
 
 export interface QueryDimension {
@@ -2019,6 +2116,11 @@ export interface SourceFields {
   titles?: Record<string, string> | null;
 }
 
+export interface SourceFile {
+  path: string;
+  text: string;
+}
+
 export interface SourceMeasure {
   name: string;
   title?: string | null;
@@ -2451,6 +2553,12 @@ export interface WholeResource {
 
 /** The path parameters, query parameters, request body and response of every operation. */
 export interface Operations {
+  'DELETE /budgets/{role}': {
+    path: { role: string };
+    query: undefined;
+    body: undefined;
+    response: undefined;
+  };
   'DELETE /catalog/{namespace}/{table}': {
     path: { namespace: string; table: string };
     query: { force?: boolean };
@@ -2504,6 +2612,12 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: undefined;
+  };
+  'DELETE /folders/sharing': {
+    path: undefined;
+    query: { path?: string };
+    body: undefined;
+    response: FolderSharing;
   };
   'DELETE /jobs/{id}': {
     path: { id: string };
@@ -2661,6 +2775,36 @@ export interface Operations {
     body: undefined;
     response: undefined;
   };
+  'GET /bill': {
+    path: undefined;
+    query: { by?: string; cluster?: string; from?: string; origin?: string; team?: string; to?: string; user?: string };
+    body: undefined;
+    response: BillResponse;
+  };
+  'GET /bill/clusters/{name}': {
+    path: { name: string };
+    query: undefined;
+    body: undefined;
+    response: PodTimeReading;
+  };
+  'GET /bill/csv': {
+    path: undefined;
+    query: { by?: string; cluster?: string; from?: string; origin?: string; team?: string; to?: string; user?: string };
+    body: undefined;
+    response: undefined;
+  };
+  'GET /budgets': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: BudgetUse[];
+  };
+  'GET /budgets/{role}': {
+    path: { role: string };
+    query: undefined;
+    body: undefined;
+    response: BudgetUse;
+  };
   'GET /calendar': {
     path: undefined;
     query: undefined;
@@ -2810,6 +2954,18 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: undefined;
+  };
+  'GET /folders': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: string[];
+  };
+  'GET /folders/sharing': {
+    path: undefined;
+    query: { path?: string };
+    body: undefined;
+    response: FolderSharing;
   };
   'GET /guests': {
     path: undefined;
@@ -3057,6 +3213,12 @@ export interface Operations {
     body: undefined;
     response: SavedQueryResponse;
   };
+  'GET /schedule-warnings': {
+    path: undefined;
+    query: { notebook?: string; report?: string };
+    body: undefined;
+    response: string[];
+  };
   'GET /search': {
     path: undefined;
     query: { limit?: number; q?: string };
@@ -3255,6 +3417,24 @@ export interface Operations {
     body: WarmDashboardRequest;
     response: undefined;
   };
+  'POST /drafts/{kind}/{slug}': {
+    path: { kind: string; slug: string };
+    query: undefined;
+    body: undefined;
+    response: DraftResponse;
+  };
+  'POST /drafts/{kind}/{slug}/patch': {
+    path: { kind: string; slug: string };
+    query: undefined;
+    body: PatchRequest;
+    response: PatchResponse;
+  };
+  'POST /drafts/{kind}/{slug}/proposals': {
+    path: { kind: string; slug: string };
+    query: undefined;
+    body: ProposalRequest;
+    response: ProposalResponse;
+  };
   'POST /exports': {
     path: undefined;
     query: undefined;
@@ -3338,6 +3518,18 @@ export interface Operations {
     query: undefined;
     body: OidcTokenRequest;
     response: NewTokenResponse;
+  };
+  'POST /previews/charts/{chart}': {
+    path: { chart: string };
+    query: undefined;
+    body: PreviewRequest;
+    response: RowsResponse;
+  };
+  'POST /previews/check': {
+    path: undefined;
+    query: undefined;
+    body: PreviewRequest;
+    response: undefined;
   };
   'POST /queries': {
     path: undefined;
@@ -3525,6 +3717,18 @@ export interface Operations {
     body: InvitationRequest;
     response: NewInvitationResponse;
   };
+  'PUT /bill/clusters/{name}': {
+    path: { name: string };
+    query: undefined;
+    body: PodTimeReading;
+    response: PodTimeReading;
+  };
+  'PUT /budgets/{role}': {
+    path: { role: string };
+    query: undefined;
+    body: BudgetRequest;
+    response: BudgetUse;
+  };
   'PUT /calendar': {
     path: undefined;
     query: undefined;
@@ -3560,6 +3764,12 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: undefined;
+  };
+  'PUT /folders/sharing': {
+    path: undefined;
+    query: { path?: string };
+    body: FolderSharingRequest;
+    response: FolderSharing;
   };
   'PUT /lists/{id}': {
     path: { id: string };
