@@ -6,6 +6,8 @@ import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.crds.model.ModelJoin;
 import dev.weir.sql.SqlText;
+import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import dev.weir.web.api.access.OpenBaseTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the base tables of models that a role reads in full while it filters a joined table. A
+ * Finds the base tables of models that a role does not restrict by its filter on a joined table. A
  * model's joins retain rows without a match, so such a filter does not restrict its totals.
  *
  * @param isOwnTable whether the subquery of a row filter can read a relation
@@ -38,40 +40,53 @@ record OpenBaseTables(List<Grant> grants, Predicate<TableName> isOwnTable) {
   List<OpenBaseTable> find(List<QuerySource> models) {
     Map<String, List<FilteredJoin>> byBase = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     for (QuerySource model : models) {
-      if (!unfilteredGrants(model.table()).isEmpty()) {
-        IntStream.range(0, model.joins().size())
-            .filter(i -> isFiltered(model, model.joins().get(i)))
-            .forEach(
-                i ->
-                    byBase
-                        .computeIfAbsent(model.table().text(), base -> new ArrayList<>())
-                        .add(new FilteredJoin(model, i)));
+      for (int i = 0; i < model.joins().size(); i++) {
+        FilteredJoin join = new FilteredJoin(model, i);
+        if (!openFilters(join).isEmpty()) {
+          byBase.computeIfAbsent(model.table().text(), base -> new ArrayList<>()).add(join);
+        }
       }
     }
     return byBase.values().stream().map(this::describe).toList();
   }
 
-  private OpenBaseTable describe(List<FilteredJoin> joins) {
+  /**
+   * The offer replaces the grants' filter, so it includes that filter and covers only one at a
+   * time.
+   */
+  private OpenBaseTable describe(List<FilteredJoin> all) {
+    String current =
+        all.stream()
+            .flatMap(join -> openFilters(join).stream())
+            .min(String::compareTo)
+            .orElseThrow();
+    List<FilteredJoin> joins =
+        all.stream().filter(join -> openFilters(join).contains(current)).toList();
     TableName base = joins.getFirst().model().table();
+    String retained = current.isEmpty() ? "" : "(" + endComment(current) + ") AND ";
     List<Optional<String>> conditions = joins.stream().map(this::findCondition).distinct().toList();
     String filter =
         conditions.contains(Optional.<String>empty())
             ? null
-            : conditions.stream().map(Optional::orElseThrow).collect(Collectors.joining(" AND "));
-    List<Integer> open = unfilteredGrants(base);
+            : retained
+                + conditions.stream()
+                    .map(Optional::orElseThrow)
+                    .collect(Collectors.joining(" AND "));
+    List<Integer> open = covering(base).filter(i -> filterOf(i).equals(current)).boxed().toList();
     Optional<String> wider =
         open.stream()
             .map(i -> grants.get(i).getObject())
             .filter(object -> !RoleChecker.unquoted(object).equalsIgnoreCase(base.text()))
             .findFirst();
     String message =
-        "The row filter on %s does not restrict %s, the base table of a model, so totals include all of its rows."
+        "The row filter on %s does not restrict %s, the base table of a model, so totals include all of its rows%s."
             .formatted(
                 joins.stream()
                     .map(join -> join.table().text())
                     .distinct()
                     .collect(Collectors.joining(", ")),
-                base.text());
+                base.text(),
+                current.isEmpty() ? "" : " that its own filter shows");
     return new OpenBaseTable(
         base.text(),
         joins.stream().map(join -> join.model().model()).distinct().toList(),
@@ -95,7 +110,7 @@ record OpenBaseTables(List<Grant> grants, Predicate<TableName> isOwnTable) {
         join.model(),
         join.index(),
         filters.stream()
-            .map(filter -> format.formatted(filter.contains("--") ? filter + "\n" : filter))
+            .map(filter -> format.formatted(endComment(filter)))
             .collect(Collectors.joining(" OR ")));
   }
 
@@ -146,25 +161,62 @@ record OpenBaseTables(List<Grant> grants, Predicate<TableName> isOwnTable) {
         .orElse(BASE);
   }
 
-  private boolean isFiltered(QuerySource model, ModelJoin join) {
+  /** Returns the base table's filters that ignore a filtered join; an empty string is no filter. */
+  private List<String> openFilters(FilteredJoin join) {
+    QuerySource model = join.model();
+    List<TableName> filtered = filteredTables(model, model.joins().get(join.index()));
+    return filtered.isEmpty()
+        ? List.of()
+        : covering(model.table())
+            .mapToObj(this::filterOf)
+            .filter(filter -> !isRelated(filter, join, filtered))
+            .toList();
+  }
+
+  /** Compares only text and names: whether one condition implies another depends on the data. */
+  private boolean isRelated(String filter, FilteredJoin join, List<TableName> filtered) {
+    List<String> names = names(filter);
+    return filtered.stream()
+            .anyMatch(
+                table ->
+                    filters(table).contains(filter)
+                        || names.contains(fold(levels(table).getLast())))
+        || join.model().joins().get(join.index()).keys().stream()
+            .allMatch(key -> names.contains(fold(key.field())));
+  }
+
+  private static List<String> names(String filter) {
+    TokenSpan tokens = TokenSpan.of(filter);
+    return IntStream.range(0, tokens.size())
+        .mapToObj(tokens::get)
+        .filter(Token::isName)
+        .map(token -> fold(token.value()))
+        .toList();
+  }
+
+  private List<TableName> filteredTables(QuerySource model, ModelJoin join) {
     Stream<TableName> behindViews =
         model.joinTables().stream()
             .filter(status -> status.name().equals(join.name()))
             .flatMap(status -> status.tables().stream())
             .map(table -> TableName.of(table, model.namespace()));
     return Stream.concat(Stream.of(model.tableOf(join)), behindViews)
-        .anyMatch(table -> !filters(table).isEmpty());
+        .filter(table -> !filters(table).isEmpty())
+        .toList();
   }
 
   /** Returns no filters if the role sees all rows of the table, or may not read it. */
   private List<String> filters(TableName table) {
-    List<String> filters =
-        covering(table).mapToObj(i -> grants.get(i).getRowFilter().strip()).distinct().toList();
+    List<String> filters = covering(table).mapToObj(this::filterOf).distinct().toList();
     return filters.contains("") ? List.of() : filters;
   }
 
-  private List<Integer> unfilteredGrants(TableName table) {
-    return covering(table).filter(i -> grants.get(i).getRowFilter().isBlank()).boxed().toList();
+  private String filterOf(int grant) {
+    return grants.get(grant).getRowFilter().strip();
+  }
+
+  private static String endComment(String filter) {
+    return filter.contains("--") ? filter + "\n" : filter;
   }
 
   private IntStream covering(TableName table) {

@@ -28,7 +28,6 @@ class OpenBaseTablesTest {
   @Test
   void shouldNotWarnOfAClosedBaseOrAnOverriddenFilter() {
     assertThat(find(true, grant("b.cities", "x"))).isEmpty();
-    assertThat(find(true, grant("b.cities", "x"), grant("a.trips", "y"))).isEmpty();
     assertThat(find(true, grant("b.cities", "x"), grant("*", ""))).isEmpty();
   }
 
