@@ -108,15 +108,16 @@ class UserAttributesIT {
             "Dashboard",
             "#",
             json("`grants`: [{`role`: `#`, `privileges`: [`Select`]}], " + CHARTS));
-    TestingApi guest = guest(access.user, path, "{`ids`: `1`}");
-    assertThat(total(guest, path)).isZero();
+    assertThat(addGuest(access.user, path, "{`ids`: `1`}").statusCode()).isEqualTo(403);
 
     access.sql("ALTER USER # SET ATTRIBUTES (ids = ('1', '2'))");
+    TestingApi guest = guest(access.user, path, "{`ids`: `1`}");
     assertThat(total(guest, path)).isEqualTo(7);
     assertThat(addGuest(access.user, path, "{`ids`: `3`}").statusCode()).isEqualTo(403);
 
     access.sql("ALTER USER # UNSET ATTRIBUTES (ids)");
-    assertThat(total(guest, path)).isZero();
+    assertThat(guest.get(path).statusCode()).isEqualTo(401);
+    assertThat(ok(access.admin.get(path + "/guests")).at("/0/active")).hasToString("false");
     ok(access.admin.delete(path));
   }
 
@@ -149,6 +150,17 @@ class UserAttributesIT {
     putRole(closed);
     assertThat(access.user.rows(access.named("SELECT sum(amount)::INT FROM #_lines")))
         .hasToString("[[31]]");
+
+    JsonNode unrelated = check(joined + grant("#_lines", "amount = 40 OR amount = 30 -- note"));
+    String extended = joined + grant("#_lines", unrelated.at("/openTables/0/rowFilter").asText());
+    assertThat(check(extended).path("openTables")).isEmpty();
+    putRole(extended);
+    assertThat(access.user.rows(access.named("SELECT amount FROM #_lines"))).hasToString("[[30]]");
+    assertThat(
+            check(grant("#_orders", "shop = 1") + "," + grant("#_lines", "shop = 1"))
+                .path("openTables"))
+        .isEmpty();
+    assertThat(check(joined + grant("#_lines", "(shop = 'x")).at("/grants/2/problems")).hasSize(1);
     ok(access.admin.delete(model));
   }
 

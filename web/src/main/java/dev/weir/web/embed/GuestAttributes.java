@@ -19,8 +19,7 @@ final class GuestAttributes {
    * Returns the attributes to store. Fewer values can show more rows, as with NOT IN, so the guest
    * must also be limited by its creator.
    *
-   * @throws WeirException BAD_REQUEST; PERMISSION_DENIED for a value that contradicts the creator's
-   *     own
+   * @throws WeirException BAD_REQUEST; PERMISSION_DENIED for a value that the creator lacks
    */
   static Map<String, List<String>> check(Caller creator, @Nullable Map<String, ?> requested) {
     Map<String, List<String>> attributes = UserAttributes.check(requested);
@@ -33,8 +32,7 @@ final class GuestAttributes {
     }
     attributes.forEach(
         (name, values) -> {
-          if (!creator.admin()
-              && !creator.attributes().getOrDefault(name, values).containsAll(values)) {
+          if (!mayAssign(creator, Map.of(name, values))) {
             throw new WeirException(
                 ErrorCode.PERMISSION_DENIED,
                 "You can give a guest only your own values of the attribute '" + name + "'.",
@@ -42,5 +40,20 @@ final class GuestAttributes {
           }
         });
     return attributes;
+  }
+
+  /**
+   * Returns whether the creator is an administrator or has all of the values. Row filters read
+   * unmasked data, so a freely chosen value could reveal the content of a masked column.
+   */
+  static boolean mayAssign(Caller creator, Map<String, List<String>> attributes) {
+    return creator.admin()
+        || attributes.keySet().stream()
+            .allMatch(
+                name ->
+                    creator
+                        .attributes()
+                        .getOrDefault(name, List.of())
+                        .containsAll(attributes.get(name)));
   }
 }

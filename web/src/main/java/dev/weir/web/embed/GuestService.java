@@ -164,6 +164,7 @@ public final class GuestService {
 
   private List<GuestEntry> entries(List<GuestToken> found) {
     Map<List<String>, Boolean> active = new HashMap<>();
+    Map<String, Optional<Caller>> creators = new HashMap<>();
     return found.stream()
         .map(
             token ->
@@ -175,8 +176,14 @@ public final class GuestService {
                     Ids.name(token.createdBy()),
                     token.expiresEpochMillis(),
                     active.computeIfAbsent(
-                        List.of(token.slug(), token.role(), token.createdBy()),
-                        key -> findGuest(token).isPresent()),
+                            List.of(token.slug(), token.role(), token.createdBy()),
+                            key -> findGuest(token, Map.of()).isPresent())
+                        && creators
+                            .computeIfAbsent(
+                                token.createdBy(), id -> users.find(token.tenant(), id))
+                            .filter(
+                                creator -> GuestAttributes.mayAssign(creator, token.attributes()))
+                            .isPresent(),
                     token.allowHistory(),
                     token.attributes()))
         .toList();
@@ -241,7 +248,7 @@ public final class GuestService {
           "A guest token only grants access to its own dashboard.",
           null);
     }
-    return findGuest(guest)
+    return findGuest(guest, guest.attributes())
         .map(caller -> guest.allowHistory() ? caller : caller.withoutHistory())
         .orElseThrow(
             () ->
@@ -253,12 +260,13 @@ public final class GuestService {
 
   /**
    * Returns the identity under which a guest token's requests run. Returns empty if the token's
-   * creator is no longer allowed to embed the dashboard with that role. The creator limits the
-   * guest, because a role can show each member different rows.
+   * creator is no longer allowed to embed the dashboard with that role and these attributes. The
+   * creator limits the guest, because a role can show each member different rows.
    */
-  private Optional<Caller> findGuest(GuestToken token) {
+  private Optional<Caller> findGuest(GuestToken token, Map<String, List<String>> attributes) {
     return users
         .find(token.tenant(), token.createdBy())
+        .filter(creator -> GuestAttributes.mayAssign(creator, attributes))
         .filter(
             creator ->
                 creator.admin()
@@ -268,7 +276,7 @@ public final class GuestService {
             creator ->
                 users
                     .findGuest(token.tenant(), token.role())
-                    .map(guest -> guest.withAttributes(token.attributes()).limitedBy(creator)))
+                    .map(guest -> guest.withAttributes(attributes).limitedBy(creator)))
         .map(guest -> dashboards.limitToAuthors(guest, token.slug()));
   }
 
