@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Timeout;
 class TeamsIT {
   private static final AtomicInteger RUNS = new AtomicInteger();
   private static final String READY = "AsSpecified";
-  private static final String BUCKET = "bucket: {prefix: reports/teams}";
+  private static final String BUCKET = "bucket: {prefix: reports/central}";
 
   @TestHTTPResource("/")
   URI base;
@@ -86,6 +86,11 @@ class TeamsIT {
 
     teams.apply(red, "Dashboard", "other", dashboard(blue), "TableNotFound");
     teams.apply(red, "Table", "copy", dynamic(red, blue), "TableNotFound");
+    String bucket = report(red, "bucket: {prefix: reports/%s}");
+    teams.apply(red, "Report", "own", bucket.formatted(red), READY);
+    teams.apply(red, "Report", "other", bucket.formatted(blue), "outside the team's directory");
+    teams.apply(red, "Report", "longer", bucket.formatted(red + "2"), "outside the team's");
+    teams.apply(red, "Report", "up", bucket.formatted(red + "/../" + blue), "not a valid path");
     teams.apply("unlisted", "Dashboard", "other", dashboard(blue), "NotAllowed");
     teams.applyAnnotated(
         red,

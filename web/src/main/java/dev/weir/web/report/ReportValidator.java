@@ -147,6 +147,10 @@ final class ReportValidator implements ContentStore.Validator<Report> {
       if (webhook != null) {
         webhook.requireUsableBy(caller, slug.namespace());
       }
+      BucketRecipient bucket = spec.recipients().get(i).bucket();
+      if (bucket != null) {
+        bucket.requireUsableBy(caller);
+      }
       checkRecipient("spec.recipients[" + i + "]", spec.recipients().get(i), problems);
     }
     if (spec.failuresTo() != null) {

@@ -3,6 +3,7 @@ package dev.weir.worker.report;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.crds.report.BucketRecipient;
 import dev.weir.crds.report.WebhookRecipient;
 import dev.weir.report.document.Document;
 import dev.weir.report.rows.ReportRows;
@@ -91,6 +92,11 @@ final class ReportDispatch {
     WebhookRecipient webhook = delivery.recipient().webhook();
     if (webhook != null) {
       webhook.requireUsableBy(audience.author(), attempt.report.namespaceOrDefault());
+    }
+    // A report passes to a team without validation when its namespace gets a role.
+    BucketRecipient bucket = delivery.recipient().bucket();
+    if (bucket != null) {
+      bucket.requireUsableBy(audience.author());
     }
     ReportRows seen;
     try {

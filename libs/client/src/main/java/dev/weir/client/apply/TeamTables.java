@@ -32,6 +32,13 @@ final class TeamTables {
     TableSpec spec = table.getSpec();
     JsonNode stored = team.find(TableKind.path(table)).orElse(null);
     List<TableLoad> loads = TableLoads.pending(spec, TableKind.facts(table, stored));
+    for (TableLoad load : loads) {
+      if (needsAdministrator(load.location())) {
+        throw denied(
+            "spec.load: only administrators can load " + load.source(),
+            "use connection:NAME/KEY, with a connection on which the team's role has READ FILES");
+      }
+    }
     List<String> missing = new ArrayList<>(List.of("SELECT", "ALTER"));
     if (stored == null) {
       missing.add("CREATE");
@@ -55,16 +62,6 @@ final class TeamTables {
               .formatted(String.join(", ", missing), TablePlan.fullName(table)),
           "ask an administrator for these privileges, or change spec.namespace");
     }
-    for (TableLoad load : loads) {
-      if (load.location() instanceof LoadLocation.BucketObject object
-          && object.connection() == null) {
-        throw denied(
-            "spec.load: only administrators can load "
-                + load.source()
-                + " from the warehouse's bucket",
-            "use connection:NAME/KEY, with a connection on which the team's role has READ FILES");
-      }
-    }
   }
 
   /**
@@ -85,6 +82,15 @@ final class TeamTables {
             "copy the file into that directory");
       }
     }
+  }
+
+  /** Returns whether the source is read with Weir's own credentials or network access. */
+  private static boolean needsAdministrator(LoadLocation location) {
+    return switch (location) {
+      case LoadLocation.BucketObject object -> object.connection() == null;
+      case LoadLocation.NpmFile unused -> true;
+      case LoadLocation.LocalFile unused -> false;
+    };
   }
 
   private static WeirException denied(String message, String hint) {
