@@ -6,9 +6,11 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.meta.v1.ChangeMembersRequest;
 import dev.weir.contracts.meta.v1.GetStatusRequest;
+import dev.weir.contracts.meta.v1.GetWarehouseSettingsRequest;
 import dev.weir.contracts.meta.v1.Member;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaStatus;
+import dev.weir.contracts.meta.v1.TeamDefinition;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.crds.warehouse.StoreCapabilityStatus;
 import dev.weir.operator.component.ComponentAddresses;
@@ -195,6 +197,37 @@ public final class MetaGroupClient {
       return false;
     } finally {
       channel.shutdownNow();
+    }
+  }
+
+  /** Replaces only the teams of the stored settings. Logs a failure, so the caller must poll. */
+  public void putTeams(
+      WarehouseNames names,
+      ComponentCredentials credentials,
+      Map<Integer, MetaMemberStatus> statuses,
+      List<TeamDefinition> teams) {
+    try {
+      WarehouseSettings stored =
+          call(
+              names,
+              credentials,
+              statuses,
+              meta -> meta.getWarehouseSettings(GetWarehouseSettingsRequest.getDefaultInstance()));
+      // Without a default cluster, no settings have been stored yet.
+      if (!stored.getDefaultCluster().isEmpty() && !stored.getTeamsList().equals(teams)) {
+        boolean unused =
+            putSettings(
+                names,
+                credentials,
+                statuses,
+                stored.toBuilder().clearTeams().addAllTeams(teams).build());
+      }
+    } catch (WeirException e) {
+      LOG.warn(
+          "cannot read the teams from the meta service: namespace={} warehouse={} code={}",
+          names.namespace(),
+          names.name(),
+          e.code());
     }
   }
 

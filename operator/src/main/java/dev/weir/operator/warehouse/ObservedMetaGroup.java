@@ -50,7 +50,7 @@ record ObservedMetaGroup(
         .orElse(stored == null ? List.of() : stored.storeCapabilities());
   }
 
-  private static boolean isFounded(Warehouse warehouse) {
+  static boolean isFounded(Warehouse warehouse) {
     WarehouseStatus status = warehouse.getStatus();
     return status != null && Boolean.TRUE.equals(status.metaFounded());
   }

@@ -1,5 +1,6 @@
 package dev.weir.operator.warehouse;
 
+import dev.weir.client.apply.WarehouseSettingsFactory;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseStatus;
@@ -147,6 +148,7 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
         WarehouseProblems.find(warehouse, client, observed)
             .or(() -> PodProblems.find(warehouse, warehouse, client));
     if (problems.isPresent()) {
+      applyTeams(warehouse, observed);
       return storeStatus(context, status.rejected(problems.get()), MISSING_SECRETS_POLL);
     }
     if (warehouse.getSpec().hibernates()) {
@@ -155,6 +157,7 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
           context, status.hibernating(stopping), stopping.isEmpty() ? null : Hibernation.POLL);
     }
     if (!missing.isEmpty()) {
+      applyTeams(warehouse, observed);
       return storeStatus(context, status.unresolved(missing), MISSING_SECRETS_POLL);
     }
     WarehousePlan plan =
@@ -173,6 +176,24 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
       case Outdated() -> UpdateControl.<Warehouse>noUpdate().rescheduleAfter(GROUP_CHANGING_POLL);
       case Applied applied -> storeApplied(context, status, plan, applied);
     };
+  }
+
+  /**
+   * Applies {@code spec.teams} while the rest of the spec is blocked, because the pods keep running
+   * the schedules of a removed team. The CRD schema validates that field completely.
+   */
+  private void applyTeams(Warehouse warehouse, ObservedObjects observed) {
+    if (!ObservedMetaGroup.isFounded(warehouse)) {
+      return;
+    }
+    ObservedMetaGroup meta = ObservedMetaGroup.fetch(group, warehouse, observed);
+    if (!meta.statuses().isEmpty()) {
+      group.putTeams(
+          WarehouseNames.of(warehouse),
+          meta.credentials().orElseThrow(),
+          meta.statuses(),
+          WarehouseSettingsFactory.teams(warehouse));
+    }
   }
 
   private UpdateControl<Warehouse> storeApplied(

@@ -155,7 +155,7 @@ class MetaMembershipIT {
   }
 
   @Test
-  void shouldStoreClustersAndTheirLimitsInMeta() throws Exception {
+  void shouldStoreClustersLimitsAndTeamsInMeta() throws Exception {
     awaitReadyWith(1);
     var cluster = client.resources(ComputeCluster.class).inNamespace(namespace).withName("default");
 
@@ -173,6 +173,24 @@ class MetaMembershipIT {
     cluster.delete();
     Eventually.holds(() -> assertThat(catalog.settings().getClustersList()).isEmpty());
     assertThat(catalog.settings().getSessionLifetimeMillis()).isEqualTo(12 * 3_600_000L);
+
+    assertTeamsApplyWhileBlocked();
+  }
+
+  private void assertTeamsApplyWhileBlocked() throws Exception {
+    TestingWarehouse lake = new TestingWarehouse(client, namespace);
+    var before = catalog.settings();
+    lake.patchSpec("{'teams':[{'namespace':'red','role':'r'},{'namespace':'blue','role':'r'}]}");
+    Eventually.holds(() -> assertThat(catalog.settings().getTeamsList()).hasSize(2));
+
+    lake.patchSpec("{'teams':[{'namespace':'red','role':'r'}],'calendar':{'timeZone':'No/Where'}}");
+    lake.awaitReason("InvalidSpec");
+    Eventually.holds(() -> assertThat(catalog.settings().getTeamsList()).hasSize(1));
+
+    lake.patchSpec(
+        "{'teams':null,'calendar':null,'auth':{'adminTokenSecretRef':{'name':'absent','key':'k'}}}");
+    lake.awaitReason("SecretNotFound");
+    Eventually.holds(() -> assertThat(catalog.settings()).isEqualTo(before));
   }
 
   @Test

@@ -118,7 +118,7 @@ public final class WarehouseSettingsFactory {
               millis(warehouse.getSpec().gateway().temporaryTableIdleTimeout()))
           .setMcpAllowWrites(warehouse.getSpec().web().allowsMcpWrites())
           .setSessionLifetimeMillis(millis(warehouse.getSpec().auth().sessionLifetime()));
-      warehouse.getSpec().teams().forEach(team -> settings.addTeams(team(team, warehouse)));
+      settings.addAllTeams(teams(warehouse));
       Oidc oidc = warehouse.getSpec().auth().oidc();
       if (oidc != null) {
         settings.setOidc(oidc(oidc));
@@ -167,6 +167,11 @@ public final class WarehouseSettingsFactory {
                 .thenComparing(ObjectMeta::getName))
         .map(ObjectMeta::getName)
         .orElse(FALLBACK_CLUSTER);
+  }
+
+  /** Builds the settings of the Warehouse's teams. */
+  public static List<TeamDefinition> teams(Warehouse warehouse) {
+    return warehouse.getSpec().teams().stream().map(team -> team(team, warehouse)).toList();
   }
 
   private static TeamDefinition team(Team team, Warehouse warehouse) {
