@@ -8,6 +8,8 @@ import dev.weir.crds.WeirStatus;
 import dev.weir.crds.attachment.Attachment;
 import dev.weir.crds.attachment.WarehouseKey;
 import dev.weir.crds.condition.Reason;
+import dev.weir.crds.notebook.Notebook;
+import dev.weir.crds.report.Report;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.StatusPatch;
 import dev.weir.operator.warehouse.WarehouseAvailability;
@@ -169,8 +171,10 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
    * events in order, so it has every resource that was created before the current one was deleted.
    */
   List<R> listPeers(Context<R> context) {
-    R resource = context.getPrimaryResource();
-    WarehouseKey reference = WarehouseKey.of(resource);
+    return listReferencing(context, WarehouseKey.of(context.getPrimaryResource()));
+  }
+
+  List<R> listReferencing(Context<R> context, WarehouseKey reference) {
     return context
         .getPrimaryCache()
         .list()
@@ -187,7 +191,9 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
       LOG.info("skipping cleanup of {}: its Warehouse was deleted", resource.label());
       return DeleteControl.defaultDelete();
     }
-    if (isRefused(resource, referenced)) {
+    // A schedule whose claim is not released would resume when its team is listed again.
+    boolean schedulable = resource instanceof Report || resource instanceof Notebook;
+    if (isRefused(resource, referenced) && !schedulable) {
       releaseSuspended(resource, referenced.get(), context);
       return DeleteControl.defaultDelete();
     }
@@ -217,7 +223,7 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
 
   /**
    * Makes one attempt to release the claim of a resource that is not allowed, which deletes no
-   * object. A Warehouse must not block the deletion of a namespace that it does not list.
+   * object. A retry could drop a table if the team were listed again in the meantime.
    */
   private void releaseSuspended(R resource, Warehouse warehouse, Context<R> context) {
     if (warehouse.getSpec().hibernates() || !WarehouseAvailability.isServing(warehouse)) {

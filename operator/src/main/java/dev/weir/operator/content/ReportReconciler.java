@@ -1,6 +1,7 @@
 package dev.weir.operator.content;
 
 import dev.weir.client.apply.ContentAppliers;
+import dev.weir.crds.attachment.WarehouseKey;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.reference.SecretKeyRef;
 import dev.weir.crds.report.Report;
@@ -10,6 +11,7 @@ import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.Labels;
 import dev.weir.operator.apply.StatusPatch;
 import dev.weir.operator.metrics.FailedRuns;
+import dev.weir.operator.warehouse.WarehouseWatch;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
@@ -74,6 +76,9 @@ public final class ReportReconciler extends ContentReconciler<Report, ReportSpec
   }
 
   private Map<SecretKeyRef, String> syncSecrets(Report resource, Context<Report> context) {
+    if (mayHaveMoved(resource)) {
+      removeFormerCopies(resource, context);
+    }
     return context
         .getSecondaryResource(Warehouse.class)
         .filter(warehouse -> TeamSecrets.applyTo(resource) && !warehouse.isMarkedForDeletion())
@@ -85,6 +90,27 @@ public final class ReportReconciler extends ContentReconciler<Report, ReportSpec
                     resource.namespaceOrDefault(),
                     () -> listPeers(context)))
         .orElse(Map.of());
+  }
+
+  private static boolean mayHaveMoved(Report resource) {
+    Long generation = resource.getMetadata().getGeneration();
+    ReportStatus status = resource.getStatus();
+    return generation > 1 && (status == null || !generation.equals(status.observedGeneration()));
+  }
+
+  /** Checks all other Warehouses, because a Report does not record its previous reference. */
+  private void removeFormerCopies(Report resource, Context<Report> context) {
+    String namespace = resource.namespaceOrDefault();
+    for (Warehouse warehouse : WarehouseWatch.listAll(context)) {
+      WarehouseKey key = WarehouseKey.of(warehouse);
+      if (!key.equals(WarehouseKey.of(resource))
+          && !key.namespace().equals(namespace)
+          && !warehouse.isMarkedForDeletion()) {
+        var unused =
+            secrets.sync(
+                context.getClient(), warehouse, namespace, () -> listReferencing(context, key));
+      }
+    }
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
@@ -84,6 +85,13 @@ public final class WarehouseWatch {
                 secret -> referencing(context, secret, Labels.ownerOf(secret)))
             .build(),
         context);
+  }
+
+  /** Lists the Warehouses of all watched namespaces from the cache that {@link #of} adds. */
+  public static <P extends HasMetadata> List<Warehouse> listAll(Context<P> context) {
+    EventSource<Warehouse, P> source =
+        context.eventSourceRetriever().getEventSourceFor(Warehouse.class);
+    return ((InformerEventSource<Warehouse, P>) source).list().toList();
   }
 
   private static <P extends HasMetadata> Set<ResourceID> referencing(

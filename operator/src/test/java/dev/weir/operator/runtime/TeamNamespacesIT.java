@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.report.Report;
+import dev.weir.crds.table.Table;
 import dev.weir.crds.warehouse.Warehouse;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -76,9 +77,17 @@ class TeamNamespacesIT {
     red.awaitReason(Dashboard.class, "sales", "NotAllowed", "namespace to spec.teams");
     awaitWarning(red.named(Dashboard.class, "sales"), "does not allow");
     assertThat(web.writes()).isEmpty();
+    red.create(
+        "Table",
+        "npm",
+        """
+        {warehouseRef: {name: local, namespace: %s}, columns: [{name: item, type: VARCHAR}],
+         load: [{format: Csv, source: 'npm:any@1.0.0/a.csv'}]}"""
+            .formatted(platform.namespace()));
 
     list(entry(red, ""), entry(blue, ",'kinds':['Dashboard']"));
     red.awaitReason(Dashboard.class, "sales", "AsSpecified");
+    red.awaitReason(Table.class, "npm", "PermissionDenied", "only administrators can load");
     createDashboard(blue, "sales", platform);
     blue.awaitReason(Dashboard.class, "sales", "AsSpecified");
 
@@ -110,6 +119,13 @@ class TeamNamespacesIT {
     createSecret(red, "hook", "red");
     list(entry(red, ""), entry(blue, ""));
     red.awaitReason(Report.class, "hook", "AsSpecified");
+    blue.awaitReason(Report.class, "hook", "AsSpecified");
+    assertThat(copies()).containsExactlyInAnyOrder("red", "blue");
+
+    moveReport(blue, "absent");
+    blue.awaitReason(Report.class, "hook", "ReferenceNotFound");
+    assertThat(copies()).containsExactly("red");
+    moveReport(blue, TestingWarehouse.NAME);
     blue.awaitReason(Report.class, "hook", "AsSpecified");
     assertThat(copies()).containsExactlyInAnyOrder("red", "blue");
 
@@ -155,14 +171,28 @@ class TeamNamespacesIT {
 
   @Test
   @Order(6)
-  void shouldReleaseFinalizersWithoutTheWarehouse() throws Exception {
-    web.setDown(true);
+  void shouldRetainASuspendedReportUntilItsWarehouseIsDeleted() throws Exception {
+    platform.patchSpec("{'hibernate':true}");
+    createSecret(blue, "late", "blue");
+    createReport(blue, "late");
+    blue.awaitReason(Report.class, "late", "ReferenceNotReady", "hibernating");
     red.named(Report.class, "hook").delete();
-    Eventually.holds(() -> assertThat(red.named(Report.class, "hook").get()).isNull());
+    Eventually.holds(
+        () -> {
+          Report report = red.named(Report.class, "hook").get();
+          assertThat(report).isNotNull();
+          // The deletion increments the generation, so this shows that the cleanup has run.
+          assertThat(report.getStatus().observedGeneration()).isEqualTo(2);
+        });
 
     platform.named(Warehouse.class, TestingWarehouse.NAME).delete();
     blue.awaitReason(Dashboard.class, "sales", "ReferenceNotFound");
     deleteDashboard(blue);
+    Eventually.holds(() -> assertThat(red.named(Report.class, "hook").get()).isNull());
+  }
+
+  private static void moveReport(TestingWarehouse team, String warehouse) {
+    team.patch(Report.class, "hook", "{'spec':{'warehouseRef':{'name':'" + warehouse + "'}}}");
   }
 
   /** Retries, because the webhook skips a validation that takes too long on a busy machine. */
