@@ -10,6 +10,7 @@ import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.TeamToken;
 import dev.weir.contracts.query.Teams;
+import dev.weir.queue.NewJob;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -187,6 +188,38 @@ class TeamsIT {
     } finally {
       hook.stop(0);
     }
+  }
+
+  @Test
+  void shouldExpireNoRowsWhileSuspended() {
+    teams.apply(
+        red,
+        "Table",
+        "events",
+        "namespace: "
+            + red
+            + ", columns: [{name: day, type: DATE}], retention: {rows: {column: day, days: 1}}",
+        READY);
+    teams.list();
+    teams.await(red, "Table", "events", "NotAllowed");
+    admin.succeed("INSERT INTO " + red + ".events VALUES ('2001-01-01')");
+
+    assertThat(maintainEvents()).contains("were not deleted", "is suspended");
+    assertThat(teams.delete(red, "Table", "events")).contains("was kept");
+    assertThat(maintainEvents()).contains("is suspended");
+    assertThat(admin.rows("FROM " + red + ".events")).hasSize(1);
+
+    teams.list(entry(red, red), entry(blue, blue));
+    assertThat(maintainEvents()).contains("SUCCEEDED");
+    assertThat(admin.rows("FROM " + red + ".events")).isEmpty();
+  }
+
+  private String maintainEvents() {
+    String table = "{\"namespace\": [\"" + red + "\"], \"name\": \"events\"}";
+    NewJob job = NewJob.of("default", "admin", "upkeep", "Table " + red + ".events", table);
+    String path = "jobs/" + node.metadata().coordination().jobs().submit(job).id();
+    TestingAccess.await(path, () -> get(path).path("state").asText().matches("SUCCEEDED|FAILED"));
+    return get(path).toString();
   }
 
   @Test

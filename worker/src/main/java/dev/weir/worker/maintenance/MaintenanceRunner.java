@@ -64,7 +64,7 @@ public final class MaintenanceRunner implements JobHandler {
     try {
       deleteExpiredRows(name, quoted, run);
     } catch (WeirException failure) {
-      // An invalid row retention fails the job, but must not keep the table from being compacted.
+      // An invalid or suspended row retention fails the job, but must not prevent compaction.
       notDeleted = failure;
     }
     if (!isStreamed(name)) {
@@ -90,13 +90,16 @@ public final class MaintenanceRunner implements JobHandler {
   private void deleteExpiredRows(TableIdentifier name, String quoted, JobRun run)
       throws InterruptedException {
     Optional<RowExpiration> rows;
+    boolean marked;
     try {
       Table table = catalog.get().loadTable(name);
       rows = RowExpiration.of(table.schema(), table.properties());
+      marked = !table.properties().getOrDefault("weir.managed", "").isEmpty();
     } catch (NoSuchTableException dropped) {
       return;
     }
     if (rows.isPresent()) {
+      authors.teams().requireRowRetention(run.job().tenant(), name.toString(), marked);
       run.progress(-1, "deleting expired rows");
       execute(
           "DELETE FROM %s WHERE %s < %s"

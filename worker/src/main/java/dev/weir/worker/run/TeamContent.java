@@ -17,7 +17,8 @@ import dev.weir.database.content.ContentSummary;
 import dev.weir.database.identity.ContentKey;
 
 /**
- * Decides whether the notebooks and reports of teams run, and which Secrets they read. Thread-safe.
+ * Decides whether the notebooks, reports and row retention of teams run, and which Secrets they
+ * read. Thread-safe.
  */
 public final class TeamContent {
   private final TeamDirectory teams;
@@ -60,6 +61,28 @@ public final class TeamContent {
           key,
           "it has not been applied with the role of its namespace",
           "See the status of its resource.");
+    }
+  }
+
+  /**
+   * Throws PERMISSION_DENIED if the table belongs to a suspended team.
+   *
+   * @param marked whether the table has the mark of a resource. It retains the mark, and its row
+   *     retention, if the resource is deleted during a suspension
+   */
+  public void requireRowRetention(String tenant, String table, boolean marked) {
+    try {
+      owners
+          .find(tenant, ManagedKind.TABLE, table)
+          .filter(owner -> marked || !owner.released())
+          .map(Ownership::team)
+          .ifPresent(team -> teams.requireActive(tenant, Teams.id(team), "table"));
+    } catch (WeirException e) {
+      throw new WeirException(
+          e.code(),
+          "The expired rows of " + table + " were not deleted. " + e.getMessage(),
+          e.hint(),
+          e);
     }
   }
 
