@@ -125,10 +125,12 @@ public final class TrashService implements AutoCloseable {
    * Restores an object with its versions, comments and sharing. If its name is taken, it gets a new
    * one.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND
+   * @throws WeirException RESOURCE_NOT_FOUND; PERMISSION_DENIED if the caller may not add content
+   *     to its folder
    */
   public RestoredObject restore(Caller caller, String id) {
     TrashEntry entry = load(caller, id);
+    trash.findFolder(entry).ifPresent(folder -> checkMayAdd(caller, folder));
     ContentKind kind = entry.key().kind();
     for (int attempt = 0; attempt < NAME_ATTEMPTS_MAX; attempt++) {
       Slug slug = RestoredName.candidate(Slug.parse(entry.key().slug()), attempt);
@@ -171,6 +173,15 @@ public final class TrashService implements AutoCloseable {
   @Override
   public void close() {
     purger.close();
+  }
+
+  private void checkMayAdd(Caller caller, String folder) {
+    if (!content.folders().load(caller.tenant(), folder).mayAdd(caller)) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "You may not add content to the folder '" + folder + "'. The item is still in the trash.",
+          "Ask an administrator to restore it, or for 'can edit' on the folder.");
+    }
   }
 
   private TrashEntry toEntry(Caller caller, @Nullable TrashRequest request) {

@@ -16,11 +16,13 @@ import dev.weir.database.content.ContentSummary;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.web.WebNode;
+import dev.weir.web.api.content.TrashRequest;
 import dev.weir.web.api.sharing.FolderSharingRequest;
 import dev.weir.web.api.sharing.SharingGrant;
 import dev.weir.web.dashboard.DashboardService;
 import dev.weir.web.testing.TestingDashboards;
 import dev.weir.web.testing.TestingWebWarehouse;
+import dev.weir.web.trash.TrashService;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -164,6 +166,19 @@ class FolderSharingIT {
 
     assertVisible(bob, true);
     assertVisible(eve, false);
+  }
+
+  @Test
+  void shouldRestoreFromTheTrashOnlyForAnEditorOfTheFolder() {
+    TrashService trash = node.library().trash();
+    put(bob, "Ops/Daily", "Private");
+    String id = trash.add(bob, new TrashRequest(ContentKind.DASHBOARD, SLUG)).id();
+
+    share("Ops", BOB_VIEWS);
+    assertCode(ErrorCode.PERMISSION_DENIED, () -> trash.restore(bob, id));
+
+    share("Ops", BOB_EDITS);
+    assertThat(trash.restore(bob, id).slug()).isEqualTo(SLUG);
   }
 
   private void share(String path, SharingGrant... grants) {

@@ -105,6 +105,18 @@ public final class TrashRepository {
                 afterEpochMillis));
   }
 
+  /** Returns the folder to which an entry would be restored. */
+  public Optional<String> findFolder(TrashEntry entry) {
+    String sql =
+        "SELECT row_json FROM trash_row" + BY_ID + " AND ordinal = 0 AND source_table = 'content'";
+    return database
+        .transact(
+            connection ->
+                JdbcStatements.find(
+                    connection, sql, row -> row.getString(1), entry.key().tenant(), entry.id()))
+        .map(row -> RowJson.parse(row).path("folder").textValue());
+  }
+
   /**
    * Moves an object out of the trash.
    *
