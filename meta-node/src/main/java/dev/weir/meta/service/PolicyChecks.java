@@ -12,6 +12,7 @@ import dev.weir.contracts.meta.v1.Scope;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.access.EffectiveAccess;
 import dev.weir.meta.access.ObjectName;
+import dev.weir.meta.access.PolicySource;
 import dev.weir.meta.access.RelationPolicy;
 import dev.weir.meta.access.RenameRule;
 import dev.weir.meta.access.ResolvedGrant;
@@ -21,6 +22,7 @@ import dev.weir.meta.catalog.CatalogContext;
 import dev.weir.meta.catalog.CatalogPolicies;
 import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.meta.state.v1.RoleRecord;
+import dev.weir.sql.ColumnReferences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +125,7 @@ public final class PolicyChecks {
     }
     if (!roles.isEmpty()) {
       List<RelationPolicy> relations = new ArrayList<>();
-      var sources = policies.sources(Map.of());
+      var sources = sources(policies, request);
       policies.forEachRelation((name, record) -> relations.add(policies.on(name, record, sources)));
       roles.forEach(
           (role, record) -> {
@@ -142,13 +144,36 @@ public final class PolicyChecks {
     return response.build();
   }
 
+  /**
+   * Returns the committed tables, without the request's table if its transaction has removed it.
+   */
+  private Function<List<String>, Optional<PolicySource>> sources(
+      CatalogPolicies policies, ListClosedTablesRequest request) {
+    var committed = policies.sources(Map.of());
+    if (!request.hasName()) {
+      return committed;
+    }
+    List<String> name = ScopedNames.of(request.getName());
+    return find(policies, request.getScope(), name).isPresent()
+        ? committed
+        : committed.andThen(found -> found.filter(source -> !source.name().equals(name)));
+  }
+
   /** Returns whether a role's policy on a relation has a subquery that reads another table. */
   private static boolean dependsOn(Subject role, List<String> relation, List<String> source) {
     return !relation.equals(source)
         && role.grants().stream()
             .anyMatch(
                 grant ->
-                    grant.object().covers(relation) && grant.sources(relation).contains(source));
+                    grant.object().covers(relation)
+                        && grant.sources(relation).stream()
+                            .anyMatch(
+                                read ->
+                                    read.equals(source)
+                                        || read.stream()
+                                            .map(ColumnReferences::fold)
+                                            .toList()
+                                            .equals(source)));
   }
 
   private static Optional<ClosedTable> findClosed(Subject role, RelationPolicy relation) {

@@ -433,6 +433,32 @@ class RelationalFiltersIT {
   }
 
   @Test
+  void shouldWarnWhenTheSubquerysTableIsDroppedOrRenamed() {
+    gateway.run("CREATE NAMESPACE lists");
+    entitleBy("lists.leaving");
+    Caller admin = TestingQueryRunner.ADMIN;
+    Caller session = admin.withSession("dropping");
+    Caller open =
+        session.withTransaction(gateway.rows(session, "BEGIN").replaceAll("[\\[\\]]", ""));
+    assertClosesItems(open, "DROP TABLE lists.leaving");
+    gateway.rows(open, "ROLLBACK");
+
+    assertClosesItems(admin, "ALTER TABLE lists.leaving RENAME TO gone");
+    gateway.run("ALTER TABLE lists.gone RENAME TO leaving");
+    assertClosesItems(admin, "DROP TABLE lists.leaving");
+    entitleBy("lists.other");
+    assertClosesItems(admin, "DROP NAMESPACE lists CASCADE");
+  }
+
+  private void assertClosesItems(Caller caller, String sql) {
+    assertThat(requests.sql().run(TestingQueryRunner.request(caller, sql)).status().warnings())
+        .as(sql)
+        .singleElement()
+        .asString()
+        .contains("default.items is closed to the role r", "does not exist");
+  }
+
+  @Test
   void shouldNotLetAMemberSupplyTheMissingTable() {
     grant(on("items", "id IN (SELECT id FROM lab.vacant)"));
     gateway.rows(ann, "CREATE TABLE lab.vacant AS SELECT 1 AS id");

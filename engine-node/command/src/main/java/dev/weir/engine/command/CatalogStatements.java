@@ -269,7 +269,9 @@ final class CatalogStatements {
         rename.view() || relation.getKind() == RelationKind.VIEW
             ? views.rename(rename, context, progress)
             : renameTable(rename, context, progress);
-    new ClosedTableWarnings(access).warnIfClosed(newName, context, progress);
+    ClosedTableWarnings warnings = new ClosedTableWarnings(access);
+    warnings.warnIfClosed(newName, context, progress);
+    warnings.warnOfRemoval(relation, context, progress);
     return result;
   }
 

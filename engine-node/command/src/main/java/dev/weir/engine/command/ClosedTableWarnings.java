@@ -4,6 +4,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.ClosedTable;
 import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.TableAccess;
@@ -24,6 +25,28 @@ record ClosedTableWarnings(TableAccess access) {
       access.find(name, context).ifPresent(table -> warn(table, context, progress));
     } catch (WeirException failure) {
       LOG.warn("cannot check the policies of a changed table: table={}", name, failure);
+    }
+  }
+
+  /**
+   * Like {@link #warnIfClosed}, for the policies whose subqueries read a dropped or renamed table.
+   */
+  void warnOfRemoval(Relation removed, QueryContext context, Progress progress) {
+    if (removed.getKind() == RelationKind.VIEW
+        || Scopes.isTemporary(removed.getName().getNamespaceList())) {
+      return;
+    }
+    try {
+      for (ClosedTable closed : access.listClosed(removed, context.caller())) {
+        progress.warn(
+            "%s is closed to the role %s: %s. Restore that table, or change the role's row filter or column masks."
+                .formatted(closed.getTable(), closed.getRole(), closed.getReason()));
+      }
+    } catch (WeirException failure) {
+      LOG.warn(
+          "cannot check the policies that read a removed table: table={}",
+          TableAccess.identifier(removed),
+          failure);
     }
   }
 

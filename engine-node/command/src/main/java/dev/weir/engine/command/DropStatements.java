@@ -44,11 +44,13 @@ final class DropStatements {
   private final CatalogProvider catalogs;
   private final TableAccess access;
   private final MetaServiceCalls meta;
+  private final ClosedTableWarnings closed;
 
   DropStatements(CatalogProvider catalogs, TableAccess access, MetaServiceCalls meta) {
     this.catalogs = catalogs;
     this.access = access;
     this.meta = meta;
+    this.closed = new ClosedTableWarnings(access);
   }
 
   CommandOutput relation(TableCommand.DropRelation drop, QueryContext context, Progress progress) {
@@ -85,6 +87,7 @@ final class DropStatements {
     views.forEach(view -> TableAccess.requirePrivilege(view, Privilege.DROP, context.caller()));
     dropAll(
         Stream.concat(relations.stream(), views.stream()).toList(), drop.purge(), context.caller());
+    relations.forEach(each -> closed.warnOfRemoval(each, context, progress));
     outcomes.addFirst(names(relations) + " dropped" + with(views));
     return CommandOutput.status(String.join("; ", outcomes));
   }
@@ -115,6 +118,7 @@ final class DropStatements {
     if (caller.inTransaction()
         ? stage(namespace, contents, caller)
         : drop(namespace, contents, caller)) {
+      contents.relations().forEach(each -> closed.warnOfRemoval(each, context, progress));
       return CommandOutput.status(
           "namespace " + namespace + " dropped" + with(contents.relations()));
     }
