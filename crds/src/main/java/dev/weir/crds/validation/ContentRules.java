@@ -49,7 +49,7 @@ public final class ContentRules {
       case Dashboard dashboard -> checkDashboard(dashboard.getSpec());
       case Notebook notebook -> checkNotebook(notebook.getSpec());
       case Report report -> checkReport(report.getSpec());
-      case Warehouse warehouse -> WarehouseRules.check(warehouse.getSpec());
+      case Warehouse warehouse -> WarehouseRules.check(warehouse);
       case Backup backup -> checkSchedule(backup.getSpec().schedule());
       case Table table -> TableRules.check(table.getSpec());
       case ServiceUser user -> ServiceUserRules.check(user);
