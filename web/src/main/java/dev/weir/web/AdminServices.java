@@ -3,6 +3,7 @@ package dev.weir.web;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.database.activity.AuditLog;
+import dev.weir.database.activity.BillReader;
 import dev.weir.database.session.InvitationRepository;
 import dev.weir.web.audit.AuditService;
 import dev.weir.web.connection.ConnectionService;
@@ -17,6 +18,7 @@ import dev.weir.web.user.InvitationService;
 import dev.weir.web.user.ScheduleWarnings;
 import dev.weir.web.user.ServiceUserService;
 import dev.weir.web.user.UserService;
+import java.util.stream.Stream;
 
 /** The services behind the administration pages. */
 public record AdminServices(
@@ -38,6 +40,7 @@ public record AdminServices(
     InvitationRepository invitations = new InvitationRepository(ports.database());
     UserService users = new UserService(meta, ports.database(), audit, shared.clock());
     ModelExposure exposure = ModelExposure.of(meta, shared.models());
+    BillReader bill = new BillReader(ports::database, ports.meta(), shared.clock());
     return new AdminServices(
         users,
         new ServiceUserService(meta, users, audit, shared.clock()),
@@ -53,7 +56,10 @@ public record AdminServices(
         new RoleService(meta, audit, exposure),
         new RoleChecker(meta, ports.gateway(), exposure),
         new ConnectionService(ports.gateway()),
-        new ClusterService(shared.settings(), ports.gateway()),
+        new ClusterService(
+            shared.settings(),
+            ports.gateway(),
+            caller -> bill.blocksAny(caller.tenant(), Stream.of(caller))),
         new JobService(ports.coordination().jobs(), shared.guard()),
         new AuditService(audit));
   }

@@ -167,6 +167,7 @@ public final class GatewayComponent implements AutoCloseable {
               new RowIngestion(
                   new TableAccess(new MetaServiceCalls(adapters.meta())),
                   new WarehouseSettingsCache(adapters.meta()).clusterAccess(),
+                  billing,
                   io,
                   engine.sessions(),
                   streams.log(),

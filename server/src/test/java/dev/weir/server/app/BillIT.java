@@ -17,6 +17,7 @@ import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.owner.Ownership;
 import dev.weir.contracts.owner.OwnershipStore;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ForwardingQueryGateway;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
@@ -28,6 +29,7 @@ import dev.weir.server.component.MetadataComponent;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.web.api.activity.BillResponse.BillGroup;
 import dev.weir.web.api.activity.BudgetRequest;
+import dev.weir.web.console.ClusterService;
 import dev.weir.web.rows.NamedRows;
 import dev.weir.web.usage.BillGrouping;
 import dev.weir.web.usage.BillRequest;
@@ -42,6 +44,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -61,6 +65,7 @@ class BillIT {
           .build();
 
   private TestingLocal local;
+  private BillReader reader;
   private BillService bill;
   private BudgetService budgets;
 
@@ -68,8 +73,7 @@ class BillIT {
   void start(@TempDir Path temp) throws IOException {
     local = new TestingLocal(temp.resolve("data"));
     MetadataComponent metadata = local.node().metadata();
-    BillReader reader =
-        new BillReader(metadata::database, local.node().meta(), InstantSource.system());
+    reader = new BillReader(metadata::database, local.node().meta(), InstantSource.system());
     bill =
         new BillService(
             metadata.history(),
@@ -86,6 +90,23 @@ class BillIT {
     local.close();
   }
 
+  private boolean wakesCluster(Caller caller) {
+    AtomicBoolean woken = new AtomicBoolean();
+    var gateway =
+        new ForwardingQueryGateway(local.node().gateway()) {
+          @Override
+          public void expectQuery(String cluster, Duration delay) {
+            woken.set(true);
+          }
+        };
+    new ClusterService(
+            new WarehouseSettingsCache(local.node().meta()),
+            gateway,
+            user -> reader.blocksAny(user.tenant(), Stream.of(user)))
+        .wake(caller, "default");
+    return woken.get();
+  }
+
   /** Creates a user with a role of the same name. */
   private Caller member(String name) {
     for (String sql :
@@ -93,7 +114,7 @@ class BillIT {
             "CREATE USER #",
             "CREATE ROLE #",
             "GRANT ROLE # TO USER #",
-            "GRANT SELECT, INSERT ON t TO ROLE #")) {
+            "GRANT SELECT, INSERT, UPDATE ON t TO ROLE #")) {
       local.run(sql.replace("#", name));
     }
     return new UserDirectory(local.node().meta()).findByName("default", name).orElseThrow();
@@ -239,6 +260,17 @@ class BillIT {
               assertRefused(() -> run(refused, uncached), ErrorCode.BUDGET_EXCEEDED);
             });
     assertRefused(() -> run(refused, "INSERT INTO t VALUES (900)"), ErrorCode.BUDGET_EXCEEDED);
+    assertRefused(
+        () ->
+            local
+                .node()
+                .rows()
+                .send(
+                    new RowBatch(refused, "t", RowBatch.NDJSON, Map.of()),
+                    new ByteArrayInputStream("{\"id\": 900}".getBytes(StandardCharsets.UTF_8))),
+        ErrorCode.BUDGET_EXCEEDED);
+    assertThat(wakesCluster(refused)).isFalse();
+    assertThat(wakesCluster(warned)).isTrue();
     assertThat(run(refused, "SELECT sum(id) FROM t").status().stats().cacheHit()).isTrue();
     assertThat(NamedRows.read(run(refused, "SELECT 1"), 1)).hasSize(1);
     assertThat(NamedRows.read(run(refused, "SHOW BUDGETS"), 10))

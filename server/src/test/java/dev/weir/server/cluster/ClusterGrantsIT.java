@@ -196,7 +196,8 @@ class ClusterGrantsIT {
   }
 
   private static ClusterService picker() {
-    return new ClusterService(new WarehouseSettingsCache(cluster.meta()), cluster.sql());
+    return new ClusterService(
+        new WarehouseSettingsCache(cluster.meta()), cluster.sql(), caller -> false);
   }
 
   private static Caller user(String name) {

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.ClusterAccess;
+import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.database.activity.BillReader;
 import dev.weir.database.content.ContentReferences;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.Referrer;
@@ -50,6 +52,8 @@ final class RunAnnouncer {
   private final SnapshotWatch snapshots;
   private final QueryGateway gateway;
   private final ClusterAccess access;
+  private final BillReader bill;
+  private final UserDirectory users;
 
   // Both maps are keyed by the ID of the scheduled object.
   private final Map<String, Integer> lastInputs = new HashMap<>();
@@ -57,10 +61,13 @@ final class RunAnnouncer {
 
   private long tickNanos;
 
-  RunAnnouncer(ContentRepository contents, SnapshotWatch snapshots, QueryGateway gateway) {
+  RunAnnouncer(
+      ContentRepository contents, BillReader bill, SnapshotWatch snapshots, QueryGateway gateway) {
     this.contents = contents;
     this.snapshots = snapshots;
     this.gateway = gateway;
+    this.bill = bill;
+    this.users = new UserDirectory(snapshots.stub());
     this.access = new WarehouseSettingsCache(snapshots.stub()).clusterAccess();
   }
 
@@ -84,10 +91,19 @@ final class RunAnnouncer {
     attempt(
         plan,
         inputs -> {
-          if (!Objects.equals(lastInputs.get(plan.id()), inputs.hashCode())) {
+          if (!Objects.equals(lastInputs.get(plan.id()), inputs.hashCode())
+              && !isOverBudget(plan)) {
             gateway.expectQuery(authorize(plan, inputs.cluster()), delay);
           }
         });
+  }
+
+  private boolean isOverBudget(SchedulePlan plan) {
+    String tenant = plan.key().tenant();
+    List<String> authorIds =
+        contents.find(plan.key()).orElseThrow().summary().authorship().userIds();
+    return bill.blocksAny(
+        tenant, authorIds.stream().flatMap(id -> users.find(tenant, id).stream()));
   }
 
   /** Returns the run's cluster, or throws if an author may not use it. Null is the default. */

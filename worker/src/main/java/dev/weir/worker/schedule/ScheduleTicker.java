@@ -3,6 +3,7 @@ package dev.weir.worker.schedule;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.activity.BillReader;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
@@ -14,6 +15,7 @@ import dev.weir.queue.JobQueue;
 import dev.weir.queue.NewJob;
 import dev.weir.worker.run.TeamContent;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -67,7 +69,8 @@ final class ScheduleTicker {
     this.queue = queue;
     this.teams = teams;
     this.contents = new ContentRepository(database);
-    this.announcer = new RunAnnouncer(contents, snapshots, gateway);
+    BillReader bill = new BillReader(() -> database, snapshots.stub(), InstantSource.system());
+    this.announcer = new RunAnnouncer(contents, bill, snapshots, gateway);
   }
 
   /** Clears the cached schedule states, which another leader may have changed. */

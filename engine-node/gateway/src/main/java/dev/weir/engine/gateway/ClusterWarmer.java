@@ -72,7 +72,7 @@ final class ClusterWarmer implements AutoCloseable {
             .filter(query -> clusters.hasRemoteNodes() && needOf(query) != Need.NOTHING)
             .findFirst()
             .orElse(null);
-    if (missing == null) {
+    if (missing == null || clusters.meter().findBlocking(missing.caller()).isPresent()) {
       return;
     }
     String cluster = clusters.definitions().select(missing.caller(), missing.cluster());

@@ -91,7 +91,9 @@ public final class ClusterWriteScheduler implements WriteScheduler {
 
   @Override
   public void expectWrite(Caller caller, @Nullable String cluster, Duration delay) {
-    clusters.expectQuery(clusters.definitions().authorize(caller, cluster), delay);
+    if (clusters.meter().findBlocking(caller).isEmpty()) {
+      clusters.expectQuery(clusters.definitions().authorize(caller, cluster), delay);
+    }
   }
 
   /** Writes in the gateway, in a slot of the Trino cluster that runs the write's query. */

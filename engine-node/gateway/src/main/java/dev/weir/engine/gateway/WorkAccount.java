@@ -4,7 +4,6 @@ import dev.weir.contracts.bill.BudgetUse;
 import dev.weir.contracts.bill.MeteredWork;
 import dev.weir.contracts.bill.WorkMeter;
 import dev.weir.contracts.bill.Workload;
-import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
@@ -50,17 +49,8 @@ record WorkAccount(
     if (workload == Workload.STREAM) {
       return;
     }
+    meter.requireBudget(caller);
     for (BudgetUse budget : meter.listAlerts(caller.actor())) {
-      if (budget.refuses()
-          && budget.state() == BudgetUse.BudgetState.EXHAUSTED
-          && !caller.admin()) {
-        throw new WeirException(
-            ErrorCode.BUDGET_EXCEEDED,
-            caller.hasGuestName()
-                ? "the monthly budget for this content is exhausted"
-                : budget.describe(),
-            "Ask an administrator to raise the budget, or wait for the next month (UTC).");
-      }
       if (isReadByCallerOnly()) {
         warn.accept("Budget: " + budget.describe() + ". SHOW BUDGETS lists the figures.");
       }

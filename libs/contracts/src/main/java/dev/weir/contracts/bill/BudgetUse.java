@@ -33,6 +33,11 @@ public record BudgetUse(
     NO_PRICE
   }
 
+  /** Returns whether the budget now refuses the work of members other than administrators. */
+  public boolean blocksWork() {
+    return refuses && state == BudgetState.EXHAUSTED;
+  }
+
   /** Describes the state. The text has no figure that changes with every query. */
   public String describe() {
     String budget = "the budget of role " + role + " for " + month;

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,19 @@ public final class BillReader {
     return budgets.isEmpty()
         ? Map.of()
         : repository.evaluate(tenant, budgets, currentMonth(), findPrice(tenant));
+  }
+
+  /**
+   * Returns whether a budget refuses the work of any of the users.
+   *
+   * @param users consumed only if a budget is exhausted
+   */
+  public boolean blocksAny(String tenant, Stream<Caller> users) {
+    Map<String, BudgetUse> budgets = evaluateBudgets(tenant);
+    List<String> roleIds =
+        budgets.keySet().stream().filter(id -> budgets.get(id).blocksWork()).toList();
+    return !roleIds.isEmpty()
+        && users.anyMatch(user -> !user.admin() && roleIds.stream().anyMatch(user::hasRole));
   }
 
   public YearMonth currentMonth() {

@@ -1,5 +1,6 @@
 package dev.weir.engine.stream.ingest;
 
+import dev.weir.contracts.bill.WorkMeter;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.ClusterAccess;
@@ -64,6 +65,7 @@ public final class RowIngestion implements RowStreams, AutoCloseable {
   private final StreamTargets targets;
   private final StreamLog log;
   private final StreamActivity activity;
+  private final WorkMeter meter;
   private final BatchMemory memory =
       new BatchMemory(Runtime.getRuntime().maxMemory() / HEAP_FRACTION, MEMORY_TIMEOUT);
 
@@ -76,6 +78,7 @@ public final class RowIngestion implements RowStreams, AutoCloseable {
   public RowIngestion(
       TableAccess access,
       ClusterAccess clusters,
+      WorkMeter meter,
       FileIO io,
       SessionOpener sessions,
       StreamLog log,
@@ -83,6 +86,7 @@ public final class RowIngestion implements RowStreams, AutoCloseable {
       String cluster) {
     this.targets = new StreamTargets(access, clusters, io, sessions);
     this.log = log;
+    this.meter = meter;
     this.activity = new StreamActivity(history, cluster);
   }
 
@@ -147,6 +151,7 @@ public final class RowIngestion implements RowStreams, AutoCloseable {
     Caller caller = batch.caller();
     Target target = targets.resolve(caller, batch.table());
     targets.authorizeCluster(target);
+    meter.requireBudget(caller);
     String channel = options.channel();
     String source =
         "user "
