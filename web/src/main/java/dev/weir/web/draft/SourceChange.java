@@ -53,9 +53,10 @@ record SourceChange(String path, Declaration before, Declaration after) {
     try (DiffFormatter formatter =
         new DiffFormatter(hunks) {
           @Override
-          protected void writeHunkHeader(int startA, int endA, int startB, int endB)
-              throws IOException {
-            super.writeHunkHeader(startA + offset, endA + offset, startB + offset, endB + offset);
+          protected void writeHunkHeader(
+              int startA, int endA, int startB, int endB, String function) throws IOException {
+            super.writeHunkHeader(
+                startA + offset, endA + offset, startB + offset, endB + offset, function);
           }
         }) {
       formatter.setContext(CONTEXT_LINES);

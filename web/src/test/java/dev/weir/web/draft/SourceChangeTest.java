@@ -102,6 +102,14 @@ class SourceChangeTest {
   }
 
   @Test
+  void shouldPatchTheRightOneOfSimilarDocuments() throws IOException {
+    String other = DASHBOARD.replace("sales", "other");
+    String file = String.join("---\n", other, DASHBOARD, other.replace("other", "last"));
+
+    assertPatchApplies(change(file, "sales", spec(DASHBOARD.replace("FROM t", "FROM u"))));
+  }
+
+  @Test
   void shouldRefuseAPatchThatNeedsAnotherDocument() {
     JsonNode spec = spec(DASHBOARD.replace("h: 10", "h: 11"));
 
