@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Checks a role's grants against the stored models; see {@link OpenBaseTables}. Thread-safe. */
+/**
+ * Checks a role's grants for {@link OpenBaseTables} of the stored models and for {@link
+ * WritableSources}. Thread-safe.
+ */
 public final class ModelExposure {
   /** Warnings become part of a condition's message, whose length is limited. */
   private static final int WARNED_TABLES_MAX = 5;
@@ -70,7 +73,7 @@ public final class ModelExposure {
                         grant.object(),
                         grant.privileges().stream().map(Enum::name).toList(),
                         grant.rowFilter(),
-                        null))
+                        grant.columnMasks()))
             .toList();
     return listWarnings(
         caller,
@@ -81,7 +84,7 @@ public final class ModelExposure {
   /** A filter is a separate warning, because the API server shortens long warnings. */
   List<String> listWarnings(Caller caller, List<Grant> grants) {
     List<OpenBaseTable> open = list(caller, grants);
-    List<String> warnings = new ArrayList<>();
+    List<String> warnings = new ArrayList<>(listWritableSources(caller, grants));
     for (OpenBaseTable table : open.stream().limit(WARNED_TABLES_MAX).toList()) {
       warnings.add(table.message());
       if (table.rowFilter() != null) {
@@ -93,6 +96,23 @@ public final class ModelExposure {
     }
     if (open.size() > WARNED_TABLES_MAX) {
       warnings.add("The role's page lists all " + open.size() + " open base tables.");
+    }
+    return warnings;
+  }
+
+  private List<String> listWritableSources(Caller caller, List<Grant> grants) {
+    if (!WritableSources.mayOccurIn(grants)) {
+      return List.of();
+    }
+    ListRelationsResponse catalog =
+        meta.call(stub -> stub.listRelations(Scopes.list(caller).build()));
+    List<String> all =
+        grants.stream()
+            .flatMap(grant -> WritableSources.listWarnings(grant, grants, catalog).stream())
+            .toList();
+    List<String> warnings = new ArrayList<>(all.stream().limit(WARNED_TABLES_MAX).toList());
+    if (all.size() > WARNED_TABLES_MAX) {
+      warnings.add("The role's page lists all " + all.size() + " warnings about writable tables.");
     }
     return warnings;
   }

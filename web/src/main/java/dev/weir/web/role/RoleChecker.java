@@ -106,7 +106,7 @@ public final class RoleChecker {
     return object.replace("\"", "");
   }
 
-  private static String dotted(TableName table) {
+  static String dotted(TableName table) {
     return unquoted(String.join(".", table.getNamespaceList()) + "." + table.getName());
   }
 
@@ -156,6 +156,7 @@ public final class RoleChecker {
       }
       if (isRestricted(grant)) {
         warnIfOverridden(all);
+        warnings.addAll(WritableSources.listWarnings(grant, all, catalog));
         // The views that store macros, types and sequences have no rows.
         checkPolicies(
             tables.stream().filter(table -> !MacroNames.isStored(table.getName())).toList());

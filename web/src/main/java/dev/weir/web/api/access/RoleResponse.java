@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *     changes
  * @param closedTables at most 100 tables that stay closed until the grant's row filter or masks
  *     change; absent if there are none
- * @param warnings about base tables of models that the row filters leave open; absent if there are
- *     none, and in a list of roles
+ * @param warnings about base tables of models that the row filters leave open, and writable tables
+ *     that policies read; absent if there are none, and in a list of roles
  */
 public record RoleResponse(
     String name,
