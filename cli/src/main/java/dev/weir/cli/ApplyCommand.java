@@ -41,7 +41,7 @@ final class ApplyCommand implements Callable<Integer> {
   /**
    * Applies every file under {@code paths}, failing at the first file that is rejected.
    *
-   * @return the applied resources, as {@code KIND/NAME}
+   * @return the {@link ResourceWaiter#id} of each applied resource
    */
   static Set<String> sendAll(RestClient client, List<Path> paths, boolean verbose)
       throws IOException {

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 /** Waits for applied resources to be reconciled and shows their progress on the terminal. */
 final class ResourceWaiter {
   private static final long POLL_MILLIS = 150;
+  private static final String DEFAULT_NAMESPACE = "default";
 
   private ResourceWaiter() {}
 
@@ -29,10 +30,12 @@ final class ResourceWaiter {
     Set<String> printed = new HashSet<>();
     while (true) {
       JsonNode items = list(client);
+      boolean qualified =
+          items.valueStream().map(item -> item.path("namespace")).distinct().count() > 1;
       List<JsonNode> pending = inPhase(items, "Pending");
       inPhase(items, "Ready").stream()
           .filter(item -> applied.test(id(item)))
-          .forEach(item -> print(item, printed));
+          .forEach(item -> print(item, qualified, printed));
       if (pending.isEmpty()) {
         // Failures are reported only after the wait has ended, because a resource may fail
         // temporarily while its dependencies are pending.
@@ -40,17 +43,19 @@ final class ResourceWaiter {
         boolean succeeded = true;
         for (JsonNode item : inPhase(items, "Failed")) {
           if (applied.test(id(item)) || !failedBefore.contains(id(item))) {
-            print(item, printed);
+            print(item, qualified, printed);
             succeeded = false;
           } else {
             System.err.printf(
-                "Warning: %s had already failed: %s%n", id(item), item.path("message").asText());
+                "Warning: %s had already failed: %s%n",
+                label(item, qualified), item.path("message").asText());
           }
         }
         return succeeded;
       }
       JsonNode first = pending.getFirst();
-      Terminal.progress("  " + id(first) + ": " + first.path("message").asText("waiting"));
+      Terminal.progress(
+          "  " + label(first, qualified) + ": " + first.path("message").asText("waiting"));
       Thread.sleep(POLL_MILLIS);
     }
   }
@@ -77,15 +82,23 @@ final class ResourceWaiter {
     return found;
   }
 
-  private static void print(JsonNode item, Set<String> printed) {
+  private static void print(JsonNode item, boolean qualified, Set<String> printed) {
     if (printed.add(id(item))) {
       Terminal.endProgress();
       String mark = item.path("phase").asText().equals("Ready") ? "✓" : "✗";
-      System.out.printf("  %s %s: %s%n", mark, id(item), item.path("message").asText());
+      System.out.printf(
+          "  %s %s: %s%n", mark, label(item, qualified), item.path("message").asText());
     }
   }
 
+  /** Returns a key that is unique across namespaces. */
   static String id(JsonNode item) {
-    return item.path("kind").asText() + "/" + item.path("name").asText();
+    return label(item, true);
+  }
+
+  private static String label(JsonNode item, boolean qualified) {
+    String name = item.path("kind").asText() + "/" + item.path("name").asText();
+    String namespace = item.path("namespace").asText(DEFAULT_NAMESPACE);
+    return qualified && !namespace.equals(DEFAULT_NAMESPACE) ? name + " in " + namespace : name;
   }
 }
