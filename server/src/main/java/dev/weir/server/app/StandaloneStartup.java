@@ -145,6 +145,7 @@ public class StandaloneStartup {
             node.flightUrls().getFirst(),
             node.postgresUrl(),
             enabled(settings));
+    process.applyStored();
     BackupScheduler backups =
         new BackupScheduler(
             store,

@@ -24,12 +24,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reconciles Warehouses and ComputeClusters in standalone mode, where they map to this process
  * instead of pods. Their pod settings have no effect, and their status messages say so.
  */
 public final class ProcessResources {
+  private static final Logger LOG = LoggerFactory.getLogger(ProcessResources.class);
+
   /** The optional components of standalone mode, and the variable that enables each. */
   private static final Map<OptionalComponent, String> VARIABLES =
       Map.of(
@@ -39,14 +43,14 @@ public final class ProcessResources {
           OptionalComponent.MAIL, PodEnvironment.MAIL_SERVER + " and " + PodEnvironment.MAIL_FROM);
 
   private static final String WAREHOUSE_FIELDS =
-      "; of the specification, only defaultComputeClusterRef, pricing, calendar, teams, gateway.resultCacheBytesMax, the gateway's transaction settings, web.mcp, auth.oidc and auth.sessionLifetime apply in standalone mode";
+      "; of the specification, only defaultComputeClusterRef, pricing, calendar, teams, repositories, gateway.resultCacheBytesMax, the gateway's transaction settings, web.mcp, auth.oidc and auth.sessionLifetime apply in standalone mode";
 
   private static final String RESTORE_REFUSED =
       "spec.restore requires a Kubernetes cluster, and nothing was restored: run ./weir restore"
           + " s3://BUCKET/PREFIX --data NEW-DIRECTORY, start Weir there, and remove the field";
 
   private static final String TRINO_FIELDS =
-      "; of the specification, only trino.url and the limits other than memory and spill apply in standalone mode";
+      "; of the specification, only trino.url, grants and the limits other than memory and spill apply in standalone mode";
   private static final String TRINO_URL_MISSING =
       "spec.trino.url is required in standalone mode, which does not run Trino; start Trino as docs/using/trino.md describes, and specify its coordinator";
 
@@ -95,6 +99,21 @@ public final class ProcessResources {
   /** Returns whether the resource is a Warehouse or a ComputeCluster. */
   static boolean covers(WeirResource<?, ?> resource) {
     return resource instanceof Warehouse || resource instanceof ComputeCluster;
+  }
+
+  /**
+   * Applies the settings of the stored resources, before any resource is reconciled. A restored
+   * meta service has no settings, although the restored Warehouse is ready and is therefore
+   * reconciled late.
+   */
+  public void applyStored() {
+    try {
+      if (settings.hasResources()) {
+        var unused = settings.publish();
+      }
+    } catch (RuntimeException e) {
+      LOG.warn("cannot apply the stored warehouse settings; reconciliation retries", e);
+    }
   }
 
   /** Applies the settings of a Warehouse or ComputeCluster and returns its status. */
@@ -196,7 +215,9 @@ public final class ProcessResources {
             ? "sends its queries to the Trino at " + coordinator
             : "runs as a single node inside the standalone server and is never suspended";
     String fields =
-        trino ? TRINO_FIELDS : "; of the specification, only limits apply in standalone mode";
+        trino
+            ? TRINO_FIELDS
+            : "; of the specification, only limits and grants apply in standalone mode";
     if (trino && coordinator == null) {
       conditions.setFalse(ConditionType.READY, Reason.INVALID_SPEC, TRINO_URL_MISSING);
     } else {
@@ -206,7 +227,7 @@ public final class ProcessResources {
           runs
               + (effective
                   ? fields
-                  : "; its limits have no effect, because a cluster of this name in another namespace takes precedence"));
+                  : "; its limits and grants have no effect, because a cluster of this name in another namespace takes precedence"));
     }
     return new ComputeClusterStatus(
         conditions.toList(),

@@ -41,6 +41,10 @@ final class StandaloneSettings {
     this.meta = meta;
   }
 
+  boolean hasResources() {
+    return store.list().stream().anyMatch(stored -> KINDS.contains(stored.key().kind()));
+  }
+
   /**
    * Stores the settings and returns once they are in effect.
    *

@@ -70,6 +70,17 @@ class StandaloneSettingsIT {
   }
 
   @Test
+  void shouldApplyRestoredTeamsAndGrantsBeforeReconciliation() {
+    put("Warehouse", "a", "lake", "teams: [{namespace: red, role: red}]");
+    put("ComputeCluster", "a", "vip", "warehouseRef: {name: lake}, grants: [{role: red}]");
+
+    process.applyStored();
+
+    assertThat(settings().getTeams(0).getNamespace()).isEqualTo("red");
+    assertThat(settings().getClusters(0).getGrants().getRolesMap()).containsOnlyKeys("red");
+  }
+
+  @Test
   void shouldReportADisabledCache() {
     ProcessResources uncached =
         new ProcessResources(
@@ -107,7 +118,7 @@ class StandaloneSettingsIT {
 
     assertThat(apply(warehouse)).contains("auth.sessionLifetime apply");
     assertThat(apply(second)).contains("no effect");
-    assertThat(apply(cluster)).contains("only limits apply");
+    assertThat(apply(cluster)).contains("only limits and grants apply");
     assertThat(apply(namesake)).contains("no effect");
     assertThat(settings().getSessionLifetimeMillis()).isEqualTo(60_000);
     assertThat(settings().getClustersList())
