@@ -1,6 +1,7 @@
 package dev.weir.crds.validation;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Hints;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,10 +62,6 @@ public record Problem(
     if (!path.isEmpty()) {
       text.append(path).append(": ");
     }
-    text.append(message);
-    if (hint != null) {
-      text.append("; ").append(hint);
-    }
-    return text.toString();
+    return text.append(Hints.append(message, hint)).toString();
   }
 }

@@ -1,5 +1,6 @@
 package dev.weir.operator.apply;
 
+import dev.weir.contracts.error.Hints;
 import dev.weir.contracts.error.WeirException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
@@ -12,7 +13,7 @@ public final class FailureMessages {
    */
   public static String text(Exception failure) {
     if (failure instanceof WeirException weir) {
-      return weir.hint() == null ? weir.getMessage() : weir.getMessage() + "; " + weir.hint();
+      return Hints.append(String.valueOf(weir.getMessage()), weir.hint());
     }
     if (failure instanceof KubernetesClientException rejected && rejected.getStatus() != null) {
       return "the API server rejected a request: " + rejected.getStatus().getMessage();

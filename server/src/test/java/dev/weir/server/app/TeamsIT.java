@@ -251,6 +251,9 @@ class TeamsIT {
     String onCluster = ", computeClusterRef: {name: " + red + "}";
     teams.apply(blue, "Dashboard", "sales", dashboard(blue) + inFolder, "may not add content");
     teams.apply(blue, "Dashboard", "sales", dashboard(blue) + onCluster, "may not use cluster");
+    teams.await(blue, "Dashboard", "sales", "PermissionDenied");
+    teams.await(blue, "Dashboard", "sales", "spec.computeClusterRef: team/" + blue);
+    teams.await(blue, "Dashboard", "sales", ". Fix the listed problems");
     String allowed = dashboard(red) + inFolder + onCluster;
     teams.apply(red, "Dashboard", "sales", allowed, READY);
     assertThat(user.get(path).statusCode()).isIn(403, 404);

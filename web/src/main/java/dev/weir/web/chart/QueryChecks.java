@@ -146,8 +146,30 @@ public final class QueryChecks {
       // The columns are unknown while the statement's Trino cluster is not running.
       return description.columns().isEmpty() ? Optional.empty() : Optional.of(description);
     } catch (WeirException e) {
-      problems.add(toProblem(path, owner + (generated ? "" : position(e)), e));
+      Problem problem =
+          e.code() == ErrorCode.PERMISSION_DENIED && isClusterDenied()
+              ? new Problem(
+                  null, clusterPath(path), String.valueOf(e.getMessage()), e.hint(), e.code())
+              : toProblem(path, owner + (generated ? "" : position(e)), e);
+      if (!problems.contains(problem)) {
+        problems.add(problem);
+      }
       return Optional.empty();
+    }
+  }
+
+  private static String clusterPath(String queryPath) {
+    return (queryPath.startsWith("spec.dynamic.") ? "spec.dynamic" : "spec") + ".computeClusterRef";
+  }
+
+  /** A query without tables needs no permission other than the use of its cluster. */
+  private boolean isClusterDenied() {
+    try {
+      // With the cache, the query is a health check, which needs no grant.
+      var unused = describer.apply(QueryRequest.of(caller, "SELECT 1", origin).withoutCache());
+      return false;
+    } catch (WeirException e) {
+      return e.code() == ErrorCode.PERMISSION_DENIED;
     }
   }
 

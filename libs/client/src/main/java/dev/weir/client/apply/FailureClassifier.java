@@ -1,6 +1,7 @@
 package dev.weir.client.apply;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.Hints;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.condition.Reason;
 
@@ -53,7 +54,6 @@ final class FailureClassifier {
   }
 
   static String message(WeirException failure) {
-    String hint = failure.hint();
-    return hint == null ? failure.getMessage() : failure.getMessage() + "; " + hint;
+    return Hints.append(String.valueOf(failure.getMessage()), failure.hint());
   }
 }

@@ -1,0 +1,23 @@
+package dev.weir.contracts.error;
+
+import org.jspecify.annotations.Nullable;
+
+/** Joins an error message and its hint. */
+public final class Hints {
+  private Hints() {}
+
+  /** Appends a hint as a new sentence after a period, and otherwise after a semicolon. */
+  public static String append(String message, @Nullable String hint) {
+    if (hint == null) {
+      return message;
+    }
+    if (!message.endsWith(".")) {
+      return message + "; " + hint;
+    }
+    // A field name or path at the start retains its case.
+    boolean startsWithWord = hint.matches("(?s)[a-z]+ .*");
+    return message
+        + " "
+        + (startsWithWord ? Character.toUpperCase(hint.charAt(0)) + hint.substring(1) : hint);
+  }
+}
