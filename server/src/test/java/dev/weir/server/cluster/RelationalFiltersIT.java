@@ -450,6 +450,21 @@ class RelationalFiltersIT {
     assertClosesItems(admin, "DROP NAMESPACE lists CASCADE");
   }
 
+  @Test
+  void shouldNotNameAClosedTableThatTheCallerCannotSee() {
+    entitleBy("lab.roster");
+    Role.Builder role = Role.newBuilder().setTenant("default").setName("owners").addMembers("cy");
+    role.addGrantsBuilder().setObject("lab").addPrivileges(Privilege.DROP);
+    var unused = warehouse.meta().putRole(role.build());
+    var drop = TestingQueryRunner.request(createUser("cy", Map.of()), "DROP TABLE lab.roster");
+
+    assertThat(requests.sql().run(drop).status().warnings())
+        .singleElement()
+        .asString()
+        .contains("A table is closed to the role r")
+        .doesNotContain("items");
+  }
+
   private void assertClosesItems(Caller caller, String sql) {
     assertThat(requests.sql().run(TestingQueryRunner.request(caller, sql)).status().warnings())
         .as(sql)

@@ -8,6 +8,7 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.TableAccess;
+import java.util.List;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +38,7 @@ record ClosedTableWarnings(TableAccess access) {
       return;
     }
     try {
-      for (ClosedTable closed : access.listClosed(removed, context.caller())) {
+      for (ClosedTable closed : listClosed(removed, context)) {
         progress.warn(
             "%s is closed to the role %s: %s. Restore that table, or change the role's row filter or column masks."
                 .formatted(closed.getTable(), closed.getRole(), closed.getReason()));
@@ -50,12 +51,34 @@ record ClosedTableWarnings(TableAccess access) {
     }
   }
 
+  /** A subquery can close another table, whose name and columns the caller may not know. */
+  private List<ClosedTable> listClosed(Relation changed, QueryContext context) {
+    return access.listClosed(changed, context.caller()).stream()
+        .map(
+            closed ->
+                isVisible(closed, changed, context)
+                    ? closed
+                    : closed.toBuilder()
+                        .setTable("A table")
+                        .setReason("its policy depends on " + TableAccess.identifier(changed))
+                        .build())
+        .distinct()
+        .toList();
+  }
+
+  private boolean isVisible(ClosedTable closed, Relation changed, QueryContext context) {
+    // A quoted name is not found, and so is hidden too.
+    return context.caller().admin()
+        || closed.getTable().replace("\"", "").equals(TableAccess.identifier(changed).toString())
+        || access.find(TableIdentifier.parse(closed.getTable()), context).isPresent();
+  }
+
   private void warn(Relation table, QueryContext context, Progress progress) {
     if (Scopes.isTemporary(table.getName().getNamespaceList())) {
       return;
     }
 
-    for (ClosedTable closed : access.listClosed(table, context.caller())) {
+    for (ClosedTable closed : listClosed(table, context)) {
       progress.warn(
           "%s is closed to the role %s: %s. Change the role's row filter or column masks to reopen it; if they are still right, add a SQL comment to them."
               .formatted(closed.getTable(), closed.getRole(), closed.getReason()));
