@@ -48,6 +48,7 @@ public class PreviewEndpoint {
   @Operation(
       operationId = "checkPreview",
       summary = "Validates unsaved models, and an unsaved dashboard on them")
+  @APIResponse(responseCode = "204", description = "The resources are valid")
   public void check(
       @Context ContainerRequestContext request, @RequestBody(required = true) PreviewRequest body) {
     previews.check(Callers.of(request), require(body));
