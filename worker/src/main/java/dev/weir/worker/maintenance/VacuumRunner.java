@@ -8,9 +8,9 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.queue.Job;
-import dev.weir.worker.query.JobQueries;
 import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobHandler;
+import dev.weir.worker.run.JobQueries;
 import dev.weir.worker.run.JobRun;
 import dev.weir.worker.run.ResumableQuery;
 

@@ -17,6 +17,7 @@ import dev.weir.worker.notebook.CellJobPublisher;
 import dev.weir.worker.notebook.CellJobRun;
 import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobHandler;
+import dev.weir.worker.run.JobQueries;
 import dev.weir.worker.run.JobRun;
 import dev.weir.worker.run.ResumableQuery;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.weir.worker.query;
+package dev.weir.worker.run;
 
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
@@ -11,7 +11,6 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.queue.Job;
-import dev.weir.worker.run.JobRun;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
