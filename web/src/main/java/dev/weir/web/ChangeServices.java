@@ -21,7 +21,8 @@ public record ChangeServices(
                 ContentKind.DASHBOARD, content.dashboards().service()::put,
                 ContentKind.MODEL, content.models()::put,
                 ContentKind.NOTEBOOK, content.notebooks()::put,
-                ContentKind.REPORT, content.reports().service()::put));
+                ContentKind.REPORT, content.reports().service()::put),
+            content.notebooks().collaboration()::flush);
     return new ChangeServices(
         drafts,
         new ProposalService(

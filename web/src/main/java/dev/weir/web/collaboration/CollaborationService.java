@@ -155,6 +155,15 @@ public final class CollaborationService implements AutoCloseable {
     publish(tenant, slug, "");
   }
 
+  /**
+   * Saves the edits that were acknowledged but are not yet part of the stored notebook.
+   *
+   * @throws WeirException if the edited notebook cannot be saved
+   */
+  public void flush(Caller caller, String slug) {
+    documents.save(caller, slug);
+  }
+
   NotebookSynchronizer documents() {
     return documents;
   }

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 
 /**
  * Creates drafts of managed content and compares them with their sources. A draft is a private copy
@@ -41,10 +42,15 @@ public final class DraftService {
 
   private final ContentRepository contents;
   private final Map<ContentKind, Writer> writers;
+  private final BiConsumer<Caller, String> flushNotebook;
 
-  public DraftService(ContentRepository contents, Map<ContentKind, Writer> writers) {
+  public DraftService(
+      ContentRepository contents,
+      Map<ContentKind, Writer> writers,
+      BiConsumer<Caller, String> flushNotebook) {
     this.contents = contents;
     this.writers = writers;
+    this.flushNotebook = flushNotebook;
   }
 
   /** Validates and stores a resource of one kind. */
@@ -114,6 +120,11 @@ public final class DraftService {
   SpecChange compare(Caller caller, String kind, String slug) {
     StoredContent draft = load(caller, key(caller, kind, slug));
     ContentPermissions.checkOwner(caller, draft.summary());
+    if (draft.key().kind() == ContentKind.NOTEBOOK) {
+      // The editor shows an edit as saved before it reaches the stored notebook.
+      flushNotebook.accept(caller, draft.key().slug());
+      draft = load(caller, draft.key());
+    }
     DraftMark mark =
         findMark(draft)
             .orElseThrow(
