@@ -34,6 +34,38 @@ const putDashboard = (page, name, sql, more = {}) =>
 describe('compute and cost', () => {
   const open = browserForTests();
 
+  test('shows the bill, and sets and removes a budget', async () => {
+    const role = `budgeted_${Date.now()}`;
+    const page = await open('/');
+    await runSql(page, `CREATE ROLE ${role}`);
+    await runSql(page, 'SELECT max(random()) FROM range(1000)');
+    await page.goto(`${url}/usage`);
+    const bill = page.getByRole('region', { name: 'Bill' });
+    await bill.getByRole('cell', { name: '(no team)' }).waitFor();
+    await bill.getByLabel('Totals per').selectOption('workload');
+    await bill.getByRole('cell', { name: 'Query' }).waitFor();
+    const [download] = await Promise.all([page.waitForEvent('download'), bill.getByRole('link').click()]);
+    assert.match(readFileSync(await download.path(), 'utf8'), /^workload,operations,.*"QUERY",[1-9]/s);
+
+    await page.getByRole('button', { name: 'Add a budget' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Monthly budget' });
+    await dialog.getByRole('combobox', { name: 'Role' }).selectOption(role);
+    await dialog.getByRole('spinbutton', { name: 'Limit' }).fill('0');
+    await dialog.getByRole('combobox', { name: 'When it is exhausted' }).selectOption('refuse');
+    await checkAccessibility(page, 'usage-budget');
+    await dialog.getByRole('button', { name: 'Save' }).click();
+    const warning = page.getByText(`Budget of the role ${role}: exhausted.`);
+    await warning.waitFor();
+    assert.equal((await send(page, 'GET', `/budgets/${role}`)).refuses, true);
+
+    await page.getByRole('button', { name: `Edit the budget of ${role}` }).click();
+    await screenshot(page, 'usage-budgets');
+    await dialog.getByRole('button', { name: 'Remove budget' }).click();
+    await warning.waitFor({ state: 'detached' });
+    await runSql(page, `DROP ROLE ${role}`);
+    assert.deepEqual(page.problems, []);
+  });
+
   test("finds a user's queries, prices them, and shows that user only their own", async () => {
     const user = `spender_${Date.now()}`;
     const slug = user.replace('_', '-');
@@ -93,7 +125,9 @@ describe('compute and cost', () => {
       assert.equal((await send(theirs, 'GET', `/dashboards/${slug}`)).resource.status.cost, undefined);
       await theirs.goto(`${url}/usage`);
       await theirs.getByText('Your own usage').waitFor();
-      assert.deepEqual(await theirs.locator('tbody td:first-child').allInnerTexts(), [user]);
+      assert.deepEqual(await theirs.getByRole('tabpanel').locator('tbody td:first-child').allInnerTexts(), [
+        user,
+      ]);
       assert.equal((await send(theirs, 'GET', '/activity?user=admin')).totals.queries, 0);
       assert.deepEqual((await send(theirs, 'GET', '/compute')).clusters[0].nodes, []);
 

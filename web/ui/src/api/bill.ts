@@ -10,7 +10,7 @@ export const POD_HOURS = 'pod-hours';
 
 export const loadBill = (query: BillQuery) => call('GET /bill', { query });
 export const billCsvUrl = (query: BillQuery) => apiUrl('/bill/csv', {}, query);
-export const listBudgets = () => call('GET /budgets');
+export const listBudgets = () => call('GET /budgets', {});
 export const saveBudget = (role: string, body: BudgetRequest) =>
   call('PUT /budgets/{role}', { path: { role }, body });
 export const deleteBudget = (role: string) => call('DELETE /budgets/{role}', { path: { role } });

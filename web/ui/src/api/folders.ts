@@ -3,7 +3,7 @@ import type { SharingGrant } from './sharing.ts';
 
 export type { FolderSharing } from './schema.ts';
 
-export const listFolders = () => call('GET /folders');
+export const listFolders = () => call('GET /folders', {});
 export const loadFolderSharing = (path: string) => call('GET /folders/sharing', { query: { path } });
 export const saveFolderSharing = (path: string, grants: SharingGrant[]) =>
   call('PUT /folders/sharing', { query: { path }, body: { grants } });
