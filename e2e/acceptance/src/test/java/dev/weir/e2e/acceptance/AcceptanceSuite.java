@@ -49,7 +49,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class AcceptanceSuite implements ContentSteps, ExistingDataSteps {
+abstract class AcceptanceSuite implements ContentSteps, ExistingDataSteps, TeamSteps {
   static final ObjectMapper JSON = new ObjectMapper();
 
   private static final int ORDERS = 300;

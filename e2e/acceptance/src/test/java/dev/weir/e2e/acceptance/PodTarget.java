@@ -28,6 +28,7 @@ final class PodTarget implements AcceptanceTarget {
 
   private final OperatedCluster cluster = OperatedCluster.shared();
   private final Stack stack = new Stack(cluster, NAMESPACE, WAREHOUSE);
+  private final PodLifetimes lifetimes = new PodLifetimes(cluster.client(), NAMESPACE);
   private final Set<Path> applied = new LinkedHashSet<>();
   private final Map<String, Integer> forwarded = new ConcurrentHashMap<>();
   private final HostCommand kubectl;
@@ -49,6 +50,10 @@ final class PodTarget implements AcceptanceTarget {
 
   HostCommand kubectl() {
     return kubectl;
+  }
+
+  PodLifetimes lifetimes() {
+    return lifetimes;
   }
 
   Stack stack() {
@@ -166,6 +171,7 @@ final class PodTarget implements AcceptanceTarget {
    */
   @Override
   public void close() {
+    lifetimes.close();
     try (ForeignSystems _ = foreign) {
       deleteResources();
     }
