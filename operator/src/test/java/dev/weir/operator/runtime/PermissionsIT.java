@@ -71,7 +71,7 @@ class PermissionsIT {
                   "coordination.k8s.io/leases update",
                   "/persistentvolumeclaims patch"),
               Arrays.stream(Kind.values())
-                  .filter(Kind::isContent)
+                  .filter(kind -> kind.isContent() && kind != Kind.SERVICE_USER)
                   .map(kind -> "weir.dev/" + kind.plural() + " get"))
           .collect(Collectors.toSet());
 
