@@ -66,6 +66,9 @@ final class GrantLists {
     }
     admin.call("DELETE", PATH, null);
     admin.call("DELETE", FOLDER, null);
+    if (suite.target instanceof PodTarget pods) {
+      pods.kubectl().and("delete", "computecluster", "treasury").run("delete the cluster");
+    }
     admin.sql("DROP USER teller");
     admin.sql("DROP ROLE treasury");
   }
