@@ -74,7 +74,9 @@ final class EngineSettings {
         role == Role.ALL && disk.isEmpty()
             ? defaults
             : defaults.withDiskBytesMax(disk.orElse(POD_CACHE_BYTES));
-    return caches.withHotBytesMax(Math.max(0, config.hot().bytes().orElse(caches.hotBytesMax())));
+    return caches
+        .withHotBytesMax(Math.max(0, config.hot().bytes().orElse(caches.hotBytesMax())))
+        .withRollupBytesMax(Math.max(0, config.rollup().bytes().orElse(caches.rollupBytesMax())));
   }
 
   /**

@@ -151,6 +151,8 @@ public interface ServerConfig {
 
   Hot hot();
 
+  Rollup rollup();
+
   Queries queries();
 
   Database database();
@@ -324,8 +326,8 @@ public interface ServerConfig {
   /** The disk cache of data files. */
   interface Cache {
     /**
-     * The disk space for cached data files (60%) and the hot tier (40%). Defaults to 10 GiB in a
-     * pod, and 20,000 MiB of data files in standalone mode.
+     * The disk space for cached data files (60%), the hot tier (35%) and rollups (5%). Defaults to
+     * 10 GiB in a pod, and 20,000 MiB of data files in standalone mode.
      */
     @WithConverter(ByteSizeConverter.class)
     OptionalLong bytes();
@@ -355,8 +357,18 @@ public interface ServerConfig {
   /** The hot tier. */
   interface Hot {
     /**
-     * The capacity of the hot tier; 0 disables it. Defaults to 40% of {@code WEIR_CACHE_BYTES}, or
+     * The capacity of the hot tier; 0 disables it. Defaults to 35% of {@code WEIR_CACHE_BYTES}, or
      * 8,000 MiB in standalone mode without that variable.
+     */
+    @WithConverter(ByteSizeConverter.class)
+    OptionalLong bytes();
+  }
+
+  /** The automatic rollups. */
+  interface Rollup {
+    /**
+     * The disk space for rollups; 0 disables them. Defaults to 5% of {@code WEIR_CACHE_BYTES}, or
+     * 2,000 MiB in standalone mode without that variable.
      */
     @WithConverter(ByteSizeConverter.class)
     OptionalLong bytes();

@@ -147,6 +147,19 @@ class ServerSettingsTest {
     assertThat(engine.admission()).isEqualTo(new EngineConfig.Admission(3, 5, 90_000));
     assertThat(engine.caches().fileBytesMax()).isEqualTo(60);
     assertThat(engine.caches().hotBytesMax()).isEqualTo(7);
+    assertThat(engine.caches().rollupBytesMax()).isEqualTo(5);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "1Mi, 1048576"})
+  void shouldSizeRollupsIndependentlyOfTheHotTier(String text, long bytes) {
+    variables.put(PodEnvironment.CACHE_BYTES, "100");
+    variables.put("WEIR_ROLLUP_BYTES", text);
+
+    EngineConfig.Caches caches = ServerSettings.of(variables).engine().caches();
+
+    assertThat(caches.rollupBytesMax()).isEqualTo(bytes);
+    assertThat(caches.hotBytesMax()).isEqualTo(35);
   }
 
   @ParameterizedTest

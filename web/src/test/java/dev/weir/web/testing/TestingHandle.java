@@ -154,6 +154,7 @@ final class TestingHandle implements QueryHandle {
             new PinnedTable("default.flights", "7", SNAPSHOT_MILLIS - 1),
             new PinnedTable("default.airports", "8", SNAPSHOT_MILLIS)),
         List.of(),
+        null,
         null);
   }
 }

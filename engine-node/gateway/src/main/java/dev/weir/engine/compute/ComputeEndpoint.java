@@ -10,6 +10,7 @@ import dev.weir.contracts.engine.v1.RunEvent;
 import dev.weir.contracts.engine.v1.Task;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.RollupUse;
 import dev.weir.contracts.task.PeriodicTask;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.PinnedRelations;
@@ -205,6 +206,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
 
     @Override
     public void planned(PlanTotals plan, DoubleSupplier percent) {
+      RollupUse rollup = plan.rollup();
       events.send(
           RunEvent.newBuilder()
               .setPlanned(
@@ -212,6 +214,8 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
                       .setFilesRead(plan.filesRead())
                       .setFilesTotal(plan.filesTotal())
                       .setFilesStreamed(plan.filesStreamed())
+                      .setRollupUsed(rollup != null && rollup.used())
+                      .setRollupDetail(rollup == null ? "" : rollup.detail())
                       .setRowsPlanned(plan.rowsPlanned())
                       .setRowsTotal(plan.rowsTotal())
                       .addAllWarnings(plan.warnings()))

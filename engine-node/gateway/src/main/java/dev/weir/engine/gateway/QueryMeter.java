@@ -3,6 +3,7 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.QueryStage;
 import dev.weir.contracts.query.QueryStats;
+import dev.weir.contracts.query.RollupUse;
 import dev.weir.engine.task.PlanTotals;
 import dev.weir.engine.task.RunTotals;
 import java.util.List;
@@ -34,6 +35,7 @@ final class QueryMeter {
   private volatile int filesRead;
   private volatile int filesTotal;
   private volatile int filesStreamed;
+  private volatile @Nullable RollupUse rollup;
   private volatile long rowsTotal;
   private volatile long rowsRead;
   private volatile long bytesRead;
@@ -61,6 +63,7 @@ final class QueryMeter {
     filesRead = planned.filesRead();
     filesTotal = planned.filesTotal();
     filesStreamed = planned.filesStreamed();
+    rollup = planned.rollup();
     rowsTotal = planned.rowsTotal();
   }
 
@@ -150,6 +153,7 @@ final class QueryMeter {
         truncated,
         tables,
         stages,
-        filesStreamed == 0 ? null : filesStreamed);
+        filesStreamed == 0 ? null : filesStreamed,
+        rollup);
   }
 }

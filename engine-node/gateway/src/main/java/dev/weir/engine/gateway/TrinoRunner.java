@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrinoRunner implements StatementRunner {
   /** Trino plans the files itself and does not report them. */
-  private static final PlanTotals UNKNOWN_PLAN = new PlanTotals(0, 0, 0, 0, List.of(), 0);
+  private static final PlanTotals UNKNOWN_PLAN = new PlanTotals(0, 0, 0, 0, List.of(), 0, null);
 
   private final Supplier<TrinoAccess> access;
   private final Supplier<@Nullable SSLContext> tls;

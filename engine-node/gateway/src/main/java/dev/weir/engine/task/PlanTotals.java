@@ -1,8 +1,10 @@
 package dev.weir.engine.task;
 
+import dev.weir.contracts.query.RollupUse;
 import dev.weir.engine.planner.PlannedTable;
 import dev.weir.engine.planner.StatementPlan;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Summary statistics of a query's plan.
@@ -13,6 +15,7 @@ import java.util.List;
  * @param rowsTotal number of rows in all files of the pinned snapshots
  * @param warnings warnings about values fetched from external tables
  * @param filesStreamed number of selected files that do not fit in the file cache
+ * @param rollup the rollup that is read, or why none is; null without an aggregate
  */
 public record PlanTotals(
     int filesRead,
@@ -20,7 +23,8 @@ public record PlanTotals(
     long rowsPlanned,
     long rowsTotal,
     List<String> warnings,
-    int filesStreamed) {
+    int filesStreamed,
+    @Nullable RollupUse rollup) {
 
   /** Computes the totals of a plan. */
   public static PlanTotals of(StatementPlan plan) {
@@ -32,7 +36,8 @@ public record PlanTotals(
         plan.hot().values().stream().flatMap(scan -> scan.warnings().stream()).toList(),
         plan.streamed().keySet().stream()
             .mapToInt(key -> plan.tables().get(key).files().size())
-            .sum());
+            .sum(),
+        null);
   }
 
   private static long rows(StatementPlan plan) {

@@ -5,7 +5,10 @@ package dev.weir.contracts.config;
  * spec.cache.size}. Kubernetes evicts a pod that exceeds an ephemeral volume.
  */
 public final class ComputeVolume {
-  /** The share for cached data files and the hot tier. Spill files and writes share the rest. */
+  /**
+   * The share for cached data files, the hot tier and rollups. Spill files and writes share the
+   * rest.
+   */
   public static final int CACHE_PERCENT = 70;
 
   /** The default spill limit. It leaves room for the files of a write that spills. */

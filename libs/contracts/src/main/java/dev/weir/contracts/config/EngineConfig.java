@@ -116,6 +116,9 @@ public record EngineConfig(
    * @param fileFetchesMax maximum number of concurrent requests to a remote object store
    * @param hotBytesMax total size of the hot tier, which holds frequently read columns in the SQL
    *     engine's native format; 0 disables it
+   * @param rollupBytesMax total size of the rollups, which hold partial aggregates; 0 disables them
+   * @param rollupRowsMin rows of the smallest table that gets rollups; 0, for tests, builds a
+   *     rollup during the first query that can use it
    * @param diskFreeShare fraction of the cache disk that cached data files and the hot tier leave
    *     free; 0 reserves no space
    */
@@ -131,39 +134,53 @@ public record EngineConfig(
       long fileBytesMax,
       int fileFetchesMax,
       long hotBytesMax,
+      long rollupBytesMax,
+      long rollupRowsMin,
       double diskFreeShare) {
 
     /**
      * Fraction of a node's disk cache that is used for the hot tier, which holds frequently read
      * columns in the SQL engine's native format.
      */
-    private static final double HOT_SHARE = 0.4;
+    private static final double HOT_SHARE = 0.35;
+
+    private static final double ROLLUP_SHARE = 0.05;
 
     /** Fraction of the disk to leave free. Kubernetes evicts pods when less than 15% is free. */
     private static final double FREE_SHARE = 0.2;
 
     /**
-     * Returns a copy that divides a disk budget of {@code bytes} between cached data files and the
-     * hot tier. The copy also keeps part of the disk free for other processes.
+     * Returns a copy that divides a disk budget of {@code bytes} between cached data files, the hot
+     * tier and rollups. The copy also keeps part of the disk free for other processes.
      */
     public Caches withDiskBytesMax(long bytes) {
       long hot = (long) (HOT_SHARE * bytes);
-      return withFileBytesMax(bytes - hot).withHotBytesMax(hot).withDiskFreeShare(FREE_SHARE);
+      long rollups = (long) (ROLLUP_SHARE * bytes);
+      return withDisk(bytes - hot - rollups, hot, rollups, rollupRowsMin, FREE_SHARE);
     }
 
     public Caches withDiskFreeShare(double share) {
-      return withDisk(fileBytesMax, hotBytesMax, share);
+      return withDisk(fileBytesMax, hotBytesMax, rollupBytesMax, rollupRowsMin, share);
     }
 
     public Caches withFileBytesMax(long bytes) {
-      return withDisk(bytes, hotBytesMax, diskFreeShare);
+      return withDisk(bytes, hotBytesMax, rollupBytesMax, rollupRowsMin, diskFreeShare);
     }
 
     public Caches withHotBytesMax(long bytes) {
-      return withDisk(fileBytesMax, bytes, diskFreeShare);
+      return withDisk(fileBytesMax, bytes, rollupBytesMax, rollupRowsMin, diskFreeShare);
     }
 
-    private Caches withDisk(long fileBytes, long hotBytes, double share) {
+    public Caches withRollupBytesMax(long bytes) {
+      return withDisk(fileBytesMax, hotBytesMax, bytes, rollupRowsMin, diskFreeShare);
+    }
+
+    public Caches withRollupRowsMin(long rows) {
+      return withDisk(fileBytesMax, hotBytesMax, rollupBytesMax, rows, diskFreeShare);
+    }
+
+    private Caches withDisk(
+        long fileBytes, long hotBytes, long rollupBytes, long rollupRows, double share) {
       return new Caches(
           resultBytesMax,
           resultEntryBytesMax,
@@ -176,6 +193,8 @@ public record EngineConfig(
           fileBytes,
           fileFetchesMax,
           hotBytes,
+          rollupBytes,
+          rollupRows,
           share);
     }
   }
@@ -185,6 +204,11 @@ public record EngineConfig(
   /** Returns the directory of the hot tier, the cache of frequently read columns. */
   public Path hotFolder() {
     return cacheFolder.resolve("hot");
+  }
+
+  /** Returns the directory of the rollups, the cache of partial aggregates. */
+  public Path rollupFolder() {
+    return cacheFolder.resolve("rollups");
   }
 
   /** Returns the directory that records which rows of data files are deleted. */
@@ -226,6 +250,8 @@ public record EngineConfig(
             20_000 * MIB,
             8,
             8_000 * MIB,
+            2_000 * MIB,
+            500_000,
             0));
   }
 

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param stages the stages of a query on a Trino cluster; empty for other statements
  * @param filesStreamed number of files read that were streamed because they do not fit in the
  *     node's file cache; null if there are none
+ * @param rollup the rollup that was used, or why none was; null without an aggregate, on a result
+ *     cache hit, and if a row filter applies
  */
 public record QueryStats(
     boolean cacheHit,
@@ -52,7 +54,8 @@ public record QueryStats(
     boolean truncated,
     List<PinnedTable> tables,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<QueryStage> stages,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer filesStreamed) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer filesStreamed,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RollupUse rollup) {
 
   public QueryStats {
     stages = stages == null ? List.of() : stages;
@@ -79,12 +82,14 @@ public record QueryStats(
         false,
         List.of(),
         List.of(),
+        null,
         null);
   }
 
   /**
    * Returns a copy for a user who is subject to a row filter. It omits row counts, and the files
-   * and bytes read, which reveal the bounds of hidden values.
+   * and bytes read, which reveal the bounds of hidden values. It also omits the rollup, whose use
+   * depends on the number of hidden rows.
    */
   public QueryStats withoutRowCounts() {
     return new QueryStats(
@@ -106,6 +111,7 @@ public record QueryStats(
         truncated,
         tables,
         stages.stream().map(QueryStage::withoutCounts).toList(),
+        null,
         null);
   }
 }

@@ -19,6 +19,7 @@ import dev.weir.contracts.query.QueryStats;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.QueryUsage;
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.contracts.query.RollupUse;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.audit.AuditRepository;
 import dev.weir.database.jdbc.JdbcStatements;
@@ -418,6 +419,7 @@ abstract class QueryHistoryContractTest extends BillContractTest {
                 true,
                 status.stats().tables(),
                 List.of(),
+                null,
                 null),
             null,
             MIDNIGHT + number,
@@ -467,7 +469,8 @@ abstract class QueryHistoryContractTest extends BillContractTest {
                 true,
                 List.of(new PinnedTable("default.t", "9007199254740993", 5L)),
                 List.of(),
-                null),
+                null,
+                RollupUse.none("the table is too small")),
             error == null ? null : new ErrorBody.Detail(error, "the cause", null, 1, 2, 3, id),
             millis,
             List.of(),

@@ -48,6 +48,8 @@ final class TestingFiles {
             bytesMax,
             fetchesMax,
             caches.hotBytesMax(),
+            caches.rollupBytesMax(),
+            caches.rollupRowsMin(),
             caches.diskFreeShare()));
   }
 

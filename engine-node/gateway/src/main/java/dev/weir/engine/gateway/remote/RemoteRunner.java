@@ -5,6 +5,7 @@ import dev.weir.contracts.engine.v1.Planned;
 import dev.weir.contracts.engine.v1.RunEvent;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.RollupUse;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.command.ClusterDirectory;
@@ -255,7 +256,10 @@ final class RemoteRunner implements StatementRunner {
         planned.getRowsPlanned(),
         planned.getRowsTotal(),
         planned.getWarningsList(),
-        planned.getFilesStreamed());
+        planned.getFilesStreamed(),
+        planned.getRollupDetail().isEmpty()
+            ? null
+            : new RollupUse(planned.getRollupUsed(), planned.getRollupDetail()));
   }
 
   private static RunTotals totals(Done done) {
