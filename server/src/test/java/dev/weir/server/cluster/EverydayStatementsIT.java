@@ -531,6 +531,16 @@ class EverydayStatementsIT {
   }
 
   @Test
+  void shouldReadNoRowsAtATimeWhenATableHadNotBeenWritten() {
+    admin.run("CREATE TABLE unwritten AS FROM items WHERE false");
+    String query = "SELECT count(*) FROM unwritten AT (TIMESTAMP => '%d-01-01')";
+
+    assertThat(admin.rows("SHOW SNAPSHOTS FROM unwritten")).isEqualTo("[]");
+    assertThat(admin.rows(query.formatted(2100))).isEqualTo("[[0]]");
+    admin.fails(query.formatted(2000), ErrorCode.VALUE_ERROR);
+  }
+
+  @Test
   void shouldEvaluateTheTimeInAt() {
     String query = "SELECT count(*) FROM items AT (TIMESTAMP => now() %s INTERVAL 1 HOUR)";
     assertThat(admin.rows(query.formatted("+"))).isEqualTo("[[2]]");

@@ -2,7 +2,6 @@ package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.types.TemporalText;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +10,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.Locale;
-import java.util.Objects;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotRef;
 import org.apache.iceberg.TableMetadata;
@@ -77,8 +75,7 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis, @Nullab
    * @throws WeirException VALUE_ERROR if the table has no such snapshot
    */
   public Snapshot snapshotOf(RelationName name, TableMetadata table) {
-    return Objects.requireNonNull(
-        SnapshotResolver.choose(name, Policy.getDefaultInstance(), table, this).snapshot());
+    return SnapshotResolver.snapshot(name, table, this);
   }
 
   /** Encodes a tag's name, because the result is part of a view name, whose case DuckDB ignores. */

@@ -20,9 +20,25 @@ final class SnapshotResolver {
   private SnapshotResolver() {}
 
   static ResolvedTable choose(RelationName name, Policy policy, TableMetadata table, Pin pin) {
-    if (pin.equals(Pin.NOW)) {
-      return new ResolvedTable(name, policy, pin, table, table.schema(), table.currentSnapshot());
+    if (pin.equals(Pin.NOW) || selectsEmptyPresent(table, pin)) {
+      return new ResolvedTable(
+          name, policy, Pin.NOW, table, table.schema(), table.currentSnapshot());
     }
+    Snapshot snapshot = snapshot(name, table, pin);
+    Integer schemaId = snapshot.schemaId();
+    Schema schema = schemaId == null ? null : table.schemasById().get(schemaId);
+    return new ResolvedTable(
+        name, policy, pin, table, schema == null ? table.schema() : schema, snapshot);
+  }
+
+  /** A table has no snapshot until its first write. */
+  private static boolean selectsEmptyPresent(TableMetadata table, Pin pin) {
+    return table.currentSnapshot() == null
+        && pin.epochMillis() != null
+        && pin.epochMillis() >= table.lastUpdatedMillis();
+  }
+
+  static Snapshot snapshot(RelationName name, TableMetadata table, Pin pin) {
     Long id = pin.snapshotId();
     if (pin.ref() != null) {
       id = snapshotNamed(name, table, pin.ref());
@@ -38,10 +54,7 @@ final class SnapshotResolver {
               : "table " + name + " had no snapshot at " + Instant.ofEpochMilli(pin.epochMillis()),
           earliest(table));
     }
-    Integer schemaId = snapshot.schemaId();
-    Schema schema = schemaId == null ? null : table.schemasById().get(schemaId);
-    return new ResolvedTable(
-        name, policy, pin, table, schema == null ? table.schema() : schema, snapshot);
+    return snapshot;
   }
 
   /**
