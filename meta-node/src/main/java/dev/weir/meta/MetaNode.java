@@ -33,6 +33,7 @@ import dev.weir.meta.service.SqlTransactionStore;
 import dev.weir.meta.service.StateBackup;
 import dev.weir.meta.service.TenantStore;
 import dev.weir.meta.service.TokenStore;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.meta.stream.LogBackup;
 import dev.weir.meta.stream.LogPurger;
@@ -279,6 +280,14 @@ public final class MetaNode implements AutoCloseable {
       purges.rescan();
     }
     return moved;
+  }
+
+  /**
+   * Returns whether this member has the first tenant, which a new group creates in the background.
+   */
+  public boolean isBootstrapped() {
+    byte[] key = StateKeys.tenant(config.bootstrap().tenant());
+    return raft.store().read(view -> view.find(key)) != null;
   }
 
   /** Returns the current leader and this node's log position. */

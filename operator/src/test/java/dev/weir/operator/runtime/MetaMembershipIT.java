@@ -85,6 +85,7 @@ class MetaMembershipIT {
           assertThat(ready.observedGeneration()).isEqualTo(warehouse.getMetadata().getGeneration());
           assertThat(catalog.running()).isEqualTo(members);
           assertThat(catalog.peers(0)).hasSize(members);
+          assertThat(catalog.isBootstrapped()).isTrue();
         });
   }
 

@@ -80,6 +80,13 @@ final class TestingMetaGroup implements AutoCloseable {
     return node == null ? List.of() : List.copyOf(node.status().peerIds());
   }
 
+  /**
+   * Returns whether the first member could pass its readiness probe, which no kubelet runs here.
+   */
+  synchronized boolean isBootstrapped() {
+    return nodes.containsKey(0) && nodes.get(0).isBootstrapped();
+  }
+
   /** Returns the settings that the operator has stored. */
   synchronized WarehouseSettings settings() {
     assertThat(nodes).containsKey(0);

@@ -64,6 +64,9 @@ public final class MetaComponent implements AutoCloseable {
       return new ComponentStatus(
           ComponentStatus.META, false, "waiting to join the meta service's Raft group");
     }
+    if (!status.leaderId().isEmpty() && !node.isBootstrapped()) {
+      return new ComponentStatus(ComponentStatus.META, false, "creating the catalog");
+    }
     return MetaConnection.state(status.leaderId(), status.appliedIndex());
   }
 
