@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Recognizes expressions whose value depends on one row only. It is an allow list: an expression
  * that it does not know causes a full refresh, which is always correct. Stateless.
  */
-final class RowExpressions {
+public final class RowExpressions {
   /** Deterministic scalar functions, operators, and macros that expand to them. */
   static final Set<String> FUNCTIONS =
       Set.of(
@@ -43,6 +43,11 @@ final class RowExpressions {
 
   private RowExpressions() {}
 
+  /** Returns whether a function is scalar, and depends only on its arguments and the time zone. */
+  public static boolean isDeterministic(String function) {
+    return FUNCTIONS.contains(function) || isLibraryScalar(function);
+  }
+
   /** Names the first part of a syntax tree that is not allowed; empty if there is none. */
   static Optional<String> findUnsupported(Node tree) {
     return tree.findAll(Expr.class).stream()
@@ -58,9 +63,7 @@ final class RowExpressions {
     return switch (expression) {
       case Expr.Call call when call.window() -> "a window expression";
       case Expr.Call call ->
-          FUNCTIONS.contains(call.name()) || isLibraryScalar(call.name())
-              ? null
-              : "the function " + call.name() + " in this position";
+          isDeterministic(call.name()) ? null : "the function " + call.name() + " in this position";
       case Expr.Operation operation ->
           operation.operator() == Operator.GROUPING ? "GROUPING" : null;
       case Expr.Case _, Expr.Cast _, Expr.Column _, Expr.Literal _, Expr.Star _, Expr.TypeName _ ->

@@ -85,6 +85,41 @@ public sealed interface Expr extends Node {
       boolean window,
       boolean modified)
       implements Expr {
+    /** Returns whether DISTINCT is the only modifier of an aggregate. */
+    public boolean isOnlyDistinct() {
+      return has("distinct")
+          && !has("export_state")
+          && origin.json.path("order_bys").path("orders").isEmpty();
+    }
+
+    /** Returns the sort key if one ascending key is the only modifier of an aggregate. */
+    public @Nullable Expr findOnlyAscendingKey() {
+      String direction = origin.json.path("order_bys").path("orders").path(0).path("type").asText();
+      if (!has("distinct") && !has("export_state") && !direction.equals("DESCENDING")) {
+        for (Node child : children()) {
+          if (child instanceof Query.OrderBy order && order.keys().size() == 1) {
+            return order.keys().getFirst();
+          }
+        }
+      }
+      return null;
+    }
+
+    /** Returns whether this is {@code name() OVER (PARTITION BY children)}. */
+    public boolean hasOnlyPartitionKeys() {
+      return window
+          && !modified
+          && !children().isEmpty()
+          && children().size() == origin.json.path("partitions").size()
+          && origin.json.path("start").asText().equals("UNBOUNDED_PRECEDING")
+          && origin.json.path("end").asText().equals("CURRENT_ROW_RANGE")
+          && origin.json.path("exclude_clause").asText().equals("NO_OTHER");
+    }
+
+    private boolean has(String flag) {
+      return origin.json.path(flag).asBoolean();
+    }
+
     /** Returns whether a child is a key of the ORDER BY of the window. */
     public boolean isWindowKey(Node child) {
       return origin

@@ -171,6 +171,37 @@ public final class Fragment {
     return select;
   }
 
+  /** Returns a FROM item that reads a table. */
+  public static Fragment table(String name) {
+    ObjectNode json =
+        SyntaxTree.JSON.createObjectNode().put("type", "BASE_TABLE").put("table_name", name);
+    json.putObject("qualified_name").putArray("path").add(name);
+    return new Fragment(json);
+  }
+
+  /** Returns a SELECT of this expression alone. */
+  Fragment selected() {
+    ObjectNode select = SyntaxTree.JSON.createObjectNode();
+    select.put("type", "SELECT_NODE").put("aggregate_handling", "STANDARD_HANDLING");
+    select.putObject("cte_map");
+    select.putArray("select_list").add(unaliased());
+    select.putObject("from_table").put("type", "EMPTY");
+    return new Fragment(select);
+  }
+
+  /** Replaces the WHERE clause of a SELECT. */
+  public Fragment withWhere(Fragment condition) {
+    return new Fragment(copy().set("where_clause", condition.json));
+  }
+
+  /** Replaces the common table expressions of a query. */
+  public Fragment withCtes(List<Fragment> ctes) {
+    ObjectNode copy = copy();
+    ArrayNode array = copy.putObject("cte_map").putArray("map");
+    ctes.forEach(cte -> array.add(cte.json));
+    return new Fragment(copy);
+  }
+
   /** Replaces the select list of a SELECT. */
   public Fragment withItems(List<Fragment> items) {
     ObjectNode copy = copy();

@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.syntax;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * unchecked text: pass it to {@code StatementParser} before running it.
  */
 public final class SqlPrinter {
+  private static final String DESERIALIZE = "SELECT json_deserialize_sql(?::JSON)";
+
   /**
    * DuckDB's printer is recursive. At about 850 levels, it overflows a 1 MB stack and ends the JVM.
    */
@@ -77,6 +80,54 @@ public final class SqlPrinter {
     return print(query, editor.get(query).json);
   }
 
+  /** Returns the name that DuckDB gives to a select item that is neither aliased nor a column. */
+  public String printName(Expr item) {
+    return printWithoutPositions(new Fragment(item.origin().json).selected())
+        .substring("SELECT ".length());
+  }
+
+  /**
+   * Prints a query that repeats no subtree. The converter's input does not depend on positions in
+   * the original text, so it can be a cache key.
+   *
+   * @throws WeirException STATEMENT_NOT_SUPPORTED if the query is nested too deeply
+   */
+  public String printWithoutPositions(Fragment query) {
+    StringBuilder json = new StringBuilder("{\"error\":false,\"statements\":[{\"node\":");
+    appendWithoutPositions(query.json, 1, json);
+    return converter.convert(DESERIALIZE, json.append("}]}").toString());
+  }
+
+  private static void appendWithoutPositions(JsonNode json, int depth, StringBuilder out) {
+    if (depth > DEPTH_MAX) {
+      throw SyntaxTree.nestedTooDeeply(null);
+    }
+    String separator = "";
+    if (json.isObject()) {
+      out.append('{');
+      for (Map.Entry<String, JsonNode> field : json.properties()) {
+        if (!field.getKey().startsWith("query_location")) {
+          out.append(separator).append('"').append(field.getKey()).append("\":");
+          appendWithoutPositions(field.getValue(), depth + 1, out);
+          separator = ",";
+        }
+      }
+      out.append('}');
+    } else if (json.isArray()) {
+      out.append('[');
+      for (JsonNode element : json) {
+        appendWithoutPositions(element, depth, out.append(separator));
+        separator = ",";
+      }
+      out.append(']');
+    } else if (json.isTextual()) {
+      JsonStringEncoder.getInstance().quoteAsString(json.textValue(), out.append('"'));
+      out.append('"');
+    } else {
+      out.append(json.asText());
+    }
+  }
+
   private String print(Query original, JsonNode query) {
     requireBounded(query, 1, GROWTH_MAX * original.findAll(Node.class).size() + GROWTH_NODES_FREE);
     long unused = requireShort(query, CHARACTERS_MAX);
@@ -84,7 +135,7 @@ public final class SqlPrinter {
     tree.putArray("statements").addObject().set("node", query);
     try {
       String json = SyntaxTree.JSON.writeValueAsString(tree);
-      return converter.convert("SELECT json_deserialize_sql(?::JSON)", json);
+      return converter.convert(DESERIALIZE, json);
     } catch (JsonProcessingException e) {
       throw SyntaxTree.nestedTooDeeply(e);
     }

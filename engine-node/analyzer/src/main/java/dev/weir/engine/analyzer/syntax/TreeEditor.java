@@ -21,6 +21,16 @@ public final class TreeEditor {
     return new Fragment(SqlPrinter.copyFields(node.origin().json, copies));
   }
 
+  /** Leaves a node and its descendants unchanged. */
+  public void retain(Node node) {
+    copies.put(node.origin().json, node.origin().json);
+  }
+
+  /** Replaces a node together with its alias. */
+  public void setUnaliased(Node node, Fragment replacement) {
+    copies.put(node.origin().json, replacement.json);
+  }
+
   /** Replaces a node. A replacement without an alias takes the alias of the node. */
   public void set(Node node, Fragment replacement) {
     boolean inherits = !node.alias().isEmpty() && replacement.json.path("alias").asText().isEmpty();
