@@ -112,6 +112,9 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
         // Without it, join ordering can evaluate them first, and their errors reveal hidden values.
         "SET disabled_optimizers = 'projection_pullup'",
         "SET GLOBAL parquet_metadata_cache = true",
+        // Each flush of a sorted, partitioned COPY starts new files, whose key ranges overlap. The
+        // buffered rows spill to disk instead.
+        "SET GLOBAL partitioned_write_flush_threshold = " + (1L << 40),
         "SET autoinstall_known_extensions = false",
         "SET autoload_known_extensions = false",
         "SET allow_community_extensions = false",
