@@ -94,6 +94,9 @@ public interface SessionOpener {
    */
   String deletedRows(ResolvedTable table, DataFile file, List<DeleteFile> deletes);
 
+  /** Like {@link #deletedRows}, but returns the handle of a bitmap with which scans filter rows. */
+  long deleteBitmap(ResolvedTable table, DataFile file, List<DeleteFile> deletes);
+
   /**
    * Passes each data file of a table's snapshot that may contain matching rows to {@code files},
    * with its delete files. Uses the manifest cache of queries.

@@ -16,6 +16,7 @@ import dev.weir.types.SqlTypeNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -28,13 +29,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.FileContent;
 import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.deletes.Deletes;
 import org.apache.iceberg.deletes.PositionDeleteIndex;
+import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.io.FileIO;
 import org.apache.iceberg.io.IOUtil;
 import org.apache.iceberg.io.SeekableInputStream;
@@ -44,7 +48,7 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Materializes merge-on-read deletes as small Parquet files of row numbers that DuckDB can join.
+ * Materializes merge-on-read deletes as bitmaps and, on demand, as Parquet files of row numbers.
  * Position deletes, deletion vectors and equality deletes are all converted to row numbers, once
  * for each combination of a data file and its delete files. Thread-safe.
  */
@@ -66,7 +70,41 @@ public final class DeletedRows {
   private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(5);
   private static final String TABLE = "weir_positions";
 
-  private record Positions(Path file, int bytes) {}
+  /** A cache entry. Its methods keep the total size up to date. */
+  private final class Positions {
+    private final DeleteBitmap bitmap;
+    private @Nullable Path list;
+    private long size;
+    private boolean evicted;
+
+    Positions(BitmapFile file) {
+      bitmap = DeleteBitmap.open(file);
+      size = Math.max(ENTRY_BYTES_MIN, file.bytes());
+      bytes.addAndGet(size);
+    }
+
+    synchronized Path list() throws SQLException, IOException {
+      if (evicted) {
+        throw DeleteBitmap.unreadable(new IOException("the bitmap has been evicted"));
+      }
+      if (list == null) {
+        list = writeList(bitmap);
+        long added = Files.size(list);
+        size += added;
+        bytes.addAndGet(added);
+      }
+      return list;
+    }
+
+    synchronized void evict() {
+      evicted = true;
+      bytes.addAndGet(-size);
+      bitmap.release();
+      if (list != null) {
+        UncheckedIo.run(() -> Files.deleteIfExists(list));
+      }
+    }
+  }
 
   private final DuckEngine engine;
   private final DataFileLocator locator;
@@ -74,6 +112,7 @@ public final class DeletedRows {
   private final Path directory;
   private final Cache<String, Positions> cache;
   private final AtomicLong bytes = new AtomicLong();
+  private boolean registered;
 
   private DeletedRows(DuckEngine engine, DataFileLocator locator, FileIO io, Path directory) {
     this.engine = engine;
@@ -84,10 +123,7 @@ public final class DeletedRows {
         Caffeine.newBuilder()
             .expireAfterAccess(IDLE_EXPIRY)
             .removalListener(
-                (String name, Positions positions, RemovalCause cause) -> {
-                  bytes.addAndGet(-positions.bytes());
-                  delete(positions);
-                })
+                (String name, Positions positions, RemovalCause cause) -> positions.evict())
             .executor(Runnable::run)
             .build();
   }
@@ -105,10 +141,6 @@ public final class DeletedRows {
     return new DeletedRows(engine, locator, io, directory.toAbsolutePath());
   }
 
-  private static void delete(Positions positions) {
-    UncheckedIo.run(() -> Files.deleteIfExists(positions.file()));
-  }
-
   /**
    * Returns the path of the file that lists a data file's deleted rows, creating it if necessary.
    *
@@ -117,11 +149,41 @@ public final class DeletedRows {
    *     CANCELLED
    */
   String pathOf(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
+    try {
+      return load(table, file, deletes).list().toString();
+    } catch (SQLException e) {
+      throw DuckErrors.plain(e);
+    } catch (IOException e) {
+      throw StorageFailures.toWeirException("listing deleted rows of " + table.name(), e);
+    }
+  }
+
+  /** Like {@link #pathOf}, but returns a bitmap. */
+  DeleteBitmap bitmapOf(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
+    registerFunction();
+    return load(table, file, deletes).bitmap;
+  }
+
+  private Positions load(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
     evictLeastRecentlyUsed();
-    return cache
-        .get(PlannedTable.liveRowsKey(file, deletes), cacheKey -> materialize(table, file, deletes))
-        .file()
-        .toString();
+    String key = PlannedTable.liveRowsKey(file, deletes);
+    Positions cached = cache.getIfPresent(key);
+    if (cached != null && cached.bitmap.isDamaged()) {
+      cache.asMap().remove(key, cached);
+    }
+    return cache.get(key, missing -> materialize(table, file, deletes));
+  }
+
+  /** Registers the function on first use, so that a node without deletes does not load it. */
+  private synchronized void registerFunction() {
+    if (!registered) {
+      try (DuckDBConnection connection = engine.connect()) {
+        LiveRowFunction.register(connection);
+      } catch (SQLException e) {
+        throw DuckErrors.plain(e);
+      }
+      registered = true;
+    }
   }
 
   /**
@@ -304,26 +366,47 @@ public final class DeletedRows {
 
   private Positions write(List<String> queries, List<PositionDeleteIndex> vectors, long rowCount)
       throws SQLException, IOException {
+    PositionDeleteIndex all = Deletes.toPositionIndex(CloseableIterable.<Long>empty());
+    LongConsumer delete =
+        position -> {
+          if (position >= 0 && position < rowCount) {
+            all.delete(position);
+          }
+        };
+    vectors.forEach(vector -> vector.forEach(delete));
+    if (!queries.isEmpty()) {
+      readPositions(String.join(" UNION ALL ", queries), delete);
+    }
+    return new Positions(
+        BitmapFile.write(directory.resolve(UUID.randomUUID() + ".bitmap"), all::forEach));
+  }
+
+  private void readPositions(String query, LongConsumer action) throws SQLException {
+    try (DuckDBConnection connection = engine.connect();
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(query)) {
+      while (rows.next()) {
+        long position = rows.getLong(1);
+        if (!rows.wasNull()) {
+          action.accept(position);
+        }
+      }
+    }
+  }
+
+  private Path writeList(DeleteBitmap bitmap) throws SQLException, IOException {
     Path file = directory.resolve(UUID.randomUUID() + ".parquet");
     boolean written = false;
     try (DuckDBConnection connection = engine.connect();
         Statement statement = connection.createStatement()) {
-      statement.execute("CREATE TEMP TABLE " + TABLE + " (p BIGINT)");
+      statement.execute("CREATE TEMP TABLE " + TABLE + " (" + ROW + " BIGINT)");
       try (DuckDBAppender rows = connection.createAppender("temp", "main", TABLE)) {
-        for (PositionDeleteIndex vector : vectors) {
-          vector.forEach(position -> append(rows, position));
-        }
+        bitmap.forEach(position -> append(rows, position));
       }
-      List<String> all = new ArrayList<>(queries);
-      all.add("SELECT p FROM temp." + TABLE);
       statement.execute(
-          "COPY (SELECT DISTINCT p AS "
-              + ROW
-              + " FROM ("
-              + String.join(" UNION ALL ", all)
-              + ") AS deleted(p) WHERE p >= 0 AND p < "
-              + rowCount
-              + " ORDER BY 1) TO "
+          "COPY temp."
+              + TABLE
+              + " TO "
               + SqlText.string(file.toString())
               + " (FORMAT parquet, PARQUET_VERSION V2, COMPRESSION zstd)");
       written = true;
@@ -332,9 +415,7 @@ public final class DeletedRows {
         Files.deleteIfExists(file);
       }
     }
-    int size = Math.max(ENTRY_BYTES_MIN, Math.toIntExact(Files.size(file)));
-    bytes.addAndGet(size);
-    return new Positions(file, size);
+    return file;
   }
 
   private static void append(DuckDBAppender rows, long position) {

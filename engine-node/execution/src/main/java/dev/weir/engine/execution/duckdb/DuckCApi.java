@@ -11,19 +11,24 @@ import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import org.duckdb.DuckDBBindings;
 import org.duckdb.DuckDBChunkedResult;
 import org.duckdb.DuckDBConnection;
+import org.duckdb.DuckDBPreparedStatement;
 
 /**
- * The functions of DuckDB's C API that {@link StreamFunction} needs. The JDBC driver's library
- * exports them, but its Java API for table functions copies every value and lacks nested types.
- * Each constant is the function {@code duckdb_<name>} of {@code duckdb.h}. Must not be used before
- * the driver has loaded its library.
+ * The functions of DuckDB's C API that {@link StreamFunction} and {@link LiveRowFunction} need. The
+ * JDBC driver's library exports them, but its Java API for table functions copies every value and
+ * lacks nested types. Each constant is the function {@code duckdb_<name>} of {@code duckdb.h}. Must
+ * not be used before the driver has loaded its library.
  */
 @SuppressWarnings("ImmutableEnumChecker") // Method handles are immutable.
 enum DuckCApi {
@@ -33,12 +38,14 @@ enum DuckCApi {
   BIND_SET_CARDINALITY(procedure(ADDRESS, JAVA_LONG, JAVA_BOOLEAN)),
   BIND_SET_ERROR(procedure(ADDRESS, ADDRESS)),
   COLUMN_LOGICAL_TYPE(function(ADDRESS, ADDRESS, JAVA_LONG)),
+  CREATE_SCALAR_FUNCTION(function(ADDRESS)),
   CREATE_TABLE_FUNCTION(function(ADDRESS)),
   DATA_CHUNK_GET_SIZE(function(JAVA_LONG, ADDRESS)),
   DATA_CHUNK_GET_VECTOR(function(ADDRESS, ADDRESS, JAVA_LONG)),
   DATA_CHUNK_SET_SIZE(procedure(ADDRESS, JAVA_LONG)),
   DESTROY_DATA_CHUNK(procedure(ADDRESS)),
   DESTROY_LOGICAL_TYPE(procedure(ADDRESS)),
+  DESTROY_SCALAR_FUNCTION(procedure(ADDRESS)),
   DESTROY_TABLE_FUNCTION(procedure(ADDRESS)),
   DESTROY_VALUE(procedure(ADDRESS)),
   FETCH_CHUNK(function(ADDRESS, resultLayout())),
@@ -53,6 +60,11 @@ enum DuckCApi {
   INIT_SET_INIT_DATA(procedure(ADDRESS, JAVA_LONG, ADDRESS)),
   INIT_SET_MAX_THREADS(procedure(ADDRESS, JAVA_LONG)),
   RESULT_ERROR(function(ADDRESS, ADDRESS)),
+  SCALAR_FUNCTION_ADD_PARAMETER(procedure(ADDRESS, ADDRESS)),
+  SCALAR_FUNCTION_SET_ERROR(procedure(ADDRESS, ADDRESS)),
+  SCALAR_FUNCTION_SET_FUNCTION(procedure(ADDRESS, ADDRESS)),
+  SCALAR_FUNCTION_SET_NAME(procedure(ADDRESS, ADDRESS)),
+  SCALAR_FUNCTION_SET_RETURN_TYPE(procedure(ADDRESS, ADDRESS)),
   TABLE_FUNCTION_ADD_PARAMETER(procedure(ADDRESS, ADDRESS)),
   TABLE_FUNCTION_SET_BIND(procedure(ADDRESS, ADDRESS)),
   TABLE_FUNCTION_SET_FUNCTION(procedure(ADDRESS, ADDRESS)),
@@ -60,6 +72,7 @@ enum DuckCApi {
   TABLE_FUNCTION_SET_LOCAL_INIT(procedure(ADDRESS, ADDRESS)),
   TABLE_FUNCTION_SET_NAME(procedure(ADDRESS, ADDRESS)),
   TABLE_FUNCTION_SUPPORTS_PROJECTION_PUSHDOWN(procedure(ADDRESS, JAVA_BOOLEAN)),
+  VECTOR_GET_DATA(function(ADDRESS, ADDRESS)),
   VECTOR_REFERENCE_VECTOR(procedure(ADDRESS, ADDRESS));
 
   private final MethodHandle handle;
@@ -120,6 +133,30 @@ enum DuckCApi {
     }
   }
 
+  /** Returns a function pointer to a static method of the class of {@code owner}. */
+  static MemorySegment callback(
+      MethodHandles.Lookup owner, String name, FunctionDescriptor signature) {
+    try {
+      MethodHandle method = owner.findStatic(owner.lookupClass(), name, signature.toMethodType());
+      return Linker.nativeLinker().upcallStub(method, signature, Arena.global());
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("no callback named " + name, e);
+    }
+  }
+
+  /** Returns the {@code duckdb_logical_type} of each column. The caller must destroy them. */
+  static List<MemorySegment> types(DuckDBConnection connection, String query, int columns)
+      throws SQLException {
+    try (DuckDBPreparedStatement statement = connection.prepare(query);
+        DuckDBChunkedResult result = statement.query()) {
+      List<MemorySegment> types = new ArrayList<>();
+      for (long column = 0; column < columns; column++) {
+        types.add(COLUMN_LOGICAL_TYPE.pointer(resultOf(result), column));
+      }
+      return types;
+    }
+  }
+
   /** Returns the {@code duckdb_result} of a JDBC result. It is valid until the result is closed. */
   static MemorySegment resultOf(DuckDBChunkedResult result) {
     return MemorySegment.ofBuffer(reference(result, "resultRef"))
@@ -127,21 +164,21 @@ enum DuckCApi {
   }
 
   /**
-   * Registers a {@code duckdb_table_function} with the connection's database. Only the driver can
+   * Registers a {@code duckdb_<kind>_function} with the connection's database. Only the driver can
    * convert its connection to a {@code duckdb_connection}.
    */
-  static void register(DuckDBConnection connection, MemorySegment function) {
+  static void register(DuckDBConnection connection, String kind, MemorySegment function) {
     try {
       Method register =
           DuckDBBindings.class.getDeclaredMethod(
-              "duckdb_register_table_function", ByteBuffer.class, ByteBuffer.class);
+              "duckdb_register_" + kind + "_function", ByteBuffer.class, ByteBuffer.class);
       register.setAccessible(true);
       if ((int) register.invoke(null, reference(connection, "connRef"), function.asByteBuffer())
           != 0) {
-        throw new IllegalStateException("DuckDB rejected a table function");
+        throw new IllegalStateException("DuckDB rejected a function");
       }
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot register a table function with DuckDB", e);
+      throw new IllegalStateException("cannot register a function with DuckDB", e);
     }
   }
 

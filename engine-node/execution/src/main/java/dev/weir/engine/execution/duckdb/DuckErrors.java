@@ -71,6 +71,9 @@ public final class DuckErrors {
     if (exceedsSpillLimit(error)) {
       return spillLimitExceeded(e);
     }
+    if (raw.equals(LiveRowFunction.FAILURE)) {
+      return DeleteBitmap.unreadable(e);
+    }
     if (DepthErrors.matches(raw)) {
       return DepthErrors.tooDeep();
     }

@@ -172,6 +172,11 @@ public final class DuckSessions implements SessionOpener {
   }
 
   @Override
+  public long deleteBitmap(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
+    return scans.deleteBitmap(table, file, deletes).handle();
+  }
+
+  @Override
   public void planFiles(
       ResolvedTable table, Expression filter, BiConsumer<DataFile, List<DeleteFile>> files) {
     PlannedTable planned = planner.plan(table, filter);

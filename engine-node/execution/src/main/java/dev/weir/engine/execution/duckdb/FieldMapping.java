@@ -33,7 +33,7 @@ public final class FieldMapping {
    * precision here, because DuckDB would round them to microseconds; {@link FileRows} truncates
    * them instead.
    */
-  private static String storedType(NestedField column) {
+  static String storedType(NestedField column) {
     return column.type() instanceof Types.TimestampNanoType nanos
         ? nanos.shouldAdjustToUTC() ? "TIMESTAMPTZ_NS" : "TIMESTAMP_NS"
         : SqlTypeNames.of(column.type());

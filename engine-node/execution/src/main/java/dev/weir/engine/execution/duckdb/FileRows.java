@@ -34,23 +34,22 @@ import org.jspecify.annotations.Nullable;
  * @param withFile whether to add the columns {@link #FILE} and {@link #POSITION}
  * @param matchesSchema tests whether files with IDs already match the table's column names and
  *     types, and so need no mapping
+ * @param layouts returns the layout that other files with IDs share, or null to use a mapping
  */
 public record FileRows(
     ResolvedTable table,
     List<NestedField> columns,
     boolean withFile,
-    Predicate<List<FileRows.Source>> matchesSchema) {
+    Predicate<List<FileRows.Source>> matchesSchema,
+    Function<List<FileRows.Source>, @Nullable FileLayout> layouts) {
   /** Name of the column that holds the path of a row's file. */
   public static final String FILE = "weir_file";
 
   /** Name of the column that holds a row's zero-based position in its file. */
   public static final String POSITION = "weir_position";
 
-  /** More rows than a data file can have, so that a file index and a position fit in one number. */
-  private static final long FILE_ROWS_MAX = 1L << 40;
-
   /** DuckDB's virtual columns for a file's index in a scan and a row's index in its file. */
-  private static final List<String> INDEX_COLUMNS = List.of("file_index", "file_row_number");
+  static final List<String> INDEX_COLUMNS = List.of("file_index", "file_row_number");
 
   /**
    * A data file and the local files that DuckDB reads for it.
@@ -58,18 +57,24 @@ public record FileRows(
    * @param file the manifest entry
    * @param paths local files that hold the rows
    * @param names the file's column names if it lacks field IDs; otherwise empty
-   * @param deleted path of the file that lists the deleted row numbers; null if no rows are deleted
+   * @param deleted the deleted rows; null if there are none
    * @param firstRows for each path, the position of its first row in the data file
    */
   public record Source(
       DataFile file,
       List<String> paths,
       List<String> names,
-      @Nullable String deleted,
+      @Nullable DeleteBitmap deleted,
       List<Long> firstRows) {
     /** Creates the source of a data file that is read from one complete local file. */
-    public Source(DataFile file, List<String> paths, List<String> names, @Nullable String deleted) {
+    public Source(
+        DataFile file, List<String> paths, List<String> names, @Nullable DeleteBitmap deleted) {
       this(file, paths, names, deleted, List.of(0L));
+    }
+
+    /** Returns the first argument of {@link LiveRowFunction} for this file. */
+    public long bitmapHandle() {
+      return deleted == null ? DeleteBitmap.NONE : deleted.handle();
     }
 
     private boolean startsAtFirstRow() {
@@ -91,6 +96,15 @@ public record FileRows(
    */
   private record Kind(List<String> names, boolean deletes, List<NestedField> fromPartition) {}
 
+  /** Creates a generator that uses a mapping for all files that do not match the schema. */
+  public FileRows(
+      ResolvedTable table,
+      List<NestedField> columns,
+      boolean withFile,
+      Predicate<List<Source>> matchesSchema) {
+    this(table, columns, withFile, matchesSchema, files -> null);
+  }
+
   /** Returns the FROM item for a non-empty list of files. */
   public String of(List<Source> files) {
     Map<Kind, List<Source>> kinds = byKind(files);
@@ -98,7 +112,8 @@ public record FileRows(
         kinds.size() == 1
             && !withFile
             && kinds.containsKey(new Kind(List.of(), false, List.of()))
-            && columns.stream().noneMatch(field -> isRowLineage(field) || hasNanoseconds(field));
+            && columns.stream().noneMatch(field -> isRowLineage(field) || hasNanoseconds(field))
+            && (matchesSchema.test(files) || layouts.apply(files) == null);
     return plain
         ? read(files, NestedField::name)
         : kinds.entrySet().stream()
@@ -151,6 +166,7 @@ public record FileRows(
     if (kind.deletes() || withFile) {
       requireIndexColumns(kind.names());
     }
+    FileLayout layout = mapping == null ? layouts.apply(files) : null;
     String selected =
         columns.stream()
             .map(
@@ -158,20 +174,26 @@ public record FileRows(
                     (isRowLineage(field)
                             ? rowLineage(field, files, mapping == null)
                             : mapping == null
-                                ? columnById(field, files, kind)
+                                ? columnById(field, files, kind, layout)
                                 : columnByName(
                                     field, files, mapping.find(field.fieldId()), kind.names()))
                         + " AS "
                         + SqlText.name(field.name()))
             .collect(Collectors.joining(", "));
-    return "SELECT "
-        + selected
-        + (withFile ? ", " + FILE + ", " + position(files) + " AS " + POSITION : "")
-        + extraColumns
-        + " FROM "
-        + (mapping == null ? read(files, FileRows::scanName) : read(files, ""))
-        + " AS weir_rows"
-        + (kind.deletes() ? withoutDeleted(files) : "");
+    selected +=
+        (withFile ? ", " + FILE + ", " + position(files) + " AS " + POSITION : "") + extraColumns;
+    String from =
+        (mapping == null && layout == null ? read(files, FileRows::scanName) : read(files, ""))
+            + " AS weir_rows"
+            + (layout == null ? "" : layout.aliases(columns, FileRows::scanName));
+    return kind.deletes()
+        ? LiveRowFunction.select(
+            selected,
+            columns.stream().map(NestedField::name).toList(),
+            from,
+            perFile(files, file -> file.bitmapHandle() + "::BIGINT"),
+            position(files))
+        : "SELECT " + selected + " FROM " + from;
   }
 
   /** Returns the scan of files that have field IDs. */
@@ -224,10 +246,12 @@ public record FileRows(
   }
 
   /** Returns the expression for a column in files that have field IDs. */
-  private String columnById(NestedField field, List<Source> files, Kind kind) {
+  private String columnById(
+      NestedField field, List<Source> files, Kind kind, @Nullable FileLayout layout) {
+    String name = SqlText.name(scanName(field));
     return kind.fromPartition().contains(field)
         ? "CAST(" + partitionValues(field, files) + " AS " + SqlTypeNames.of(field.type()) + ")"
-        : truncateNanos(field, SqlText.name(scanName(field)));
+        : truncateNanos(field, layout == null ? name : layout.valueOf(field, name));
   }
 
   /** Returns the expression for a column in files that lack field IDs. */
@@ -318,28 +342,5 @@ public record FileRows(
             + " AS BIGINT)"
             + (id ? " + " + position(files) : "");
     return stored ? "coalesce(" + SqlText.name(field.name()) + ", " + inherited + ")" : inherited;
-  }
-
-  /**
-   * Returns the WHERE clause that removes deleted rows. Both file lists have the same order, so a
-   * data file and its deleted rows share a file index unless a data file is read from several
-   * paths.
-   *
-   * <p>NOT IN always builds its hash table from the deleted rows. An anti join would build it from
-   * the data whenever the schema is mapped, because DuckDB then estimates one row.
-   */
-  private String withoutDeleted(List<Source> files) {
-    String file =
-        files.stream().allMatch(source -> source.paths().size() == 1)
-            ? "weir_rows.file_index::BIGINT"
-            : perFile(files, source -> files.indexOf(source) + "::BIGINT");
-    return " WHERE %s * %d + %s NOT IN (SELECT weir_deleted.file_index::BIGINT * %d + %s FROM read_parquet(%s) AS weir_deleted)"
-        .formatted(
-            file,
-            FILE_ROWS_MAX,
-            position(files),
-            FILE_ROWS_MAX,
-            DeletedRows.ROW,
-            SqlText.strings(files.stream().map(Source::deleted).toList()));
   }
 }

@@ -3,23 +3,20 @@ package dev.weir.engine.execution.duckdb;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
-import dev.weir.types.SqlTypeNames;
+import dev.weir.engine.execution.duckdb.FileLayout.Column;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import org.apache.iceberg.types.Types.NestedField;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines whether data files match their table's current schema. Matching files can be scanned
- * without a column mapping. This matters because DuckDB uses file statistics for planning only in
- * scans without a mapping: on the flights example table, GROUP BY is then a quarter faster and MAX
- * nearly free. File schemas are immutable, so each is read once and cached. Thread-safe.
+ * Determines whether data files can be scanned without a column mapping. This matters because
+ * DuckDB uses file statistics for planning only in scans without a mapping: on the flights example
+ * table, GROUP BY is then a quarter faster and MAX nearly free. File schemas are immutable, so each
+ * is read once and cached. Thread-safe.
  */
 final class FileSchemaCache {
   /**
@@ -31,11 +28,8 @@ final class FileSchemaCache {
   private static final String COLUMNS =
       "SELECT name, field_id, duckdb_type, num_children FROM parquet_schema(?)";
 
-  /** A column of a file, with its Iceberg field ID. */
-  private record Column(int id, String name, String type) {}
-
   private final DuckEngine engine;
-  private final Cache<String, Set<Column>> schemas;
+  private final Cache<String, FileLayout> schemas;
 
   /**
    * Creates the cache.
@@ -49,34 +43,35 @@ final class FileSchemaCache {
 
   /** Returns whether every file has all of the table's columns with the same ID, name and type. */
   boolean allMatch(ResolvedTable table, List<String> paths) {
-    if (paths.size() > FILES_MAX) {
-      return false;
-    }
-    Set<Column> expected = new HashSet<>();
-    for (NestedField field : table.schema().columns()) {
-      expected.add(new Column(field.fieldId(), field.name(), SqlTypeNames.of(field.type())));
-    }
-    return paths.stream()
-        .allMatch(
-            path -> {
-              Set<Column> columns = schemas.get(path, this::read);
-              return columns != null && columns.containsAll(expected);
-            });
+    return paths.size() <= FILES_MAX
+        && paths.stream()
+            .map(path -> schemas.get(path, this::read))
+            .allMatch(layout -> layout != null && layout.matches(table.schema().columns()));
+  }
+
+  /** Returns the layout that all the files have, or null if they need a column mapping. */
+  @Nullable FileLayout findCommonLayout(List<String> paths) {
+    FileLayout first = paths.size() > FILES_MAX ? null : schemas.get(paths.getFirst(), this::read);
+    return first != null
+            && first.isUnambiguous()
+            && paths.stream().allMatch(path -> first.equals(schemas.get(path, this::read)))
+        ? first
+        : null;
   }
 
   /**
-   * Reads a file's columns. Returns an empty set if any column is nested, or null if the file
-   * cannot be read.
+   * Reads a file's columns. Returns no columns if any is nested or lacks a field ID, or null if the
+   * file cannot be read.
    */
-  private @Nullable Set<Column> read(String path) {
+  private @Nullable FileLayout read(String path) {
     try {
       DuckDBConnection connection = engine.borrow();
       boolean usable = false;
       try (PreparedStatement statement = connection.prepareStatement(COLUMNS)) {
         statement.setString(1, path);
-        Set<Column> columns = new HashSet<>(columns(statement));
+        FileLayout layout = new FileLayout(columns(statement));
         usable = true;
-        return columns;
+        return layout;
       } finally {
         engine.release(connection, usable);
       }
@@ -92,7 +87,7 @@ final class FileSchemaCache {
       result.next(); // skip the schema's root element
       while (result.next()) {
         boolean nested = result.getInt("num_children") > 0;
-        if (nested) {
+        if (nested || result.getObject("field_id") == null) {
           return List.of();
         }
         columns.add(

@@ -18,8 +18,8 @@ import org.apache.iceberg.TableProperties;
 /**
  * Generates the SQL that scans a table's Parquet files. Columns are matched by Iceberg field ID, so
  * that files written before a column was renamed, added or dropped are read correctly. If all files
- * match the current schema, matching by name suffices. Files without IDs use the table's name
- * mapping. Rows removed by delete files are excluded. Thread-safe.
+ * have the same {@link FileLayout}, the scan needs no mapping. Files without IDs use the table's
+ * name mapping. Rows removed by delete files are excluded. Thread-safe.
  */
 public final class ParquetScans {
   private final DataFileLocator locator;
@@ -48,7 +48,7 @@ public final class ParquetScans {
   void materializeDeletes(ResolvedTable table, PlannedTable planned) {
     for (DataFile file : planned.files()) {
       if (!planned.deletesOf(file).isEmpty()) {
-        String ignored = deletedRows(table, file, planned.deletesOf(file));
+        DeleteBitmap ignored = deleteBitmap(table, file, planned.deletesOf(file));
       }
     }
   }
@@ -86,7 +86,7 @@ public final class ParquetScans {
               file,
               lease.pathsOf(file.location()),
               named ? namesWithoutIds(file) : List.of(),
-              deletes.isEmpty() ? null : deletedRows(table, file, deletes),
+              deletes.isEmpty() ? null : deleteBitmap(table, file, deletes),
               lease.firstRowsOf(file.location())));
     }
     return sources;
@@ -103,9 +103,12 @@ public final class ParquetScans {
         table,
         table.schema().columns(),
         false,
-        some ->
-            fileSchemas.allMatch(
-                table, some.stream().map(each -> locator.pathOf(each.file().location())).toList()));
+        some -> fileSchemas.allMatch(table, footerPaths(some)),
+        some -> fileSchemas.findCommonLayout(footerPaths(some)));
+  }
+
+  private List<String> footerPaths(List<FileRows.Source> files) {
+    return files.stream().map(each -> locator.pathOf(each.file().location())).toList();
   }
 
   /**
@@ -115,6 +118,11 @@ public final class ParquetScans {
    */
   String deletedRows(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
     return deleted.pathOf(table, file, deletes);
+  }
+
+  /** Like {@link #deletedRows}, as a bitmap. */
+  DeleteBitmap deleteBitmap(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
+    return deleted.bitmapOf(table, file, deletes);
   }
 
   /**

@@ -4,7 +4,6 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandles;
 import java.sql.SQLException;
@@ -14,9 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.iceberg.types.Types.NestedField;
-import org.duckdb.DuckDBChunkedResult;
 import org.duckdb.DuckDBConnection;
-import org.duckdb.DuckDBPreparedStatement;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,16 +53,7 @@ final class StreamFunction {
   private StreamFunction() {}
 
   private static MemorySegment callback(String name, FunctionDescriptor signature) {
-    try {
-      return Linker.nativeLinker()
-          .upcallStub(
-              MethodHandles.lookup()
-                  .findStatic(StreamFunction.class, name, signature.toMethodType()),
-              signature,
-              Arena.global());
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("no callback named " + name, e);
-    }
+    return DuckCApi.callback(MethodHandles.lookup(), name, signature);
   }
 
   /** Adds the function to the connection's database. */
@@ -73,7 +61,7 @@ final class StreamFunction {
     MemorySegment function = DuckCApi.CREATE_TABLE_FUNCTION.pointer();
     try (Arena memory = Arena.ofConfined()) {
       DuckCApi.TABLE_FUNCTION_SET_NAME.run(function, memory.allocateFrom(NAME));
-      for (MemorySegment type : types(connection, "SELECT 0::BIGINT", 1)) {
+      for (MemorySegment type : DuckCApi.types(connection, "SELECT 0::BIGINT", 1)) {
         DuckCApi.TABLE_FUNCTION_ADD_PARAMETER.run(function, type);
         DuckCApi.DESTROY_LOGICAL_TYPE.destroy(type);
       }
@@ -82,22 +70,9 @@ final class StreamFunction {
       DuckCApi.TABLE_FUNCTION_SET_LOCAL_INIT.run(function, INIT_THREAD);
       DuckCApi.TABLE_FUNCTION_SET_FUNCTION.run(function, NEXT);
       DuckCApi.TABLE_FUNCTION_SUPPORTS_PROJECTION_PUSHDOWN.run(function, true);
-      DuckCApi.register(connection, function);
+      DuckCApi.register(connection, "table", function);
     } finally {
       DuckCApi.DESTROY_TABLE_FUNCTION.destroy(function);
-    }
-  }
-
-  /** Returns the {@code duckdb_logical_type} of each column. The caller must destroy them. */
-  static List<MemorySegment> types(DuckDBConnection connection, String query, int columns)
-      throws SQLException {
-    try (DuckDBPreparedStatement statement = connection.prepare(query);
-        DuckDBChunkedResult result = statement.query()) {
-      List<MemorySegment> types = new ArrayList<>();
-      for (long column = 0; column < columns; column++) {
-        types.add(DuckCApi.COLUMN_LOGICAL_TYPE.pointer(DuckCApi.resultOf(result), column));
-      }
-      return types;
     }
   }
 

@@ -58,7 +58,7 @@ public final class StreamedTable implements StreamedScan {
   private final StreamingState state;
   private final ResolvedTable table;
   private final PlannedTable planned;
-  private final Map<String, String> deletedRows;
+  private final Map<String, DeleteBitmap> deletedRows;
   private final List<NestedField> columns;
   private final List<MemorySegment> types;
   private final long handle;
@@ -68,7 +68,7 @@ public final class StreamedTable implements StreamedScan {
   /**
    * Creates the table. It is released when {@code state} is closed.
    *
-   * @param deletedRows the path of each data file's list of deleted rows, by location
+   * @param deletedRows each data file's deleted rows, by location
    */
   StreamedTable(
       DuckEngine engine,
@@ -76,7 +76,7 @@ public final class StreamedTable implements StreamedScan {
       StreamingState state,
       ResolvedTable table,
       PlannedTable planned,
-      Map<String, String> deletedRows)
+      Map<String, DeleteBitmap> deletedRows)
       throws SQLException {
     this.engine = engine;
     this.window = window;
@@ -89,7 +89,7 @@ public final class StreamedTable implements StreamedScan {
     String query = "SELECT " + casts(columns, column -> "NULL");
     DuckDBConnection connection = engine.borrow();
     try {
-      this.types = StreamFunction.types(connection, query, columns.size());
+      this.types = DuckCApi.types(connection, query, columns.size());
     } finally {
       engine.release(connection, true);
     }

@@ -7,6 +7,7 @@ import dev.weir.engine.planner.PlannedTable;
 import dev.weir.engine.planner.StatementPlan;
 import dev.weir.engine.session.QueryContext;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,16 +39,49 @@ final class TableLeases {
    * @throws dev.weir.contracts.error.WeirException as for {@link DataFileLocator#lease}
    */
   DataFileLocator.Lease lease(StatementPlan plan, List<FileRead> reads, QueryContext context) {
+    List<DeleteBitmap> bitmaps = new ArrayList<>();
+    plan.forEachCold((table, planned) -> bitmaps.addAll(deletedRows(table, planned).values()));
     if (locator instanceof FileStreamer streamer && streamer.mayExceedCapacity(reads)) {
       Map<RelationKey, List<FileRead>> tables = byTable(plan, reads);
       Set<RelationKey> streamed = streamer.selectStreamed(tables, context.deadline());
       if (!streamed.isEmpty()) {
         tables.keySet().removeAll(streamed);
         List<FileRead> pinned = tables.values().stream().flatMap(List::stream).toList();
-        return stream(streamer, plan, streamed, pinned, context);
+        return stream(streamer, plan, streamed, pinned, bitmaps, context);
       }
     }
-    return locator.lease(reads, context.deadline(), context.peer());
+    DataFileLocator.Lease files = locator.lease(reads, context.deadline(), context.peer());
+    return bitmaps.isEmpty() ? files : new LeaseWithBitmaps(files, DeleteBitmap.pin(bitmaps));
+  }
+
+  private record LeaseWithBitmaps(DataFileLocator.Lease files, Runnable unpin)
+      implements DataFileLocator.Lease {
+    @Override
+    public List<String> pathsOf(String location) {
+      return files.pathsOf(location);
+    }
+
+    @Override
+    public List<Long> firstRowsOf(String location) {
+      return files.firstRowsOf(location);
+    }
+
+    @Override
+    public long bytesFetched() {
+      return files.bytesFetched();
+    }
+
+    @Override
+    public boolean markSuspect() {
+      return files.markSuspect();
+    }
+
+    @Override
+    public void close() {
+      try (files) {
+        unpin.run();
+      }
+    }
   }
 
   private static Map<RelationKey, List<FileRead>> byTable(
@@ -72,14 +106,17 @@ final class TableLeases {
       StatementPlan plan,
       Set<RelationKey> streamed,
       List<FileRead> pinned,
+      List<DeleteBitmap> bitmaps,
       QueryContext context) {
-    Map<RelationKey, Map<String, String>> deletedRows = new HashMap<>();
+    Map<RelationKey, Map<String, DeleteBitmap>> deletedRows = new HashMap<>();
     for (RelationKey key : streamed) {
       deletedRows.put(key, deletedRows(table(plan, key), plan.tables().get(key)));
     }
     FileStreamer.Window window =
         streamer.leaseWithWindow(pinned, context.deadline(), context.peer());
     StreamingState state = StreamingState.open(context.queryId());
+    Runnable unpin = DeleteBitmap.pin(bitmaps);
+    state.track(unpin, unpin::run);
     Map<RelationKey, StreamedTable> tables = new HashMap<>();
     StreamingLease lease = new StreamingLease(window, state, tables);
     try {
@@ -105,15 +142,15 @@ final class TableLeases {
     return (ResolvedTable) plan.resolution().relations().get(key);
   }
 
-  private Map<String, String> deletedRows(ResolvedTable table, PlannedTable planned) {
+  private Map<String, DeleteBitmap> deletedRows(ResolvedTable table, PlannedTable planned) {
     ParquetScans.requireParquet(table, planned.files());
-    Map<String, String> paths = new HashMap<>();
+    Map<String, DeleteBitmap> bitmaps = new HashMap<>();
     for (DataFile file : planned.files()) {
       if (!planned.deletesOf(file).isEmpty()) {
-        paths.put(file.location(), scans.deletedRows(table, file, planned.deletesOf(file)));
+        bitmaps.put(file.location(), scans.deleteBitmap(table, file, planned.deletesOf(file)));
       }
     }
-    return paths;
+    return bitmaps;
   }
 
   /** Registers the function on first use, so that a node that never streams does not load it. */

@@ -223,6 +223,18 @@ final class ViewSetSql implements FilterEdits.Views {
                 .collect(Collectors.joining(" AND "));
   }
 
+  /** Returns the query for the rows of a table that its policy permits, without request filters. */
+  String tableQuery(RelationKey key) {
+    ResolvedTable table = (ResolvedTable) resolution.relations().get(key);
+    policies.requireApplicable(table, resolution);
+    return tableBody(key, table);
+  }
+
+  /** Returns the queries that must bind before the result of {@link #tableQuery} is used. */
+  Set<String> checks() {
+    return checks;
+  }
+
   private String tableBody(RelationKey key, ResolvedTable table) {
     PlannedTable planned = plan.tables().get(key);
     HotScan hot = plan.hot().get(key);

@@ -7,12 +7,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.testing.TestingDeletes;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingIcebergWarehouse;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
 import java.util.function.Consumer;
+import org.apache.iceberg.DataFile;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.UpdateSchema;
@@ -26,6 +36,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests reading data files that predate their table's current schema or partition spec. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -90,6 +102,80 @@ class EvolvedTablesIT {
     evolve("columns", schema -> schema.deleteColumn("a"));
     evolve("columns", schema -> schema.addColumn("a", Types.StringType.get()));
     assertThat(engine.rows("SELECT a FROM columns")).containsExactly("null", "null");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void shouldMatchANativeTableAfterRandomChanges(int seed, @TempDir Path folder) throws Exception {
+    Random random = new Random(seed);
+    String table = "random" + seed;
+    Types.IntegerType integer = Types.IntegerType.get();
+    warehouse.table(
+        table,
+        required(1, "id", integer),
+        optional(2, "a", integer),
+        optional(3, "b", integer),
+        optional(4, "c", integer));
+    TestingDeletes deletes = new TestingDeletes(warehouse, folder);
+    deletes.upgrade(table);
+    String rows =
+        "SELECT range::INT AS id, id + 100 AS a, id + 200 AS b, id + 300 AS c FROM range(20)";
+    DataFile first = warehouse.insert(table, rows);
+    List<String> names = new ArrayList<>(List.of("a", "b", "c", "d"));
+    try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
+        Statement model = connection.createStatement()) {
+      model.execute("CREATE TABLE " + table + " AS " + rows);
+      for (int step = 0; step < 8; step++) {
+        // The last name is unused.
+        Collections.shuffle(names.subList(0, 3), random);
+        String name = names.getFirst();
+        String alter = "ALTER TABLE " + table;
+        switch (random.nextInt(4)) {
+          case 0 -> {
+            evolve(table, schema -> schema.updateColumn(name, Types.LongType.get()));
+            model.execute(alter + " ALTER " + name + " TYPE BIGINT");
+          }
+          case 1 -> {
+            Integer value = random.nextBoolean() ? 250 : null;
+            evolve(table, schema -> schema.deleteColumn(name));
+            evolve(
+                table,
+                schema ->
+                    schema.addColumn(name, integer, "", value == null ? null : Literal.of(value)));
+            model.execute(alter + " DROP " + name);
+            model.execute(alter + " ADD " + name + " INT DEFAULT " + value);
+          }
+          default -> {
+            evolve(table, schema -> schema.renameColumn(name, names.getLast()));
+            model.execute(alter + " RENAME " + name + " TO " + names.getLast());
+            Collections.swap(names, 0, 3);
+          }
+        }
+        if (step == 2 * seed) {
+          deletes.byVector(table, first, List.of(19L));
+          model.execute("DELETE FROM " + table + " WHERE id = 19");
+        }
+        if (step >= 8 - seed) {
+          String row = "VALUES (" + (20 + step) + ", 1, 222, 999)";
+          warehouse.insert(table, row);
+          model.execute("INSERT INTO " + table + " " + row);
+        }
+        for (String query :
+            List.of(
+                "SELECT list(t ORDER BY id)::VARCHAR || typeof(first(t)) FROM %s t",
+                "SELECT [min(%2$s), max(%3$s), count(%4$s)]::VARCHAR FROM %1$s",
+                "SELECT sum(%3$s) FROM %1$s WHERE %2$s > 210",
+                "SELECT t::VARCHAR FROM %s t ORDER BY %s DESC, id LIMIT 1")) {
+          String sql = query.formatted(table, names.get(0), names.get(1), names.get(2));
+          try (ResultSet expected = model.executeQuery(sql)) {
+            assertThat(expected.next()).isTrue();
+            assertThat(engine.rows(sql))
+                .as("step %s: %s", step, sql)
+                .containsExactly(String.valueOf(expected.getString(1)));
+          }
+        }
+      }
+    }
   }
 
   @Test

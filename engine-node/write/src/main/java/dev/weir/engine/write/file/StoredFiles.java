@@ -7,6 +7,7 @@ import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.execution.duckdb.DeleteBitmap;
 import dev.weir.engine.execution.duckdb.FileRows.Source;
 import dev.weir.engine.execution.duckdb.ParquetNames;
 import dev.weir.engine.session.SessionOpener;
@@ -152,9 +153,9 @@ public final class StoredFiles {
       throws IOException {
     // Resolve the deletes first: they need cache space too, and waiting for it under a lease could
     // deadlock.
-    List<@Nullable String> deleted = new ArrayList<>();
+    List<@Nullable DeleteBitmap> deleted = new ArrayList<>();
     for (LiveFile file : files) {
-      deleted.add(file.deletes().isEmpty() ? null : deletedRows(scope.table(), file));
+      deleted.add(file.deletes().isEmpty() ? null : deleteBitmap(scope.table(), file));
     }
     SessionOpener.LocalFiles local =
         localFiles(scope, files.stream().map(LiveFile::file).toList(), columns);
@@ -175,6 +176,10 @@ public final class StoredFiles {
       local.release().run();
       throw failure;
     }
+  }
+
+  private DeleteBitmap deleteBitmap(Table table, LiveFile file) {
+    return DeleteBitmap.of(sessions.deleteBitmap(resolved(table), file.file(), file.deletes()));
   }
 
   /** Returns the path of a local file that lists the positions of a data file's deleted rows. */

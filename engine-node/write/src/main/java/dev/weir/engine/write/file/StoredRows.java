@@ -3,12 +3,14 @@ package dev.weir.engine.write.file;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
-import dev.weir.engine.execution.duckdb.DeletedRows;
+import dev.weir.engine.execution.duckdb.DeleteBitmap;
 import dev.weir.engine.execution.duckdb.FileRows;
 import dev.weir.engine.execution.duckdb.FileRows.Source;
+import dev.weir.engine.execution.duckdb.LiveRowFunction;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.sql.SqlText;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +25,7 @@ public final class StoredRows implements AutoCloseable {
   private final List<Types.NestedField> columns;
   private final List<Source> files;
   private final Runnable release;
+  private final Runnable unpin;
 
   StoredRows(
       ResolvedTable table, List<Types.NestedField> columns, List<Source> files, Runnable release) {
@@ -30,6 +33,8 @@ public final class StoredRows implements AutoCloseable {
     this.columns = columns;
     this.files = files;
     this.release = release;
+    this.unpin =
+        DeleteBitmap.pin(files.stream().map(Source::deleted).filter(Objects::nonNull).toList());
   }
 
   /** Returns SQL for a relation with the live rows. */
@@ -86,23 +91,11 @@ public final class StoredRows implements AutoCloseable {
         "SELECT * FROM (%s) AS weir_found JOIN (VALUES %s) AS weir_files(%s, %s, %s) USING (%s)"
             .formatted(
                 query, locations, FileRows.FILE, RowPositions.LOCATION, FILE_NUMBER, FileRows.FILE);
-    String deleted =
-        files.stream()
-            .filter(file -> file.deleted() != null)
-            .map(
-                file ->
-                    "SELECT %s AS %s, %s AS %s FROM read_parquet(%s)"
-                        .formatted(
-                            SqlText.string(file.paths().getFirst()),
-                            FileRows.FILE,
-                            DeletedRows.ROW,
-                            FileRows.POSITION,
-                            SqlText.string(file.deleted())))
-            .collect(Collectors.joining(" UNION ALL "));
-    return deleted.isEmpty()
-        ? "(" + located + ")"
-        : "(%s ANTI JOIN (%s) AS weir_deleted USING (%s, %s))"
-            .formatted(located, deleted, FileRows.FILE, FileRows.POSITION);
+    if (files.stream().allMatch(file -> file.deleted() == null)) {
+      return "(" + located + ")";
+    }
+    String handle = files.stream().map(Source::bitmapHandle).toList() + "[" + FILE_NUMBER + " + 1]";
+    return "(%s WHERE %s)".formatted(located, LiveRowFunction.call(handle, FileRows.POSITION));
   }
 
   /** Returns whether every file has the table's column names and types. */
@@ -114,5 +107,6 @@ public final class StoredRows implements AutoCloseable {
   @Override
   public void close() {
     release.run();
+    unpin.run();
   }
 }

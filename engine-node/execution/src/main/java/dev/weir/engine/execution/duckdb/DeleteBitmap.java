@@ -1,0 +1,160 @@
+package dev.weir.engine.execution.duckdb;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.UncheckedIo;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+
+/**
+ * The positions of one data file's deleted rows. SQL refers to a bitmap by its {@link #handle}. The
+ * bits are on disk, and all bitmaps of the process share one cache of pages. Thread-safe.
+ */
+public final class DeleteBitmap {
+  /** The handle for a file without deleted rows. */
+  public static final long NONE = 0;
+
+  /** 32 MiB. A scan needs one page at a time on each thread. */
+  private static final int CACHED_PAGES_MAX = 1024;
+
+  private static final long[] EMPTY_PAGE = new long[BitmapFile.PAGE_WORDS];
+  private static final AtomicLong HANDLES = new AtomicLong();
+  private static final Map<Long, DeleteBitmap> OPEN = new ConcurrentHashMap<>();
+
+  /** Strictly LRU: Caffeine would reject the pages of a new commit in favor of obsolete pages. */
+  private static final LinkedHashMap<PageKey, long[]> PAGES = new LinkedHashMap<>(16, 0.75f, true);
+
+  private record PageKey(long handle, long number) {}
+
+  private final long handle = HANDLES.incrementAndGet();
+  private final AtomicInteger references = new AtomicInteger(1);
+  private final BitmapFile file;
+  private volatile boolean damaged;
+
+  private DeleteBitmap(BitmapFile file) {
+    this.file = file;
+  }
+
+  /** Takes ownership of the file. The caller must {@link #release} the bitmap. */
+  static DeleteBitmap open(BitmapFile file) {
+    DeleteBitmap bitmap = new DeleteBitmap(file);
+    OPEN.put(bitmap.handle, bitmap);
+    return bitmap;
+  }
+
+  /**
+   * Returns the bitmap with the handle.
+   *
+   * @throws WeirException UNAVAILABLE if it has been evicted
+   */
+  public static DeleteBitmap of(long handle) {
+    DeleteBitmap bitmap = OPEN.get(handle);
+    if (bitmap == null) {
+      throw unreadable(new IOException("the bitmap has been evicted"));
+    }
+    return bitmap;
+  }
+
+  /** Keeps bitmaps readable despite eviction, until the result is run. Run it exactly once. */
+  public static Runnable pin(Collection<DeleteBitmap> bitmaps) {
+    List<DeleteBitmap> pinned = List.copyOf(bitmaps);
+    pinned.forEach(bitmap -> bitmap.references.incrementAndGet());
+    return () -> pinned.forEach(DeleteBitmap::release);
+  }
+
+  void release() {
+    if (references.decrementAndGet() == 0) {
+      OPEN.remove(handle);
+      synchronized (PAGES) {
+        file.pageNumbers().forEach(number -> PAGES.remove(new PageKey(handle, number)));
+      }
+      UncheckedIo.run(() -> Files.deleteIfExists(file.path()));
+    }
+  }
+
+  /** Returns the argument for {@link LiveRowFunction}, which is valid only in this process. */
+  public long handle() {
+    return handle;
+  }
+
+  /** Returns the number of deleted rows. */
+  public long count() {
+    return file.count();
+  }
+
+  /** Returns whether the row at the position is deleted. */
+  public boolean contains(long position) {
+    long word = page(position >>> BitmapFile.PAGE_SHIFT)[BitmapFile.wordOf(position)];
+    return ((word >>> position) & 1) != 0;
+  }
+
+  /** Returns whether a page could not be read, so that the bitmap must be created again. */
+  boolean isDamaged() {
+    return damaged;
+  }
+
+  /**
+   * Passes the positions to {@code action} in ascending order.
+   *
+   * @throws WeirException UNAVAILABLE
+   */
+  public void forEach(LongConsumer action) {
+    for (long number : file.pageNumbers()) {
+      long[] words = page(number);
+      for (int i = 0; i < words.length; i++) {
+        long first = (number << BitmapFile.PAGE_SHIFT) + (long) i * Long.SIZE;
+        for (long word = words[i]; word != 0; word &= word - 1) {
+          action.accept(first + Long.numberOfTrailingZeros(word));
+        }
+      }
+    }
+  }
+
+  /** Returns a page of the bitmap with the handle. The caller must not change it. */
+  static long[] page(long handle, long number) {
+    return handle == NONE ? EMPTY_PAGE : of(handle).page(number);
+  }
+
+  private long[] page(long number) {
+    if (!file.pageNumbers().contains(number)) {
+      return EMPTY_PAGE;
+    }
+    PageKey key = new PageKey(handle, number);
+    long[] words;
+    synchronized (PAGES) {
+      words = PAGES.get(key);
+    }
+    if (words != null) {
+      return words;
+    }
+    try {
+      words = file.read(number);
+    } catch (IOException e) {
+      damaged = true;
+      throw unreadable(e);
+    }
+    synchronized (PAGES) {
+      PAGES.put(key, words);
+      if (PAGES.size() > CACHED_PAGES_MAX) {
+        PAGES.pollFirstEntry();
+      }
+    }
+    return words;
+  }
+
+  static WeirException unreadable(Exception cause) {
+    return new WeirException(
+        ErrorCode.UNAVAILABLE,
+        LiveRowFunction.FAILURE,
+        "Run the statement again. If the error persists, check the disk of the cache directory.",
+        cause);
+  }
+}

@@ -1,0 +1,108 @@
+package dev.weir.engine.execution.duckdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.error.WeirException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import org.duckdb.DuckDBConnection;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DeleteBitmapTest {
+  private static final long PAGE = 1L << BitmapFile.PAGE_SHIFT;
+
+  @TempDir Path folder;
+
+  private Path file() {
+    return folder.resolve("bitmap");
+  }
+
+  private DeleteBitmap open(Iterable<Long> positions) throws IOException {
+    return DeleteBitmap.open(BitmapFile.write(file(), each -> positions.forEach(each::accept)));
+  }
+
+  private static List<Long> positionsOf(DeleteBitmap bitmap) {
+    List<Long> positions = new ArrayList<>();
+    bitmap.forEach(positions::add);
+    return positions;
+  }
+
+  @Test
+  void shouldTestPositionsAndHandlesInAnyOrder() throws Exception {
+    TreeSet<Long> deleted = new TreeSet<>(List.of(0L, 63L, 64L, PAGE - 1, PAGE, 1L << 33));
+    new Random(1).longs(1_000, 3 * PAGE - 2_000, 3 * PAGE + 2_000).forEach(deleted::add);
+    DeleteBitmap bitmap = open(deleted);
+    String query =
+        """
+        SELECT p FROM (
+          SELECT DISTINCT h, d + step AS p
+          FROM unnest(%s) a(d), unnest([0, 1, 64, %s]) b(step), unnest([0, %s]) c(h)
+          ORDER BY hash(h, p) LIMIT 100000)
+        WHERE NOT %s ORDER BY p"""
+            .formatted(deleted, PAGE, bitmap.handle(), LiveRowFunction.call("h", "p"));
+
+    List<Long> found = new ArrayList<>();
+    try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
+        Statement statement = connection.createStatement()) {
+      LiveRowFunction.register(connection.unwrap(DuckDBConnection.class));
+      try (ResultSet rows = statement.executeQuery(query)) {
+        while (rows.next()) {
+          found.add(rows.getLong(1));
+        }
+      }
+      String adjacent =
+          "SELECT list(p ORDER BY p)::VARCHAR FROM range(5, %s) t(p) WHERE NOT %s"
+              .formatted(4 * PAGE, LiveRowFunction.call(Long.toString(bitmap.handle()), "p"));
+      try (ResultSet rows = statement.executeQuery(adjacent)) {
+        assertThat(rows.next()).isTrue();
+        assertThat(rows.getString(1)).isEqualTo(deleted.subSet(5L, 4 * PAGE).toString());
+      }
+    }
+
+    assertThat(found).isEqualTo(List.copyOf(deleted)).isEqualTo(positionsOf(bitmap));
+    assertThat(deleted).allMatch(each -> bitmap.contains(each + 1) == deleted.contains(each + 1));
+    assertThat(bitmap.count()).isEqualTo(deleted.size());
+    bitmap.release();
+  }
+
+  @Test
+  void shouldRereadAndVerifyPagesThatExceedTheCache() throws IOException {
+    List<Long> deleted = LongStream.range(0, 1_100).mapToObj(i -> i * PAGE + i).toList();
+    DeleteBitmap bitmap = open(deleted);
+    assertThat(positionsOf(bitmap)).isEqualTo(deleted);
+    assertThat(positionsOf(bitmap)).isEqualTo(deleted);
+
+    byte[] stored = Files.readAllBytes(file());
+    stored[5] ^= 1;
+    Files.write(file(), stored);
+
+    assertThatThrownBy(() -> positionsOf(bitmap)).isInstanceOf(WeirException.class);
+    assertThat(bitmap.isDamaged()).isTrue();
+    bitmap.release();
+  }
+
+  @Test
+  void shouldOutliveEvictionWhilePinned() throws IOException {
+    DeleteBitmap bitmap = open(List.of(5L));
+    Runnable unpin = DeleteBitmap.pin(List.of(bitmap));
+
+    bitmap.release();
+    assertThat(positionsOf(DeleteBitmap.of(bitmap.handle()))).containsExactly(5L);
+
+    unpin.run();
+    assertThat(file()).doesNotExist();
+    assertThatThrownBy(() -> DeleteBitmap.of(bitmap.handle())).isInstanceOf(WeirException.class);
+  }
+}
