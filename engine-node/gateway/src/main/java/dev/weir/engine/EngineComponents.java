@@ -18,6 +18,7 @@ import dev.weir.engine.cache.file.PeerCaches;
 import dev.weir.engine.cache.file.RangeSource;
 import dev.weir.engine.cache.hot.HotTier;
 import dev.weir.engine.cache.hot.HotTierMetrics;
+import dev.weir.engine.cache.rollup.Rollups;
 import dev.weir.engine.cache.warm.TablePrefetcher;
 import dev.weir.engine.execution.duckdb.DataFileLocator;
 import dev.weir.engine.execution.duckdb.DeletedRows;
@@ -70,6 +71,7 @@ final class EngineComponents implements AutoCloseable {
   private final DataFileLocator locator;
   private final ForeignTables foreign;
   private final HotTier hot;
+  private final Rollups rollups;
   private final TablePrefetcher load;
   private final BufferAllocator allocator = new RootAllocator();
 
@@ -83,6 +85,7 @@ final class EngineComponents implements AutoCloseable {
       DataFileLocator locator,
       ForeignTables foreign,
       HotTier hot,
+      Rollups rollups,
       TablePrefetcher load) {
     this.config = config;
     this.duck = duck;
@@ -93,6 +96,7 @@ final class EngineComponents implements AutoCloseable {
     this.locator = locator;
     this.foreign = foreign;
     this.hot = hot;
+    this.rollups = rollups;
     this.load = load;
   }
 
@@ -162,8 +166,9 @@ final class EngineComponents implements AutoCloseable {
     BytesReadEstimator bytesRead =
         new BytesReadEstimator(new FooterCache(duck, locator, caches.footersMax()), locator);
     TablePrefetcher load = new TablePrefetcher(metadata, planner, locator, metrics);
+    Rollups rollups = new Rollups(config.rollupFolder(), caches, metrics);
     return new EngineComponents(
-        config, duck, parser, metadata, sessions, bytesRead, locator, foreign, hot, load);
+        config, duck, parser, metadata, sessions, bytesRead, locator, foreign, hot, rollups, load);
   }
 
   /**
@@ -216,7 +221,7 @@ final class EngineComponents implements AutoCloseable {
 
   /** Creates a runner that executes queries on this node. The caller must close it. */
   LocalRunner newRunner() {
-    return new LocalRunner(sessions, bytesRead, allocator, config.sqlEngine().threads());
+    return new LocalRunner(sessions, rollups, bytesRead, allocator, config.sqlEngine().threads());
   }
 
   StatementTranslator newTranslator() {
@@ -280,6 +285,7 @@ final class EngineComponents implements AutoCloseable {
 
   @Override
   public void close() {
+    rollups.close();
     hot.close();
     duck.close();
     FileCacheWithFallback files = fileCache();

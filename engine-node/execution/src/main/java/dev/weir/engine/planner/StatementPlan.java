@@ -1,5 +1,6 @@
 package dev.weir.engine.planner;
 
+import dev.weir.contracts.query.RollupUse;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
@@ -20,21 +21,28 @@ import org.jspecify.annotations.Nullable;
  * @param tables the scan plan of each table
  * @param hot the tables that are read from the hot tier or from fetched rows instead of data files
  * @param streamed the tables whose data files do not fit in the file cache
+ * @param rollup the rollups that are read, or why none is; null if the statement has no aggregate
  */
 public record StatementPlan(
     Resolution resolution,
     Map<RelationKey, PlannedTable> tables,
     Map<RelationKey, HotScan> hot,
-    Map<RelationKey, StreamedScan> streamed) {
+    Map<RelationKey, StreamedScan> streamed,
+    @Nullable RollupUse rollup) {
   /** Creates a plan that streams no table. */
   public StatementPlan(
       Resolution resolution, Map<RelationKey, PlannedTable> tables, Map<RelationKey, HotScan> hot) {
-    this(resolution, tables, hot, Map.of());
+    this(resolution, tables, hot, Map.of(), null);
   }
 
   /** Returns a copy with the given streamed tables. */
   public StatementPlan withStreamed(Map<RelationKey, StreamedScan> scans) {
-    return new StatementPlan(resolution, tables, hot, scans);
+    return new StatementPlan(resolution, tables, hot, scans, rollup);
+  }
+
+  /** Returns a copy with the given use of rollups. */
+  public StatementPlan withRollup(@Nullable RollupUse use) {
+    return new StatementPlan(resolution, tables, hot, streamed, use);
   }
 
   /** Returns the plan that reads all rows of the given files as the statement's only table. */

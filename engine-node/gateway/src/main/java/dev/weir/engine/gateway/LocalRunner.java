@@ -3,9 +3,12 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.Dialect;
+import dev.weir.engine.cache.rollup.RollupAttempt;
+import dev.weir.engine.cache.rollup.Rollups;
 import dev.weir.engine.execution.duckdb.ArrowExecution;
 import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.execution.duckdb.RollupStatement;
 import dev.weir.engine.execution.duckdb.RunProfile;
 import dev.weir.engine.execution.explain.BytesReadEstimator;
 import dev.weir.engine.execution.memory.MemoryWatch;
@@ -28,7 +31,10 @@ import org.slf4j.LoggerFactory;
 public final class LocalRunner implements StatementRunner {
   private static final Logger LOG = LoggerFactory.getLogger(LocalRunner.class);
 
-  /** The data that an attempt reads. A failed attempt is followed only by a later constant. */
+  /**
+   * The data that an attempt reads. A failed attempt is followed only by a later constant, unless
+   * it read a rollup.
+   */
   private enum Source {
     HOT_TIER,
     DATA_FILES,
@@ -36,6 +42,7 @@ public final class LocalRunner implements StatementRunner {
   }
 
   private final DuckSessions sessions;
+  private final Rollups rollups;
   private final BytesReadEstimator bytesRead;
   private final BufferAllocator allocator;
   private final Explainer explainer;
@@ -48,8 +55,13 @@ public final class LocalRunner implements StatementRunner {
    * @param allocator allocates result batches
    */
   public LocalRunner(
-      DuckSessions sessions, BytesReadEstimator bytesRead, BufferAllocator allocator, int threads) {
+      DuckSessions sessions,
+      Rollups rollups,
+      BytesReadEstimator bytesRead,
+      BufferAllocator allocator,
+      int threads) {
     this.sessions = sessions;
+    this.rollups = rollups;
     this.bytesRead = bytesRead;
     this.allocator = allocator;
     this.explainer = new Explainer(allocator, threads, bytesRead);
@@ -79,15 +91,24 @@ public final class LocalRunner implements StatementRunner {
 
   private void runAttempts(StatementTask task, Watcher watcher, BatchSink sink) throws IOException {
     RestartableSink restartable = new RestartableSink(sink);
-    memory.run(watcher, restartable, watch -> run(task, watcher, restartable, watch));
+    RollupStatement statement =
+        sessions.forRollups(task.context(), task.statement(), task.resolution(), task.cluster());
+    try (RollupAttempt rollup = rollups.attempt(statement, watcher.canceller())) {
+      memory.run(watcher, restartable, watch -> run(task, watcher, restartable, watch, rollup));
+    }
   }
 
-  private void run(StatementTask task, Watcher watcher, RestartableSink sink, MemoryWatch watch)
+  private void run(
+      StatementTask task,
+      Watcher watcher,
+      RestartableSink sink,
+      MemoryWatch watch,
+      RollupAttempt rollup)
       throws IOException {
-    Source next = run(task, watcher, sink, watch, Source.HOT_TIER);
+    Source next = run(task, watcher, sink, watch, rollup, Source.HOT_TIER);
     while (next != null) {
       watcher.canceller().check();
-      next = run(task, watcher, sink, watch, next);
+      next = run(task, watcher, sink, watch, rollup, next);
     }
   }
 
@@ -98,12 +119,17 @@ public final class LocalRunner implements StatementRunner {
    *     may have failed because cached data is incomplete or corrupt
    */
   private @Nullable Source run(
-      StatementTask task, Watcher watcher, RestartableSink sink, MemoryWatch watch, Source source)
+      StatementTask task,
+      Watcher watcher,
+      RestartableSink sink,
+      MemoryWatch watch,
+      RollupAttempt rollup,
+      Source source)
       throws IOException {
     boolean retry = source == Source.COMPLETE_FILES;
     DuckSession session;
     try {
-      session = open(task, watcher.canceller(), source);
+      session = open(task, watcher.canceller(), rollup, source);
     } catch (WeirException e) {
       if (retry || e.code() != ErrorCode.CORRUPT_DATA_FILE) {
         throw e;
@@ -117,7 +143,8 @@ public final class LocalRunner implements StatementRunner {
         session.claim(task.cluster());
         watcher.canceller().enterSession(session::cancel);
         watch.permitInterrupt(session::cancel, sink::output);
-        watcher.planned(PlanTotals.of(session.plan()), session::percent);
+        PlanTotals planned = PlanTotals.of(session.plan());
+        watcher.planned(planned, session::percent);
         if (task.statement().mode() != Dialect.Mode.RUN) {
           CommandRows.write(explainer.explain(session, task, watcher::completed), allocator, sink);
           return null;
@@ -126,10 +153,15 @@ public final class LocalRunner implements StatementRunner {
             ArrowExecution.run(session, task.context().request().parameters(), allocator, sink);
         watcher.completed(
             RunTotals.of(profile, bytesRead.of(profile, session.plan()), session.bytesFetched()));
+        rollup.complete(profile.estimateRowsDecoded(planned.rowsPlanned()));
         return null;
       } catch (WeirException e) {
         if (MemoryRetry.lackedProcessMemory(e, watch)) {
           throw e;
+        }
+        if (rollup.isServed() && !sink.hasOutput()) {
+          LOG.debug("a query failed on a rollup; running it unchanged", e);
+          return source;
         }
         if (!sink.hasOutput()
             && watcher.canceller().reason() == null
@@ -150,15 +182,21 @@ public final class LocalRunner implements StatementRunner {
     }
   }
 
-  private DuckSession open(StatementTask task, QueryCanceller canceller, Source source) {
+  private DuckSession open(
+      StatementTask task, QueryCanceller canceller, RollupAttempt rollup, Source source) {
     try {
       // Allow a cancellation to interrupt this thread, because opening the session may have to
       // download files.
       canceller.enterWait();
-      return source == Source.COMPLETE_FILES
-          ? sessions.openWithFullFiles(task.context(), task.statement(), task.resolution())
-          : sessions.openUnbound(
-              task.context(), task.statement(), task.resolution(), source == Source.HOT_TIER);
+      return rollup.open(
+          () ->
+              source == Source.COMPLETE_FILES
+                  ? sessions.openWithFullFiles(task.context(), task.statement(), task.resolution())
+                  : sessions.openUnbound(
+                      task.context(),
+                      task.statement(),
+                      task.resolution(),
+                      source == Source.HOT_TIER));
     } finally {
       canceller.leaveWait();
     }

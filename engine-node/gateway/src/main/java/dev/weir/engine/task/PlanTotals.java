@@ -37,7 +37,7 @@ public record PlanTotals(
         plan.streamed().keySet().stream()
             .mapToInt(key -> plan.tables().get(key).files().size())
             .sum(),
-        null);
+        plan.rollup());
   }
 
   private static long rows(StatementPlan plan) {

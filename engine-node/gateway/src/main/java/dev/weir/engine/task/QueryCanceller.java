@@ -2,6 +2,7 @@ package dev.weir.engine.task;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.task.PeriodicTask;
+import dev.weir.engine.execution.duckdb.Cancellation;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * DuckDB loses an interrupt that arrives just before execution starts, so the interrupt is repeated
  * until the query has ended. Thread-safe.
  */
-public final class QueryCanceller {
+public final class QueryCanceller implements Cancellation {
   private static final Duration INTERRUPT_INTERVAL = Duration.ofMillis(20);
 
   private final ScheduledExecutorService timer;
@@ -60,6 +61,7 @@ public final class QueryCanceller {
    *
    * @throws WeirException the reason for stopping
    */
+  @Override
   public synchronized void check() {
     if (reason != null) {
       throw reason;
@@ -90,12 +92,14 @@ public final class QueryCanceller {
    *
    * @param cancel cancels the session; may be called repeatedly and from any thread
    */
+  @Override
   public synchronized void enterSession(Runnable cancel) {
     session = cancel;
     check();
   }
 
   /** Unregisters the running session. */
+  @Override
   public synchronized void leaveSession() {
     session = null;
   }

@@ -5,6 +5,7 @@ import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.PinnedTable;
+import dev.weir.contracts.query.RollupUse;
 import dev.weir.contracts.query.TimeZones;
 import dev.weir.engine.analyzer.lineage.QuerySources;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -48,7 +49,7 @@ public final class DuckSession implements SqlSession {
   private final ViewSetCache.@Nullable Lease views;
   private final ParsedStatement parsed;
   private final String namespace;
-  private final StatementPlan plan;
+  private StatementPlan plan;
   private EditedText text;
   private final DataFileLocator.Lease files;
   private final List<HotTables.Lease> hot;
@@ -67,6 +68,7 @@ public final class DuckSession implements SqlSession {
   private boolean scopeSet;
   private boolean timeFixed;
   private boolean lackedMemory;
+  private long rollupBytesFetched;
 
   DuckSession(
       DuckEngine engine,
@@ -302,7 +304,36 @@ public final class DuckSession implements SqlSession {
 
   /** Returns the number of data file bytes that were downloaded for this statement. */
   public long bytesFetched() {
-    return files.bytesFetched();
+    return files.bytesFetched() + rollupBytesFetched;
+  }
+
+  /**
+   * Replaces the statement with an equivalent that names its tables in the same way. Must be called
+   * before the statement is prepared.
+   *
+   * @return false, without any effect, if the session's views need other names
+   */
+  public boolean replaceSql(String sql) {
+    boolean unedited = text.text().equals(parsed.text().text());
+    if (unedited) {
+      text = replacement(parsed, sql);
+    }
+    return unedited;
+  }
+
+  /** Returns a text all of whose positions map to the start of the statement. */
+  static EditedText replacement(ParsedStatement statement, String sql) {
+    String original = statement.text().text();
+    return EditedText.of(original, List.of(new EditedText.Edit(0, original.length(), sql)));
+  }
+
+  /**
+   * Adds the use of rollups to the plan, and the downloads that refreshed them to {@link
+   * #bytesFetched}.
+   */
+  public void reportRollup(@Nullable RollupUse use, long bytesFetched) {
+    plan = plan.withRollup(use);
+    rollupBytesFetched = bytesFetched;
   }
 
   /** Completes DuckDB's profile of the statement with the work of its streaming scans. */

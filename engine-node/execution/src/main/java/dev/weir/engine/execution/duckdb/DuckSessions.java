@@ -21,6 +21,7 @@ import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.SnapshotPolicy;
+import dev.weir.engine.analyzer.rollup.RollupMatcher;
 import dev.weir.engine.planner.FilePlanner;
 import dev.weir.engine.planner.FileRead;
 import dev.weir.engine.planner.HotScan;
@@ -67,6 +68,7 @@ public final class DuckSessions implements SessionOpener {
   private final BucketConnections buckets;
   private final ParquetScans scans;
   private final SessionFactory factory;
+  private final RollupStatement.Services rollupServices;
   private volatile BiPredicate<Resolution, QueryContext> refresher = (resolution, context) -> false;
 
   public DuckSessions(
@@ -93,6 +95,18 @@ public final class DuckSessions implements SessionOpener {
     this.buckets = buckets;
     this.factory = new SessionFactory(engine, policies, locator, scans, caches.viewSetsMax());
     this.external = new ExternalSessions(factory, externalTables);
+    this.rollupServices =
+        new RollupStatement.Services(
+            engine, factory, planner, policies, scans, locator, new RollupMatcher(engine));
+  }
+
+  /** Returns a statement as the rollup cache needs it. */
+  public RollupStatement forRollups(
+      QueryContext context,
+      ParsedStatement statement,
+      Resolution resolution,
+      @Nullable ClusterDefinition cluster) {
+    return new RollupStatement(rollupServices, context, statement, resolution, cluster);
   }
 
   /**

@@ -14,6 +14,9 @@ public record RunProfile(JsonNode root) {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final double MICROS_PER_SECOND = 1e6;
 
+  /** Limits an estimate, because DuckDB does not see the row groups that the file cache skipped. */
+  private static final long ROW_GROUP_ROWS_MAX = 1 << 20;
+
   /** The empty profile. */
   public static final RunProfile NONE = new RunProfile(JSON.missingNode());
 
@@ -28,6 +31,19 @@ public record RunProfile(JsonNode root) {
   /** Returns the number of rows that table scans examined. */
   public long rowsScanned() {
     return root.path("query").path("total_rows_scanned").asLong();
+  }
+
+  /**
+   * Estimates the rows of the scanned row groups. For Parquet files, {@link #rowsScanned} omits the
+   * rows that a filter rejected.
+   *
+   * @param rowsPlanned the rows of the statement's data files
+   */
+  public long estimateRowsDecoded(long rowsPlanned) {
+    long scanned = root.path("query").path("total_row_groups_scanned").asLong();
+    long all = Math.max(1, root.path("query").path("total_row_groups_to_scan").asLong());
+    return Math.max(
+        rowsScanned(), scanned * Math.min(ROW_GROUP_ROWS_MAX, Math.ceilDiv(rowsPlanned, all)));
   }
 
   /** Returns the number of bytes read from files. */

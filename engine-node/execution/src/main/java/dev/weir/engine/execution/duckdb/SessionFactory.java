@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.apache.iceberg.expressions.Expressions;
 import org.jspecify.annotations.Nullable;
 
@@ -143,6 +144,43 @@ final class SessionFactory {
         if (files != null) {
           files.close();
         }
+      }
+    }
+  }
+
+  /**
+   * Opens a session for generated SQL that names no table, with the settings of a statement.
+   *
+   * @param query generates the SQL, in which the tables of {@code plan} can be subqueries
+   */
+  DuckSession openWithoutViews(
+      QueryContext context,
+      ParsedStatement statement,
+      StatementPlan plan,
+      List<FileRead> reads,
+      Function<ViewSetSql, String> query) {
+    plan.forEachCold(scans::materializeDeletes);
+    DataFileLocator.Lease files = leases.lease(plan, reads, context);
+    DuckSession session = null;
+    try {
+      String namespace = context.defaultNamespace();
+      StatementPlan leased = plan.withStreamed(files.streamed());
+      ViewSetSql sql =
+          new ViewSetSql(
+              leased,
+              namespace,
+              context.request().timeZone(),
+              FilterPlan.none(),
+              policies,
+              scans,
+              schemaViews,
+              files);
+      EditedText text = DuckSession.replacement(statement, query.apply(sql));
+      session = connect(statement, leased, text, null, namespace, files, List.of());
+      return configure(session, context, statement.repeatable() && plan.resolution().repeatable());
+    } finally {
+      if (session == null) {
+        files.close();
       }
     }
   }

@@ -1,0 +1,30 @@
+package dev.weir.engine.cache.rollup;
+
+import dev.weir.contracts.query.RollupUse;
+
+/** The reason why no rollup serves an aggregate. */
+enum Refusal {
+  DISABLED("rollups are disabled"),
+  SMALL_TABLE("the table is too small"),
+  EXTERNAL("the query reads an external database"),
+  POLICY("a policy is not deterministic"),
+  RARE("the query has not run often enough"),
+  BUILDING("the rollup is being built"),
+  CHANGED("too much of the table has changed since the rollup was built"),
+  TOO_MANY_GROUPS("the grouped and filtered columns have too many values"),
+  TYPE("a rollup cannot store the type of a key or aggregate"),
+  NO_SPACE("the rollup does not fit in the cache"),
+  DAMAGED("a rollup file was damaged"),
+  BUILD_FAILED("the rollup could not be built"),
+  REWRITE_FAILED("the query could not be rewritten for the rollup");
+
+  private final String detail;
+
+  Refusal(String detail) {
+    this.detail = detail;
+  }
+
+  RollupUse toUse() {
+    return RollupUse.none(detail);
+  }
+}

@@ -1,0 +1,42 @@
+package dev.weir.engine.cache.rollup;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The stored state of a rollup. Immutable.
+ *
+ * @param total the aggregates of one whole snapshot, which queries read
+ * @param parts the aggregates of disjoint sets of data files, from which a total is assembled after
+ *     a commit has removed or changed files
+ */
+record RollupContents(RollupColumns columns, Partial total, List<Partial> parts) {
+  /** Each file adds about 0.3 ms to a query. */
+  private static final int UNMERGED_FILES_MAX = 16;
+
+  /** Below this size, reading the unmerged rows costs less than opening the files. */
+  private static final int UNMERGED_ROWS_MIN = 50_000;
+
+  long rows() {
+    return RollupFile.rowsOf(total.files());
+  }
+
+  boolean needsMerge() {
+    long first = total.files().getFirst().rows();
+    return total.files().size() > UNMERGED_FILES_MAX
+        || rows() - first > Math.max(UNMERGED_ROWS_MIN, first / 2);
+  }
+
+  void retain() {
+    forEachFile(RollupFile::retain);
+  }
+
+  void release() {
+    forEachFile(RollupFile::release);
+  }
+
+  private void forEachFile(Consumer<RollupFile> action) {
+    total.files().forEach(action);
+    parts.forEach(part -> part.files().forEach(action));
+  }
+}

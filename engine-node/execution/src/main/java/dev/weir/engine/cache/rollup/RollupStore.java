@@ -1,0 +1,153 @@
+package dev.weir.engine.cache.rollup;
+
+import dev.weir.engine.execution.duckdb.ScratchDirectory;
+import dev.weir.engine.execution.duckdb.SharedDisk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rollups of a node and their disk space. Evicts the least recently used rollup. Thread-safe.
+ */
+final class RollupStore {
+  static final int BUILT_MAX = 256;
+
+  /**
+   * Limits the rollups that are not built, separately, so that one-off queries evict no built
+   * rollup.
+   */
+  static final int CANDIDATES_MAX = 1_000;
+
+  /** Limits the heap that the lists of covered data files take, and the files in the directory. */
+  private static final int COVERED_FILES_MAX = 200_000;
+
+  private final Path directory;
+  private final SharedDisk disk;
+  private final long bytesMax;
+  private final AtomicLong bytes = new AtomicLong();
+  private final SequencedMap<RollupKey, Rollup> built = new LinkedHashMap<>(16, 0.75f, true);
+  private final SequencedMap<RollupKey, Rollup> candidates = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** Deletes the files of an earlier process, which may be incomplete. */
+  RollupStore(Path directory, long bytesMax, double diskFreeShare) {
+    ScratchDirectory.open(directory);
+    this.directory = directory.toAbsolutePath();
+    this.disk = SharedDisk.of(directory, diskFreeShare);
+    this.bytesMax = bytesMax;
+  }
+
+  long bytes() {
+    return bytes.get();
+  }
+
+  long bytesMax() {
+    return bytesMax;
+  }
+
+  synchronized List<Rollup> listBuilt() {
+    return List.copyOf(built.values());
+  }
+
+  /** Lists the built rollups with the given {@link RollupKey#inputs}, smallest first. */
+  synchronized List<Rollup> listBuilt(String inputs) {
+    return built.values().stream()
+        .filter(rollup -> rollup.key().inputs().equals(inputs))
+        .sorted(Comparator.comparingLong(rollup -> rollup.peek().rows()))
+        .toList();
+  }
+
+  /** Returns a known rollup and marks it as recently used; null if it is unknown. */
+  synchronized @Nullable Rollup find(RollupKey key) {
+    Rollup rollup = built.get(key);
+    return rollup == null ? candidates.get(key) : rollup;
+  }
+
+  /** Adds a candidate unless its key is known, and returns the rollup that has the key. */
+  synchronized Rollup track(Rollup rollup) {
+    Rollup known = find(rollup.key());
+    if (known != null) {
+      return known;
+    }
+    candidates.put(rollup.key(), rollup);
+    if (candidates.size() > CANDIDATES_MAX) {
+      candidates.pollFirstEntry();
+    }
+    return rollup;
+  }
+
+  synchronized void recordHit(Rollup rollup) {
+    rollup.recordHit();
+    built.replace(rollup.key(), rollup, rollup);
+  }
+
+  synchronized void publish(Rollup rollup, RollupContents contents) {
+    rollup.replace(contents);
+    candidates.remove(rollup.key());
+    Rollup previous = built.put(rollup.key(), rollup);
+    if (previous != null && previous != rollup) {
+      previous.replace(null);
+    }
+    while (built.size() > BUILT_MAX || countCoveredFiles() > COVERED_FILES_MAX) {
+      evict(built.firstEntry().getValue());
+    }
+  }
+
+  private long countCoveredFiles() {
+    return built.values().stream()
+        .mapToLong(rollup -> rollup.peek().total().deletes().size())
+        .sum();
+  }
+
+  /** Turns a rollup into a candidate. Its files remain until no query reads them. */
+  synchronized void evict(Rollup rollup) {
+    built.remove(rollup.key(), rollup);
+    rollup.replace(null);
+    track(rollup);
+  }
+
+  /**
+   * Writes a file, and evicts rollups other than its owner to make room. The caller must release
+   * the file.
+   *
+   * @param writer writes to a path and returns the number of rows
+   * @throws RollupException if there is no room
+   */
+  RollupFile write(Rollup owner, ToLongFunction<Path> writer) {
+    Path path = directory.resolve(UUID.randomUUID() + ".parquet");
+    RollupFile file = null;
+    try {
+      Files.createDirectories(directory);
+      file = new RollupFile(path, writer.applyAsLong(path), bytes);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      if (file == null) {
+        RollupFile.delete(path);
+      }
+    }
+    long limit = disk.limit(bytes(), bytesMax);
+    if (file.bytes() > limit || !shrink(limit, owner)) {
+      file.release();
+      throw new RollupException(Refusal.NO_SPACE);
+    }
+    return file;
+  }
+
+  private synchronized boolean shrink(long limit, Rollup spared) {
+    for (Rollup rollup : listBuilt()) {
+      if (bytes() > limit && rollup != spared) {
+        evict(rollup);
+      }
+    }
+    return bytes() <= limit;
+  }
+}
