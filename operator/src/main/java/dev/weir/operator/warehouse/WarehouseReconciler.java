@@ -140,7 +140,9 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
     KubernetesClient client = context.getClient();
     WarehouseStatusFactory status = new WarehouseStatusFactory(warehouse, Instant.now());
     if (PauseAnnotation.isSet(warehouse)) {
-      return storeStatus(context, status.paused(), null);
+      applyTeams(warehouse, Watches.observed(context, OWNED_TYPES));
+      // No watch reports that the meta group has become reachable.
+      return storeStatus(context, status.paused(), GROUP_SETTLED_POLL);
     }
     List<String> missing = new MissingSecrets(client).of(warehouse);
     ObservedObjects observed = Watches.observed(context, OWNED_TYPES);
@@ -179,8 +181,8 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
   }
 
   /**
-   * Applies {@code spec.teams} while the rest of the spec is blocked, because the pods keep running
-   * the schedules of a removed team. The CRD schema validates that field completely.
+   * Applies {@code spec.teams} while the rest of the spec is paused or blocked, because the pods
+   * keep running the schedules of a removed team. The CRD schema validates that field completely.
    */
   private void applyTeams(Warehouse warehouse, ObservedObjects observed) {
     if (!ObservedMetaGroup.isFounded(warehouse)) {

@@ -192,6 +192,13 @@ class MetaMembershipIT {
         "{'teams':null,'calendar':null,'auth':{'adminTokenSecretRef':{'name':'absent','key':'k'}}}");
     lake.awaitReason("SecretNotFound");
     Eventually.holds(() -> assertThat(catalog.settings()).isEqualTo(before));
+
+    lake.patch(Warehouse.class, NAME, "{'metadata':{'annotations':{'weir.dev/paused':'true'}}}");
+    lake.patchSpec("{'teams':[{'namespace':'red','role':'r'}]}");
+    lake.awaitReason("Paused");
+    Eventually.holds(() -> assertThat(catalog.settings().getTeamsList()).hasSize(1));
+    lake.patchSpec("{'teams':null}");
+    Eventually.holds(() -> assertThat(catalog.settings()).isEqualTo(before));
   }
 
   @Test
