@@ -69,6 +69,7 @@ public final class ContentPipeline {
       annotations.putAll(own.getAnnotations());
     }
     annotations.remove(LAST_APPLIED);
+    annotations.remove(FormerWarehouses.ANNOTATION);
     return new ObjectMetaBuilder()
         .withName(own.getName())
         .withNamespace(own.getNamespace())

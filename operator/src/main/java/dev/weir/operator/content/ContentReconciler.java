@@ -80,6 +80,25 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
 
   @Override
   public UpdateControl<R> reconcile(R resource, Context<R> context) {
+    // A broken Warehouse must not block the move to its replacement.
+    boolean pruned = pruneFormer(resource, context);
+    UpdateControl<R> control = apply(resource, context);
+    long retry = FAILURE_POLL.toMillis();
+    return pruned
+        ? control
+        : control.rescheduleAfter(Math.min(retry, control.getScheduleDelay().orElse(retry)));
+  }
+
+  private boolean pruneFormer(R resource, Context<R> context) {
+    return !isSchedulable(resource)
+        || new FormerWarehouses<>(context, pipeline(context)).prune(resource);
+  }
+
+  private boolean isSchedulable(R resource) {
+    return resource instanceof Report || resource instanceof Notebook;
+  }
+
+  private UpdateControl<R> apply(R resource, Context<R> context) {
     Instant now = Instant.now();
     Optional<Warehouse> referenced = context.getSecondaryResource(Warehouse.class);
     boolean unchanged = ApplyResult.isApplied(resource) && !isRefused(resource, referenced);
@@ -184,6 +203,14 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
 
   @Override
   public DeleteControl cleanup(R resource, Context<R> context) {
+    boolean pruned = pruneFormer(resource, context);
+    DeleteControl control = delete(resource, context);
+    return pruned
+        ? control
+        : DeleteControl.noFinalizerRemoval().rescheduleAfter(DELETE_RETRY.toMillis());
+  }
+
+  private DeleteControl delete(R resource, Context<R> context) {
     Optional<Warehouse> referenced = context.getSecondaryResource(Warehouse.class);
     if (referenced.isEmpty() || referenced.get().getMetadata().getDeletionTimestamp() != null) {
       WarehouseKey key = WarehouseKey.of(resource);
@@ -192,8 +219,7 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
       return DeleteControl.defaultDelete();
     }
     // A schedule whose claim is not released would resume when its team is listed again.
-    boolean schedulable = resource instanceof Report || resource instanceof Notebook;
-    if (isRefused(resource, referenced) && !schedulable) {
+    if (isRefused(resource, referenced) && !isSchedulable(resource)) {
       releaseSuspended(resource, referenced.get(), context);
       return DeleteControl.defaultDelete();
     }

@@ -135,6 +135,31 @@ class TeamNamespacesIT {
 
   @Test
   @Order(3)
+  void shouldPruneAScheduleFromItsFormerWarehouseOnceThatResponds() throws Exception {
+    String path = "/api/v1/reports/" + platform.namespace() + "~hook";
+    createReport(platform, "hook");
+    platform.awaitReason(Report.class, "hook", "AsSpecified");
+    assertThat(web.stored().get(path).toString()).doesNotContain("weir.dev/warehouses");
+
+    moveReport(platform, "absent");
+    platform.awaitReason(Report.class, "hook", "ReferenceNotFound");
+    assertThat(web.stored()).doesNotContainKey(path);
+
+    moveReport(platform, TestingWarehouse.NAME);
+    platform.awaitReason(Report.class, "hook", "AsSpecified");
+    web.setDown(true);
+    moveReport(platform, "absent");
+    platform.awaitReason(Report.class, "hook", "ReferenceNotFound");
+    assertThat(web.stored()).containsKey(path);
+    web.setDown(false);
+    platform.named(Report.class, "hook").delete();
+
+    Eventually.holds(() -> assertThat(platform.named(Report.class, "hook").get()).isNull());
+    assertThat(web.stored()).doesNotContainKey(path);
+  }
+
+  @Test
+  @Order(4)
   void shouldSuspendARemovedTeamAndDeleteNothing() throws Exception {
     list(entry(blue, ""));
 
@@ -146,7 +171,7 @@ class TeamNamespacesIT {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void shouldReportNamespacesThatAreNotWatched() throws Exception {
     TestingWarehouse unwatched = namespace("unwatched");
     TestingResources.createWarehouse(client, "development", unwatched.namespace());
@@ -160,7 +185,7 @@ class TeamNamespacesIT {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void shouldRejectAnAmbiguousOrPrivilegedEntry() {
     assertThatThrownBy(() -> list(entry(red, ""), entry(red, "")))
         .hasMessageContaining("only once");
@@ -170,7 +195,7 @@ class TeamNamespacesIT {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void shouldRetainASuspendedReportUntilItsWarehouseIsDeleted() throws Exception {
     platform.patchSpec("{'hibernate':true}");
     createSecret(blue, "late", "blue");
