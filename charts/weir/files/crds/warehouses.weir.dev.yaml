@@ -1354,8 +1354,8 @@ spec:
                       type: string
                     roles:
                       description: The roles that may use the repository, besides
-                        administrators. If empty, every user who can view an object
-                        may propose a change to it.
+                        administrators. Other users can create a patch from their
+                        own copy of the source file.
                       items:
                         type: string
                       maxItems: 50

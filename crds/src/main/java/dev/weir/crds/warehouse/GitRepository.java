@@ -42,7 +42,7 @@ public record GitRepository(
     @Size(max = 50)
         @JsonPropertyDescription(
             "The roles that may use the repository, besides administrators. "
-                + "If empty, every user who can view an object may propose a change to it.")
+                + "Other users can create a patch from their own copy of the source file.")
         List<String> roles) {
 
   public GitRepository {

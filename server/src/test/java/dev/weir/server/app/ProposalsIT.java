@@ -200,7 +200,8 @@ class ProposalsIT {
     String draft = open(analyst, "dashboard", "tills~till");
     rename(analyst, draft, "Proposed");
 
-    String branch = succeed(push(analyst, draft)).path("branch").asText();
+    assertError(push(analyst, draft), "PERMISSION_DENIED", "may not use the repository");
+    String branch = succeed(push(admin, draft)).path("branch").asText();
 
     assertThat(git.git("show", branch + ":team/till.yaml"))
         .isEqualTo(source.replace("title: Dashboard", "title: Proposed"));

@@ -148,7 +148,7 @@ public final class ProposalService {
           hint);
     }
     List<String> roles = found.getFirst().getRolesList();
-    if (!caller.admin() && !roles.isEmpty() && Collections.disjoint(roles, caller.roles())) {
+    if (!caller.admin() && Collections.disjoint(roles, caller.roles())) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "Your roles may not use the repository of the namespace '" + namespace + "'.",
