@@ -200,15 +200,31 @@ public final class AccessDirectory {
     List<Subject> subjects = new ArrayList<>();
     subjects.add(first);
     for (String id : limitedBy) {
-      Subject limit = subject(view, tenant, Ids.name(id));
-      if (!limit.principal().getId().equals(id)) {
-        throw new WeirException(
-            ErrorCode.UNAUTHENTICATED, "the user '" + Ids.name(id) + "' was dropped");
-      }
-      RoleExpiry.requireCurrentAuthor(limit.principal());
-      subjects.add(limit);
+      subjects.add(loadAuthor(view, tenant, id, Caller.of(first.principal())));
     }
     return new EffectiveAccess(subjects);
+  }
+
+  private Subject loadAuthor(StateView view, String tenant, String id, Caller caller) {
+    Subject author;
+    try {
+      author = subject(view, tenant, Ids.name(id));
+    } catch (WeirException e) {
+      throw e.code() == ErrorCode.UNAUTHENTICATED && caller.hasGuestName()
+          ? dropped(id, caller)
+          : e;
+    }
+    if (!author.principal().getId().equals(id)) {
+      throw dropped(id, caller);
+    }
+    RoleExpiry.requireCurrentAuthor(author.principal(), caller);
+    return author;
+  }
+
+  private static WeirException dropped(String authorId, Caller caller) {
+    return new WeirException(
+        ErrorCode.UNAUTHENTICATED,
+        "the user '" + caller.describeAuthor(authorId) + "' was dropped");
   }
 
   /**

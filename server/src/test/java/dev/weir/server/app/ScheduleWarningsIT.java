@@ -58,10 +58,11 @@ class ScheduleWarningsIT {
       provider.putUser("absentee", "absentees");
       TestingApi author = new TestingApi(base, provider.accessToken("absentee"));
 
-      put(author, "Notebook", "cells: [{name: one, type: Query, sql: SELECT 1}]");
+      put(author, "Notebook", "absent", "cells: [{name: one, type: Query, sql: SELECT 1}]");
       put(
           admin,
           "Report",
+          "absent",
           "suspend: true, schedule: {cron: '0 7 * * *'}, content: {notebookRef: {name: absent}}, recipients: [{bucket: {prefix: reports/absent}}]");
       assertThat(
               List.of(
@@ -97,6 +98,9 @@ class ScheduleWarningsIT {
                   .method(
                       "PATCH", BodyPublishers.ofString("{\"email\": \"absentee@example.com\"}"))));
 
+      List<TestingApi> guests =
+          List.of(embed(admin, author, "source"), embed(admin, admin, "shown"));
+
       meta.putWarehouseSettings(before.toBuilder().setOidc(oidc.setRolesLifetimeMillis(1)).build());
 
       assertThat(admin.get(WARNINGS + "?report=absent").body()).contains("stopped at");
@@ -105,6 +109,8 @@ class ScheduleWarningsIT {
       assertThat(admin.fail("ALTER DYNAMIC TABLE absent.copied REFRESH").toString())
           .contains("absentee", "expired roles");
       assertThat(admin.rows("FROM absent.copied")).hasToString("[[1]]");
+      assertThat(List.of(chart(guests.getFirst(), "source"), chart(guests.getLast(), "shown")))
+          .allSatisfy(error -> assertThat(error).contains("expired").doesNotContain("absentee"));
       for (int run = 0; run < 2; run++) {
         assertThat(access.runNotebook("absent").path("state").asText()).isEqualTo("FAILED");
         assertThat(mailbox.mailsTo("absentee@example.com")).hasSize(1);
@@ -113,21 +119,46 @@ class ScheduleWarningsIT {
           .contains("have expired", "ServiceUser");
     } finally {
       meta.putWarehouseSettings(before);
+      admin.delete("/api/v1/dashboards/absent-source");
+      admin.delete("/api/v1/dashboards/absent-shown");
       admin.delete("/api/v1/reports/absent");
       admin.delete("/api/v1/notebooks/absent");
       admin.succeed("DROP SCHEMA IF EXISTS absent CASCADE");
     }
   }
 
-  private static void put(TestingApi user, String kind, String spec) {
+  /** Returns a guest of the author's dashboard on a table or view. */
+  private TestingApi embed(TestingApi admin, TestingApi author, String relation) {
+    put(
+        author,
+        "Dashboard",
+        "absent-" + relation,
+        "visibility: Everyone, charts: [{name: c, type: Table, sql: FROM absent."
+            + relation
+            + "}]");
+    String url =
+        TestingAccess.ok(
+                admin.post(
+                    "/api/v1/dashboards/absent-" + relation + "/guests",
+                    "{\"role\": \"absentees\", \"sites\": [\"https://a.example\"]}"))
+            .path("url")
+            .asText();
+    return new TestingApi(base, url.substring(url.lastIndexOf('/') + 1));
+  }
+
+  private static String chart(TestingApi guest, String relation) {
+    return guest.post("/api/v1/dashboards/absent-" + relation + "/charts/c/data", "{}").body();
+  }
+
+  private static void put(TestingApi user, String kind, String name, String spec) {
     String yaml =
-        "apiVersion: weir.dev/v1alpha1\nkind: %s\nmetadata: {name: absent}\nspec: {warehouseRef: {name: local}, title: Absent, %s}"
-            .formatted(kind, spec);
+        "apiVersion: weir.dev/v1alpha1\nkind: %s\nmetadata: {name: %s}\nspec: {warehouseRef: {name: local}, title: Absent, %s}"
+            .formatted(kind, name, spec);
     String json =
         ResourceWriter.toTree(ResourceParser.parse("test", yaml).getFirst().resource()).toString();
     TestingAccess.ok(
         TestingApi.send(
-            user.request("/api/v1/" + kind.toLowerCase(Locale.ROOT) + "s/absent")
+            user.request("/api/v1/" + kind.toLowerCase(Locale.ROOT) + "s/" + name)
                 .header("Content-Type", "application/json")
                 .PUT(BodyPublishers.ofString(json))));
   }

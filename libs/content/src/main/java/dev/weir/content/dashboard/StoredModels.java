@@ -9,7 +9,6 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.ModelCatalog;
 import dev.weir.contracts.query.PeriodStarts;
 import dev.weir.contracts.query.QueryRequest;
@@ -51,7 +50,7 @@ public final class StoredModels implements ModelCatalog {
             .filter(found -> found.stored().summary().mayRead(caller))
             .orElseThrow(() -> noModel(caller, name, models));
     ContentSummary summary = model.stored().summary();
-    caller.limitedBy().forEach(author -> requireReader(summary, author));
+    caller.limitedBy().forEach(author -> requireReader(caller, summary, author));
     Instant now = Objects.requireNonNullElseGet(request.asOf(), Instant::now);
     PeriodStarts starts =
         Objects.requireNonNullElseGet(
@@ -74,12 +73,12 @@ public final class StoredModels implements ModelCatalog {
     return opened;
   }
 
-  private void requireReader(ContentSummary model, String authorId) {
+  private void requireReader(Caller caller, ContentSummary model, String authorId) {
     if (users.find(model.key().tenant(), authorId).filter(model::mayRead).isEmpty()) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "The statement runs with the permissions of its author %s, with whom the model '%s' is not shared."
-              .formatted(Ids.name(authorId), model.key().slug()),
+              .formatted(caller.describeAuthor(authorId), model.key().slug()),
           "Share the model with that user.");
     }
   }

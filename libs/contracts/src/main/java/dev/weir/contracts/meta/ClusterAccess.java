@@ -118,7 +118,7 @@ public final class ClusterAccess {
                     .anyMatch(id -> !grants.getRolesOrDefault(Ids.name(id), id).equals(id)));
     return new WeirException(
         ErrorCode.PERMISSION_DENIED,
-        Ids.name(deniedId)
+        (own ? Ids.name(deniedId) : caller.describeAuthor(deniedId))
             + (own ? "" : ", an author of this query,")
             + " may not use cluster "
             + cluster.getName(),

@@ -3,6 +3,7 @@ package dev.weir.contracts.meta;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Principal;
+import dev.weir.contracts.query.Caller;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -34,12 +35,12 @@ public final class RoleExpiry {
    * Like {@link #requireCurrent}, for the author of a view or model that limits another user's
    * work. An administrator limits nothing, whatever roles have expired.
    */
-  public static void requireCurrentAuthor(Principal author) {
+  public static void requireCurrentAuthor(Principal author, Caller caller) {
     if (author.getGroupsExpired() && !author.getAdmin()) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "The statement runs with the permissions of its author %s, whose roles from the identity provider have expired."
-              .formatted(author.getName()),
+              .formatted(caller.describeAuthor(author.getId())),
           "Ask that user to sign in, or change the object that this user last changed, to become its author.");
     }
   }

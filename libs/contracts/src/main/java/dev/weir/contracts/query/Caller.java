@@ -200,6 +200,11 @@ public record Caller(
     return transaction != null;
   }
 
+  /** Returns an author's name for a message to this caller. A guest must learn no user's name. */
+  public String describeAuthor(String authorId) {
+    return hasGuestName() ? "[name hidden]" : Ids.name(authorId);
+  }
+
   /**
    * Returns whether this is a guest principal, which represents a role rather than a user. An
    * administrator's view as a role is not a guest: it shows what a member would see.

@@ -8,7 +8,6 @@ import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Ids;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import java.util.Collection;
@@ -150,8 +149,9 @@ final class AuthorLimits {
     return relation.policy().toBuilder().clearPrivileges().clearHash().build();
   }
 
-  private static WeirException denied(ResolvedView view, String reason, @Nullable Throwable cause) {
-    String names = String.join(" and ", view.authors().stream().map(Ids::name).toList());
+  private WeirException denied(ResolvedView view, String reason, @Nullable Throwable cause) {
+    String names =
+        String.join(" and ", view.authors().stream().map(caller::describeAuthor).toList());
     return new WeirException(
         ErrorCode.PERMISSION_DENIED,
         "unattended work reads the view "
