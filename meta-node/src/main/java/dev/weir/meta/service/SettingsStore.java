@@ -12,6 +12,7 @@ import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.TenantRecord;
+import java.util.Optional;
 
 /**
  * Stores the warehouse's settings as one record, so that a reader never sees half of a change.
@@ -64,6 +65,31 @@ public final class SettingsStore {
   public boolean put(WarehouseSettings settings) {
     WarehouseSettings stored = load();
     return putBound(log.read(view -> new ClusterGrantBinder(view).bind(settings, stored)));
+  }
+
+  /**
+   * Returns the clusters if any has grants, because resources do not record the IDs to which the
+   * grants are bound. All other settings come from the resources of the restored warehouse.
+   */
+  static Optional<WarehouseSettings> selectForBackup(WarehouseSettings settings) {
+    return settings.getClustersList().stream().anyMatch(ClusterDefinition::hasGrants)
+        ? Optional.of(
+            WarehouseSettings.newBuilder()
+                .setDefaultCluster(settings.getDefaultCluster())
+                .addAllClusters(settings.getClustersList())
+                .build())
+        : Optional.empty();
+  }
+
+  /**
+   * Puts the clusters of a backup in force until settings are published. Settings that are already
+   * published only take over the IDs in its grants.
+   */
+  void restore(WarehouseSettings backup) {
+    WarehouseSettings stored = load();
+    WarehouseSettings wanted =
+        stored.equals(WarehouseSettings.getDefaultInstance()) ? backup : stored;
+    boolean unused = putBound(log.read(view -> new ClusterGrantBinder(view).bind(wanted, backup)));
   }
 
   private boolean putBound(WarehouseSettings settings) {

@@ -3,7 +3,9 @@ package dev.weir.meta.service;
 import com.google.protobuf.ByteString;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.meta.raft.MetaLog;
+import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateStore;
 import dev.weir.meta.state.StateView;
@@ -41,7 +43,11 @@ public final class StateBackup {
       page = state.scan(new byte[0], after, PAGE);
       for (StateView.Entry entry : page) {
         if (StateKeys.isBackedUp(entry.key())) {
-          write(entry, copy);
+          write(entry.key(), entry.value().value(), copy);
+        } else if (Arrays.equals(entry.key(), StateKeys.warehouseSettings())) {
+          SettingsStore.selectForBackup(
+                  RecordParser.parse(entry.value().value(), WarehouseSettings.parser()))
+              .ifPresent(clusters -> write(entry.key(), clusters.toByteArray(), copy));
         }
         after = entry.key();
       }
@@ -49,11 +55,11 @@ public final class StateBackup {
     return copy.toByteArray();
   }
 
-  private static void write(StateView.Entry entry, ByteArrayOutputStream copy) {
+  private static void write(byte[] key, byte[] value, ByteArrayOutputStream copy) {
     try {
       Mutation.newBuilder()
-          .setKey(ByteString.copyFrom(entry.key()))
-          .setPut(ByteString.copyFrom(entry.value().value()))
+          .setKey(ByteString.copyFrom(key))
+          .setPut(ByteString.copyFrom(value))
           .build()
           .writeDelimitedTo(copy);
     } catch (IOException e) {
@@ -74,6 +80,10 @@ public final class StateBackup {
         each = Mutation.parseDelimitedFrom(copy)) {
       if (Arrays.equals(each.getKey().toByteArray(), StateKeys.APPLIED)) {
         requireLayout(Applied.parseFrom(each.getPut()).getLayout());
+        continue;
+      }
+      if (Arrays.equals(each.getKey().toByteArray(), StateKeys.warehouseSettings())) {
+        new SettingsStore(log).restore(WarehouseSettings.parseFrom(each.getPut()));
         continue;
       }
       if (bytes + each.getSerializedSize() > TRANSACTION_BYTES && bytes > 0) {

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.query.Ids;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.RaftNode;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.v1.TenantRecord;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import org.junit.jupiter.api.Test;
@@ -50,6 +53,34 @@ class SettingsStoreIT {
     try (RaftNode raft = start()) {
       assertThat(new SettingsStore(raft).load()).isEqualTo(SETTINGS);
     }
+  }
+
+  @Test
+  void shouldRestoreClusterGrantsWithTheirIds() throws IOException {
+    try (RaftNode raft = start()) {
+      SettingsStore store = new SettingsStore(raft);
+      WarehouseSettings bound = grantedTo(Ids.of("ada", 3));
+      ConditionalWrite.of("")
+          .put(StateKeys.warehouseSettings(), bound.toBuilder().setMcpAllowWrites(true).build())
+          .commit(raft);
+      byte[] backup = raft.read(StateBackup::of);
+
+      store.put(WarehouseSettings.getDefaultInstance());
+      StateBackup.restore(raft, new ByteArrayInputStream(backup));
+      assertThat(store.load()).as("before any settings are published").isEqualTo(bound);
+      assertThat(store.put(grantedTo(""))).isFalse();
+
+      store.put(SETTINGS);
+      store.put(grantedTo("").toBuilder().setDefaultCluster("other").build());
+      StateBackup.restore(raft, new ByteArrayInputStream(backup));
+      assertThat(store.load()).isEqualTo(bound.toBuilder().setDefaultCluster("other").build());
+    }
+  }
+
+  private static WarehouseSettings grantedTo(String id) {
+    WarehouseSettings.Builder settings = SETTINGS.toBuilder();
+    settings.getClustersBuilder(0).getGrantsBuilder().putUsers("ada", id);
+    return settings.build();
   }
 
   @Test

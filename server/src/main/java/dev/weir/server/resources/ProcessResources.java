@@ -103,12 +103,12 @@ public final class ProcessResources {
 
   /**
    * Applies the settings of the stored resources, before any resource is reconciled. A restored
-   * meta service has no settings, although the restored Warehouse is ready and is therefore
-   * reconciled late.
+   * meta service has at most the settings of clusters, although the restored Warehouse is ready and
+   * is therefore reconciled late.
    */
   public void applyStored() {
     try {
-      if (settings.hasResources()) {
+      if (settings.needsPublishing()) {
         var unused = settings.publish();
       }
     } catch (RuntimeException e) {

@@ -41,8 +41,10 @@ final class StandaloneSettings {
     this.meta = meta;
   }
 
-  boolean hasResources() {
-    return store.list().stream().anyMatch(stored -> KINDS.contains(stored.key().kind()));
+  /** A backup from Kubernetes can restore clusters without their resources. */
+  boolean needsPublishing() {
+    return store.list().stream().anyMatch(stored -> KINDS.contains(stored.key().kind()))
+        || new WarehouseSettingsCache(meta).load().getClustersCount() > 0;
   }
 
   /**

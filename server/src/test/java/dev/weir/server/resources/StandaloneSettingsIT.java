@@ -81,6 +81,17 @@ class StandaloneSettingsIT {
   }
 
   @Test
+  void shouldRemoveRestoredClustersThatHaveNoResource() {
+    WarehouseSettings.Builder restored = WarehouseSettings.newBuilder();
+    restored.addClustersBuilder().setName("vip").setQueueMax(1).setConcurrentQueriesMax(1);
+    assertThat(meta.putWarehouseSettings(restored.build()).getChanged()).isTrue();
+
+    process.applyStored();
+
+    assertThat(settings().getClustersList()).isEmpty();
+  }
+
+  @Test
   void shouldReportADisabledCache() {
     ProcessResources uncached =
         new ProcessResources(
