@@ -6,9 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.RestClient;
 import dev.weir.client.apply.ApplyResult;
 import dev.weir.client.apply.ContentAppliers;
+import dev.weir.client.apply.ResourceLookup;
+import dev.weir.client.apply.TokenSecrets;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.condition.Reason;
+import dev.weir.crds.kind.Kind;
 import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.storage.PutCondition;
 import io.quarkus.test.common.WithTestResource;
@@ -128,7 +131,18 @@ class StreamResourceIT {
     ContentAppliers appliers =
         new ContentAppliers(
             RestClient.forCommand(base.toString(), node.adminToken()),
-            (kind, namespace, name) -> Optional.of(parse("Warehouse", name, "")));
+            new ResourceLookup() {
+              @Override
+              public Optional<? extends WeirResource<?, ?>> find(
+                  Kind kind, String namespace, String name) {
+                return Optional.of(parse("Warehouse", name, ""));
+              }
+
+              @Override
+              public TokenSecrets tokenSecrets() {
+                throw new AssertionError("only a ServiceUser reads token Secrets");
+              }
+            });
     String spec = "warehouseRef: {name: main}, bucket: {table: a.b, prefix: %s}";
 
     ApplyResult refused =

@@ -88,6 +88,10 @@ final class Claim {
     return record.team();
   }
 
+  ResourceLookup lookup() {
+    return lookup;
+  }
+
   /** Records the object that the resource has applied. */
   void bind(String objectId) {
     update(stored -> stored.withObjectId(objectId).withReleased(false));

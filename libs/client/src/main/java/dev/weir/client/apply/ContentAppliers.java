@@ -89,7 +89,7 @@ public final class ContentAppliers {
       case Model model -> MODELS.apply(api, model, lookup, now);
       case Dashboard dashboard -> DASHBOARDS.apply(api, dashboard, lookup, now);
       case Notebook notebook -> NOTEBOOKS.apply(api, notebook, lookup, now);
-      case ServiceUser user -> ServiceUserKind.applier(lookup, now).apply(api, user, lookup, now);
+      case ServiceUser user -> ServiceUserKind.applier(now).apply(api, user, lookup, now);
       case WarehouseRole role -> ROLES.apply(api, role, lookup, now);
       case Report report -> REPORTS.apply(api, report, lookup, now);
       case Connection connection -> CONNECTIONS.apply(api, connection, lookup, now);
@@ -117,7 +117,7 @@ public final class ContentAppliers {
       case Model model -> MODELS.check(api, model, lookup, now);
       case Dashboard dashboard -> DASHBOARDS.check(api, dashboard, lookup, now);
       case Notebook notebook -> NOTEBOOKS.check(api, notebook, lookup, now);
-      case ServiceUser user -> ServiceUserKind.applier(lookup, now).check(api, user, lookup, now);
+      case ServiceUser user -> ServiceUserKind.applier(now).check(api, user, lookup, now);
       case WarehouseRole role -> ROLES.check(api, role, lookup, now);
       case Report report -> REPORTS.check(api, report, lookup, now);
       case Connection connection -> CONNECTIONS.check(api, connection, lookup, now);

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 
 /** Looks up referenced resources in the API server or, in standalone mode, in the local store. */
-@FunctionalInterface
 public interface ResourceLookup {
 
   /** Returns the stored resource, including its status. */
@@ -20,8 +19,6 @@ public interface ResourceLookup {
     return List.of();
   }
 
-  /** Returns the Secrets of service users. The default suits a caller that applies none. */
-  default TokenSecrets tokenSecrets() {
-    throw new UnsupportedOperationException();
-  }
+  /** Returns the Secrets of service users. */
+  TokenSecrets tokenSecrets();
 }

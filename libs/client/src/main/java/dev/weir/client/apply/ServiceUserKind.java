@@ -19,21 +19,19 @@ import org.jspecify.annotations.Nullable;
  * Applies ServiceUser resources. A rotation issues a token, stores it, and only then revokes, so
  * the Secret holds a valid token after every step.
  */
-record ServiceUserKind(ResourceLookup lookup, Instant now)
-    implements KindApplier<ServiceUser, ServiceUserStatus> {
+record ServiceUserKind(Instant now) implements KindApplier<ServiceUser, ServiceUserStatus> {
 
-  static Applier<ServiceUser, ServiceUserStatus> applier(ResourceLookup lookup, Instant now) {
-    return new Applier<>(new ServiceUserKind(lookup, now));
+  static Applier<ServiceUser, ServiceUserStatus> applier(Instant now) {
+    return new Applier<>(new ServiceUserKind(now));
   }
 
   static ApplyResult postpone(ServiceUser resource, Reason reason, String message, Instant now) {
-    return applier((kind, namespace, name) -> Optional.empty(), now)
-        .postpone(resource, reason, message, now);
+    return applier(now).postpone(resource, reason, message, now);
   }
 
   /** The Secret ends with its resource, even if another resource adopts the user. */
   static String deleteWithSecret(RestClient api, ServiceUser resource, ResourceLookup lookup) {
-    String outcome = applier(lookup, Instant.now()).delete(api, resource, lookup);
+    String outcome = applier(Instant.now()).delete(api, resource, lookup);
     lookup.tokenSecrets().delete(resource, resource.secretNameOrDefault());
     return outcome;
   }
@@ -63,11 +61,11 @@ record ServiceUserKind(ResourceLookup lookup, Instant now)
   private ServiceUserStatus.Token reconcileTokens(
       RestClient api, ServiceUser resource, Claim claim) {
     String user = resource.userNameOrDefault();
-    TokenSecrets secrets = lookup.tokenSecrets();
+    TokenSecrets secrets = claim.lookup().tokenSecrets();
     Map<String, String> stored = secrets.load(resource);
     ServiceTokens tokens = putUser(api, user, stored.getOrDefault(TokenSecrets.TOKEN_KEY, ""));
     claim.bind(user);
-    releaseFormerSecret(resource);
+    releaseFormerSecret(resource, secrets);
     if (!user.equals(stored.get(TokenSecrets.USERNAME_KEY))) {
       // A Secret that cannot be created fails here, before a token is issued.
       secrets.store(resource, Map.of(TokenSecrets.USERNAME_KEY, user));
@@ -93,10 +91,10 @@ record ServiceUserKind(ResourceLookup lookup, Instant now)
   }
 
   /** Only standalone mode lets the name change. */
-  private void releaseFormerSecret(ServiceUser resource) {
+  private static void releaseFormerSecret(ServiceUser resource, TokenSecrets secrets) {
     String former = resource.getStatus() == null ? null : resource.getStatus().secretName();
     if (former != null && !former.equals(resource.secretNameOrDefault())) {
-      lookup.tokenSecrets().delete(resource, former);
+      secrets.delete(resource, former);
     }
   }
 

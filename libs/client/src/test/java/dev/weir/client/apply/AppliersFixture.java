@@ -7,6 +7,7 @@ import dev.weir.crds.WeirResource;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.dashboard.DashboardStatus;
+import dev.weir.crds.kind.Kind;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.notebook.NotebookStatus;
 import dev.weir.crds.role.WarehouseRole;
@@ -33,7 +34,18 @@ abstract class AppliersFixture {
 
   final Map<String, WeirResource<?, ?>> resources = new HashMap<>();
   final ResourceLookup lookup =
-      (kind, namespace, name) -> Optional.ofNullable(resources.get(kind + "/" + name));
+      new ResourceLookup() {
+        @Override
+        public Optional<? extends WeirResource<?, ?>> find(
+            Kind kind, String namespace, String name) {
+          return Optional.ofNullable(resources.get(kind + "/" + name));
+        }
+
+        @Override
+        public TokenSecrets tokenSecrets() {
+          throw new AssertionError("only a ServiceUser reads token Secrets");
+        }
+      };
   TestingWeirServer server;
   RestClient api;
   ContentAppliers appliers;
