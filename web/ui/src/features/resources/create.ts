@@ -6,11 +6,15 @@ import { uniqueName } from './names.ts';
 const ATTEMPTS_MAX = 20;
 /** After this many conflicts the suffix is random, because many users may have a private “untitled”. */
 const NUMBERED_ATTEMPTS = 3;
-const STEM_MAX = 56;
+const STEM_MAX = 54;
 /** The Warehouse name in standalone mode. In a cluster, the name is read from an existing dashboard. */
 const WAREHOUSE = 'local';
 
 const isTaken = (error: unknown) => error instanceof WeirError && error.code === 'COMMIT_CONFLICT';
+
+/** In a team's namespace, the server accepts a user's new object only with 8 hexadecimal digits as suffix. */
+const randomName = (name: string) =>
+  `${name.slice(0, STEM_MAX)}-${Math.random().toString(16).slice(2, 10).padEnd(8, '0')}`;
 
 /** Creates a resource under `name`, with a numeric suffix if the name is taken. */
 export async function createUnique<T>(
@@ -20,10 +24,7 @@ export async function createUnique<T>(
 ): Promise<T> {
   const tried = [...taken];
   for (let i = 0; ; i++) {
-    const slug =
-      i < NUMBERED_ATTEMPTS
-        ? uniqueName(name, tried)
-        : `${name.slice(0, STEM_MAX)}-${Math.random().toString(36).slice(2, 8)}`;
+    const slug = i < NUMBERED_ATTEMPTS ? uniqueName(name, tried) : randomName(name);
     try {
       return await store(slug);
     } catch (error) {

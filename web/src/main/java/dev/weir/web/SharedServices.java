@@ -7,6 +7,7 @@ import dev.weir.content.query.QuerySource;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.OutputGuard;
+import dev.weir.contracts.meta.TeamDirectory;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.owner.OwnershipStore;
@@ -74,7 +75,8 @@ record SharedServices(
             new VisitLog(marks, new ContentUseRepository(database), ports.audit(), clock),
             new ContentHealth(guard),
             changes,
-            new ManagedTrash(database, owners, changes, ports.audit(), clock)),
+            new ManagedTrash(database, owners, changes, ports.audit(), clock),
+            new TeamDirectory(meta)),
         dashboards,
         notebooks,
         new ContentCache<>(repository, ContentKind.MODEL, QuerySource::parse, clock, recheckMillis),

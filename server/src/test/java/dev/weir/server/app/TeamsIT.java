@@ -227,17 +227,7 @@ class TeamsIT {
     teams.apply(red, "Notebook", "etl", notebook(red, "CREATE USER intruder"), "Ready");
     TestingApi user = admin.asNewUser(red + "user", meta);
     String path = "/api/v1/dashboards/" + red + "~sales";
-    TestingAccess.ok(
-        put(
-            user,
-            path,
-            """
-            {"apiVersion": "weir.dev/v1alpha1", "kind": "Dashboard",
-             "metadata": {"name": "sales", "namespace": "%s"},
-             "spec": {"warehouseRef": {"name": "main"}, "title": "Mine", "visibility": "Private",
-                      "charts": [{"name": "c", "type": "Table", "sql": "SELECT 1"}]}}
-            """
-                .formatted(red)));
+    occupyBeforeListing(user);
     teams.apply(red, "Dashboard", "sales", dashboard(red), "move that object to the trash");
     TestingAccess.ok(
         admin.post("/api/v1/trash", "{\"kind\": \"dashboard\", \"slug\": \"" + red + "~sales\"}"));
@@ -269,6 +259,25 @@ class TeamsIT {
             get("notebooks/" + red + "~etl/runs")
                 .toString()
                 .contains("CREATE USER is restricted to administrators"));
+  }
+
+  /** Once the team is listed, the user retains the dashboard but gets no other name or file. */
+  private void occupyBeforeListing(TestingApi user) {
+    String mine =
+        "title: Mine, visibility: Private, charts: [{name: c, type: Table, sql: SELECT 1}]";
+    String report =
+        report(red, "bucket: {prefix: reports/" + red + "}")
+            .replace("FROM " + red + ".orders", "SELECT 1");
+    assertThat(teams.save(user, "Dashboard", "sales", mine).body()).contains("is reserved");
+    assertThat(teams.save(user, "Report", "mine-0123abcd", report).body())
+        .contains("belongs to the team");
+    teams.list(entry(blue, blue));
+    TestingAccess.ok(teams.save(user, "Dashboard", "sales", mine));
+    TestingAccess.ok(teams.save(user, "Report", "mine", report));
+    teams.list(entry(red, red), entry(blue, blue));
+    TestingAccess.ok(teams.save(user, "Dashboard", "sales", mine));
+    assertThat(teams.runReport(red, "mine").toString()).contains("belongs to the team");
+    user.delete("/api/v1/reports/" + red + "~mine");
   }
 
   @Test

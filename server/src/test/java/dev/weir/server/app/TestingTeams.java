@@ -6,10 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.RestClient;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.query.TeamToken;
+import dev.weir.crds.yaml.ResourceParser;
+import dev.weir.crds.yaml.ResourceWriter;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 
 /** A Warehouse with two teams, each of which has a role and a SQL namespace of its own name. */
@@ -75,6 +79,18 @@ final class TestingTeams implements AutoCloseable {
             "warehouseRef: {name: main, namespace: " + PLATFORM + "}, " + spec);
     await(namespace, kind, name, expected);
     return response;
+  }
+
+  /** Saves a user's own object in the first team's namespace. */
+  HttpResponse<String> save(TestingApi user, String kind, String name, String spec) {
+    String yaml =
+        "apiVersion: weir.dev/v1alpha1\nkind: %s\nmetadata: {name: %s, namespace: %s}\nspec: {warehouseRef: {name: main}, %s}"
+            .formatted(kind, name, red, spec);
+    JsonNode json = ResourceWriter.toTree(ResourceParser.parse("test", yaml).getFirst().resource());
+    return TestingApi.send(
+        user.request("/api/v1/" + kind.toLowerCase(Locale.ROOT) + "s/" + red + "~" + name)
+            .header("Content-Type", "application/json")
+            .PUT(BodyPublishers.ofString(json.toString())));
   }
 
   void await(String namespace, String kind, String name, String expected) {

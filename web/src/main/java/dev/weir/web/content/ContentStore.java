@@ -12,6 +12,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.meta.TeamDirectory;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.WeirResource;
@@ -91,7 +92,8 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
       VisitLog visits,
       ContentHealth health,
       ContentChanges changes,
-      ManagedTrash managed) {}
+      ManagedTrash managed,
+      TeamDirectory teams) {}
 
   /** Lists the objects that the caller may view, sorted by title. */
   public List<ContentSummary> list(Caller caller) {
@@ -160,6 +162,7 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
    */
   public StoredContent put(Caller caller, Slug slug, String json, ContentChange change) {
     R resource = parse(slug, json);
+    checkReservation(caller, slug);
     ContentKey key = key(caller, slug);
     ContentValidation validation = validator.validate(caller, slug, resource);
     try {
@@ -177,6 +180,7 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
    */
   public void check(Caller caller, Slug slug, String json) {
     R resource = parse(slug, json);
+    checkReservation(caller, slug);
     ContentValidation validation = validator.validate(caller, slug, resource);
     dependencies.writer().check(caller, key(caller, slug), resource, validation);
   }
@@ -325,6 +329,12 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
   /** Describes the object's current failure, if any. */
   public Optional<String> findProblem(Caller caller, ContentKey key) {
     return dependencies.health().findProblem(caller, key);
+  }
+
+  private void checkReservation(Caller caller, Slug slug) {
+    if (TeamNames.isReserved(caller, slug, dependencies.teams()) && find(caller, slug).isEmpty()) {
+      throw TeamNames.reserved(slug);
+    }
   }
 
   private ContentKey key(Caller caller, Slug slug) {

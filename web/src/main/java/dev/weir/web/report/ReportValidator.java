@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.weir.content.ContentValidation;
 import dev.weir.content.Slug;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.TeamDirectory;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
@@ -51,16 +52,19 @@ final class ReportValidator implements ContentStore.Validator<Report> {
   private final ContentRepository contents;
   private final ReportReader reader;
   private final ReportSubscribers subscribers;
+  private final TeamDirectory teams;
 
   ReportValidator(
       QueryGateway gateway,
       ContentRepository contents,
       ReportReader reader,
-      ReportSubscribers subscribers) {
+      ReportSubscribers subscribers,
+      TeamDirectory teams) {
     this.gateway = gateway;
     this.contents = contents;
     this.reader = reader;
     this.subscribers = subscribers;
+    this.teams = teams;
   }
 
   /** Includes the queries of the charts or cells that the report sends. */
@@ -149,7 +153,7 @@ final class ReportValidator implements ContentStore.Validator<Report> {
       }
       BucketRecipient bucket = spec.recipients().get(i).bucket();
       if (bucket != null) {
-        bucket.requireUsableBy(caller);
+        bucket.requireUsableBy(caller, teams.list());
       }
       checkRecipient("spec.recipients[" + i + "]", spec.recipients().get(i), problems);
     }

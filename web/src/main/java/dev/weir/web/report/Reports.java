@@ -67,7 +67,8 @@ public record Reports(
             ReportService::report,
             clock,
             config.contentRecheckMillis());
-    ReportValidator validator = new ReportValidator(gateway, contents, reader, subscribers);
+    ReportValidator validator =
+        new ReportValidator(gateway, contents, reader, subscribers, dependencies.teams());
     ContentStore<Report, Report> store =
         new ContentStore<>(ContentKind.REPORT, Report.class, validator, cache, dependencies);
     return new Reports(

@@ -93,10 +93,10 @@ final class ReportDispatch {
     if (webhook != null) {
       webhook.requireUsableBy(audience.author(), attempt.report.namespaceOrDefault());
     }
-    // A report passes to a team without validation when its namespace gets a role.
+    // The teams may have changed since the report was validated.
     BucketRecipient bucket = delivery.recipient().bucket();
     if (bucket != null) {
-      bucket.requireUsableBy(audience.author());
+      teams.requireUsable(audience.author(), bucket);
     }
     ReportRows seen;
     try {

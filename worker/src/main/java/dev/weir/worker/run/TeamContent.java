@@ -13,6 +13,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Teams;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.reference.SecretKeyRef;
+import dev.weir.crds.report.BucketRecipient;
 import dev.weir.database.content.ContentSummary;
 import dev.weir.database.identity.ContentKey;
 
@@ -99,6 +100,11 @@ public final class TeamContent {
             namespace ->
                 new SecretKeyRef(Teams.SECRETS, Teams.secretKey(namespace, ref.name(), ref.key())))
         .orElse(ref);
+  }
+
+  /** Throws PERMISSION_DENIED if a report's author may not write to its prefix. */
+  public void requireUsable(Caller author, BucketRecipient bucket) {
+    bucket.requireUsableBy(author, teams.list());
   }
 
   private static String namespaceOf(ContentKey key) {

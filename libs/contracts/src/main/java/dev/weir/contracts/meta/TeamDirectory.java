@@ -139,7 +139,8 @@ public final class TeamDirectory {
                     prefix + "the Warehouse does not list it.", "add the namespace to spec.teams"));
   }
 
-  private List<TeamDefinition> list() {
+  /** Lists the Warehouse's entries. */
+  public List<TeamDefinition> list() {
     return loadSettings().getTeamsList();
   }
 
