@@ -144,6 +144,7 @@ final class EngineComponents implements AutoCloseable {
     HotTier hot =
         HotTier.open(
             config.hotFolder(),
+            EngineBuild.name(),
             caches,
             new HotDatabaseBuilder(duck, locator, scans),
             planner,

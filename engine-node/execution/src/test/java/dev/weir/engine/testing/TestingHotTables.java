@@ -4,13 +4,14 @@ import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.execution.duckdb.HotDatabase;
 import dev.weir.engine.execution.duckdb.HotDatabaseBuilder;
 import dev.weir.engine.execution.duckdb.HotTables;
+import dev.weir.engine.execution.duckdb.HotWrite;
 import dev.weir.engine.planner.HotScan;
 import dev.weir.engine.planner.PlannedTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,7 +50,8 @@ public final class TestingHotTables implements HotTables {
   }
 
   @Override
-  public @Nullable Lease lease(ResolvedTable table, PlannedTable planned, Set<Integer> columns) {
+  public @Nullable Lease lease(
+      ResolvedTable table, PlannedTable planned, Set<Integer> columns, long statementRows) {
     if (!on) {
       return null;
     }
@@ -65,10 +67,10 @@ public final class TestingHotTables implements HotTables {
     try {
       HotDatabase database =
           filler.fill(
-              new HotDatabaseBuilder.Source(table, fields, null, planned),
+              new HotDatabaseBuilder.Source(table, fields, planned),
               Files.createDirectories(folder),
               NUMBERS.incrementAndGet(),
-              Instant.now().plusSeconds(60));
+              new HotWrite(Duration.ofMinutes(1)));
       Set<Integer> ids = Set.copyOf(fields.stream().map(NestedField::fieldId).toList());
       return new SingleUseLease(database, new HotScan(database.relation(), ids));
     } catch (IOException e) {

@@ -25,6 +25,13 @@ final class HotTierCandidate {
    */
   private static final double NEARLY_DUE_FRACTION = 0.5;
 
+  /** Three scans, allowing for their decay. */
+  private static final double FREQUENT_SCANS = 2.5;
+
+  /** A statement that reads this share of a table counts as a whole scan. */
+  private static final double SCAN_SHARE = 0.25;
+
+  private final Map<Integer, Double> scans = new HashMap<>();
   private final Map<Integer, Double> missCosts = new HashMap<>();
   private double tableMissCost;
   private boolean fullWrite;
@@ -54,6 +61,8 @@ final class HotTierCandidate {
     // snapshot.
     missCosts.keySet().retainAll(costs.keySet());
     missCosts.replaceAll((column, nanos) -> nanos * decay);
+    scans.keySet().retainAll(costs.keySet());
+    scans.replaceAll((column, count) -> count * decay);
     tableMissCost = tableMissCost * decay + HotTierCosts.TABLE_SAVED;
     for (int column : columns) {
       double check = checked * HotTierCosts.ROW_CHECKED / columns.size();
@@ -95,17 +104,39 @@ final class HotTierCandidate {
   }
 
   /**
-   * Records that the snapshot's hot tier file cannot be derived from that of another snapshot,
-   * because many rows were rewritten or deleted rows were restored.
+   * Records that the last miss was part of a large statement.
+   *
+   * @param share the fraction of the table's rows that it read
    */
+  void recordScan(Set<Integer> columns, double share) {
+    columns.forEach(column -> scans.merge(column, Math.min(1, share / SCAN_SHARE), Double::sum));
+  }
+
+  /** Returns the columns that are worth loading in idle time, which costs queries nothing. */
+  Set<Integer> frequent() {
+    Set<Integer> columns = new HashSet<>(scans.keySet());
+    columns.removeIf(column -> scans.get(column) < FREQUENT_SCANS);
+    return columns;
+  }
+
+  /** Forgets the misses of columns that have been written, or that could not be. */
+  void reset(Set<Integer> columns) {
+    missCosts.keySet().removeAll(columns);
+    scans.keySet().removeAll(columns);
+    tableMissCost = 0;
+    fullWrite = false;
+  }
+
+  void resetScans() {
+    scans.clear();
+  }
+
+  /** Records that the table's hot tier file could not be refreshed. */
   void requireFullWrite() {
     fullWrite = true;
   }
 
-  /**
-   * Returns whether the snapshot's hot tier file must be built from all data files, rather than
-   * derived from the file of another snapshot.
-   */
+  /** Returns whether the misses must pay for a new file rather than for a refresh. */
   boolean needsFullWrite() {
     return fullWrite;
   }

@@ -1,6 +1,8 @@
 package dev.weir.engine.cache.hot;
 
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.execution.duckdb.HotContents;
+import dev.weir.engine.execution.duckdb.HotDatabaseBuilder;
 import dev.weir.engine.planner.PlannedTable;
 import dev.weir.types.SqlType;
 import dev.weir.types.SqlType.Family;
@@ -27,11 +29,20 @@ final class HotTierCosts {
   /** CPU nanoseconds needed to create, open and close an empty DuckDB database file. */
   static final double TABLE_FILL = 8_000_000;
 
-  /** CPU nanoseconds needed to copy one byte of a file. */
-  static final double BYTE_COPIED = 1;
+  /** CPU nanoseconds needed to commit a change to a hot tier file. */
+  static final double TABLE_REFRESH = 5_000_000;
+
+  /** CPU nanoseconds that a statement may spend on a refresh, per row that it scans. */
+  static final double ROW_REFRESH_BUDGET = 50;
+
+  /** CPU nanoseconds needed to test one stored row for deletion, or to give it a new column. */
+  static final double ROW_VISITED = 5;
+
+  /** CPU nanoseconds needed to start deleting rows of one data file. */
+  private static final double FILE_CHANGED = 500_000;
 
   /** CPU nanoseconds needed to check whether one row of a data file has been deleted. */
-  static final double ROW_CHECKED = 25;
+  static final double ROW_CHECKED = 5;
 
   /** CPU nanoseconds needed to write the key that identifies one row in a hot tier file. */
   static final double ROW_KEY_FILL = 15;
@@ -93,6 +104,21 @@ final class HotTierCosts {
       columns.put(field.fieldId(), new Column(width, isText(field.type())));
     }
     return columns;
+  }
+
+  /** Returns the time to apply changes to a hot tier file. */
+  static double ofRefresh(HotDatabaseBuilder.Source source, HotContents.Changes changes) {
+    Map<Integer, Column> costs = of(source.table(), source.planned());
+    double row =
+        source.columns().stream().mapToDouble(field -> costs.get(field.fieldId()).fill()).sum();
+    long visited =
+        changes.changed().stream().mapToLong(DataFile::recordCount).sum()
+            + changes.rowsRemoved()
+            + changes.addedColumns().size() * source.planned().rowsTotal();
+    return TABLE_REFRESH
+        + changes.rowsAdded() * (row + ROW_KEY_FILL)
+        + changes.changed().size() * FILE_CHANGED
+        + visited * ROW_VISITED;
   }
 
   private static boolean isText(Type type) {

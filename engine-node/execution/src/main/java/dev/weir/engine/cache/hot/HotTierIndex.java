@@ -1,125 +1,171 @@
 package dev.weir.engine.cache.hot;
 
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.execution.duckdb.HotSnapshot;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the hot tier's entries (one database file for each table snapshot) and their readers, and
- * chooses entries to evict. A removed entry is called retired: lookups no longer find it, and it is
- * returned to the caller for closing once its last reader has released it. Performs no I/O. Not
- * thread-safe.
+ * Tracks the hot tier's entries and their users, and chooses entries to evict. A table has at most
+ * one entry that follows its commits, and one for each snapshot that time travel reads often. A
+ * removed entry is called retired: lookups no longer find it, and it is discarded once its last
+ * user has released it. Performs no I/O. Thread-safe.
  */
 final class HotTierIndex {
   /** Limits the number of entries, because DuckDB keeps each entry's file open. */
   static final int FILES_MAX = 256;
 
-  private final Map<HotTierEntry.Key, HotTierEntry> entries = new HashMap<>();
+  /** How long the readers of a file delay the statements that need it refreshed, in total. */
+  private static final Duration DRAIN_TIMEOUT = Duration.ofMillis(250);
+
+  /** How long a statement waits for another thread's refresh. */
+  private static final Duration REFRESH_TIMEOUT = Duration.ofSeconds(2);
+
+  private final List<HotTierEntry> entries = new ArrayList<>();
+  private final Consumer<HotTierEntry> discard;
   private long bytes;
 
   /**
-   * Returns the total size of the hot tier's files, including evicted files that are not deleted
-   * yet.
+   * @param discard schedules the deletion of a retired file that has no users; must not block
    */
-  long bytes() {
+  HotTierIndex(Consumer<HotTierEntry> discard) {
+    this.discard = discard;
+  }
+
+  /** Returns the total size of the files, including retired files that are not deleted yet. */
+  synchronized long bytes() {
     return bytes;
   }
 
-  /**
-   * Returns the number of table snapshots in the hot tier, not counting evicted snapshots that are
-   * still being read.
-   */
-  int size() {
-    return entries.size();
+  synchronized List<HotTierEntry> list() {
+    return List.copyOf(entries);
   }
 
   /**
-   * Returns the hot tier entry for a table snapshot, whichever columns it holds, or null if there
-   * is none.
+   * Returns an entry that serves the read, which the caller must release; null if there is none.
    */
-  @Nullable HotTierEntry find(HotTierEntry.Key key) {
-    return entries.get(key);
+  synchronized @Nullable HotTierEntry acquire(ResolvedTable table, Set<Integer> columns) {
+    for (HotTierEntry entry : entries) {
+      if (entry.serves(table, columns) && tryAcquire(entry)) {
+        entry.lastUsedMillis = System.currentTimeMillis();
+        return entry;
+      }
+    }
+    return null;
   }
 
-  /**
-   * Returns the entry for the nearest other snapshot of the same table, or null if none qualifies.
-   * The entry must contain all of {@code columns}, and must not contain a column that the table no
-   * longer has.
-   */
-  @Nullable HotTierEntry findOtherSnapshot(
-      HotTierEntry.Key key, ResolvedTable table, Set<Integer> columns) {
-    return entries.values().stream()
-        .filter(other -> other.key().table().equals(key.table()) && !other.key().equals(key))
-        .filter(other -> other.columns().containsAll(columns))
-        .filter(other -> other.has(table, other.columns()))
-        .min(
-            Comparator.comparingLong(
-                    (HotTierEntry other) ->
-                        Math.abs(other.sequenceNumber() - table.snapshot().sequenceNumber()))
-                .thenComparingLong(other -> -other.rows()))
+  /** Adds a reader, unless the entry is locked or retired. */
+  synchronized boolean tryAcquire(HotTierEntry entry) {
+    if (entry.locked || !entries.contains(entry)) {
+      return false;
+    }
+    entry.users++;
+    return true;
+  }
+
+  /** Returns the entry that a write for this read would refresh or replace, or null. */
+  synchronized @Nullable HotTierEntry findPrevious(ResolvedTable table) {
+    return findPrevious(HotSnapshot.of(table), !HotSnapshot.isCurrent(table));
+  }
+
+  private @Nullable HotTierEntry findPrevious(HotSnapshot snapshot, boolean historical) {
+    return entries.stream()
+        .filter(
+            entry ->
+                historical
+                    ? entry.isHistorical() && entry.contents().snapshot().equals(snapshot)
+                    : entry.follows(snapshot.table()))
+        .findAny()
         .orElse(null);
   }
 
   /**
-   * Adds an entry to the hot tier, replacing any other entry for the same snapshot.
+   * Waits briefly for exclusive use of an entry, which the caller must then release.
    *
-   * @return the removed entries that have no readers, which the caller must close
+   * @param needed tests whether the refresh is still needed; another thread may have done it
    */
-  List<HotTierEntry> add(HotTierEntry entry) {
-    HotTierEntry replaced = entries.put(entry.key(), entry);
-    bytes += entry.bytes();
-    return replaced == null ? List.of() : retire(replaced);
+  synchronized boolean tryLock(HotTierEntry entry, Predicate<HotTierEntry> needed)
+      throws InterruptedException {
+    long refreshDeadline = System.nanoTime() + REFRESH_TIMEOUT.toNanos();
+    while (entries.contains(entry) && (entry.locked || needed.test(entry))) {
+      if (entry.users == 0) {
+        entry.users = 1;
+        entry.locked = true;
+        return true;
+      }
+      if (entry.drainDeadlineNanos == null) {
+        entry.drainDeadlineNanos = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
+      }
+      long left = (entry.locked ? refreshDeadline : entry.drainDeadlineNanos) - System.nanoTime();
+      if (left <= 0) {
+        return false;
+      }
+      TimeUnit.NANOSECONDS.timedWait(this, left);
+    }
+    return false;
+  }
+
+  /** Records that a reader or a refresh has finished with the entry. */
+  synchronized void release(HotTierEntry entry) {
+    if (--entry.users == 0) {
+      entry.locked = false;
+      entry.drainDeadlineNanos = null;
+      notifyAll();
+      if (!entries.contains(entry)) {
+        discard.accept(entry);
+      }
+    }
+  }
+
+  /** Adds an entry and retires the entry that it replaces. */
+  synchronized void add(HotTierEntry entry) {
+    HotTierEntry previous = findPrevious(entry.contents().snapshot(), entry.isHistorical());
+    if (previous != null) {
+      retire(previous);
+    }
+    entries.add(entry);
+    bytes += entry.bytes;
+  }
+
+  /** Removes an entry, if it is still present; its current readers can finish. */
+  synchronized void retire(HotTierEntry entry) {
+    if (entries.remove(entry) && entry.users == 0) {
+      discard.accept(entry);
+    }
+  }
+
+  /** Records the size of an entry's file: 0 once it is deleted. */
+  synchronized void resize(HotTierEntry entry, long size) {
+    bytes += size - entry.bytes;
+    entry.bytes = size;
   }
 
   /**
-   * Removes an entry from the hot tier; its current readers can finish.
-   *
-   * @return the removed entries that have no readers, which the caller must close
-   */
-  List<HotTierEntry> retire(HotTierEntry entry) {
-    entries.remove(entry.key(), entry);
-    entry.retire();
-    return entry.isClosable() ? List.of(entry) : List.of();
-  }
-
-  /**
-   * Records that one reader has finished with the entry.
-   *
-   * @return the removed entries that now have no readers, which the caller must close
-   */
-  List<HotTierEntry> release(HotTierEntry entry) {
-    entry.release();
-    return entry.isClosable() ? List.of(entry) : List.of();
-  }
-
-  /**
-   * Stops counting a closed entry toward the hot tier's size. Called after the entry's file has
-   * been deleted.
-   */
-  void freeSpace(HotTierEntry entry) {
-    bytes -= entry.bytes();
-  }
-
-  /**
-   * Makes room for a new file by evicting entries without readers: first those that were refreshed,
-   * so that a frequently changed table does not displace others, then the least recently used.
+   * Makes room by evicting entries without users, the least recently used first.
    *
    * @param bytesMax the size limit for all files
-   * @return the evicted entries, which the caller must close; null, with nothing evicted, if not
+   * @param usedBeforeMillis entries that were used since this time are not evicted
+   * @return the evicted entries, which the caller must delete; null, with nothing evicted, if not
    *     enough space can be freed
    */
-  @Nullable List<HotTierEntry> makeRoom(long needed, long bytesMax) {
+  synchronized @Nullable List<HotTierEntry> makeRoom(
+      long needed, long bytesMax, long usedBeforeMillis) {
     long missing = bytes + needed - bytesMax;
     int surplus = entries.size() + 1 - FILES_MAX;
     List<HotTierEntry> evicted = new ArrayList<>();
-    for (HotTierEntry entry : idle()) {
-      if (missing > 0 || surplus > 0) {
-        missing -= entry.bytes();
+    entries.sort(Comparator.comparingLong(entry -> entry.lastUsedMillis));
+    for (HotTierEntry entry : entries) {
+      if ((missing > 0 || surplus > 0)
+          && entry.users == 0
+          && entry.lastUsedMillis < usedBeforeMillis) {
+        missing -= entry.bytes;
         surplus--;
         evicted.add(entry);
       }
@@ -127,35 +173,7 @@ final class HotTierIndex {
     if (missing > 0 || surplus > 0) {
       return null;
     }
-    evicted.forEach(this::retire);
+    entries.removeAll(evicted);
     return evicted;
-  }
-
-  /**
-   * Removes the entries of snapshots that are no longer current and have not been read recently.
-   *
-   * @param current the current snapshot ID of each table
-   * @return the removed entries that have no readers, which the caller must close
-   */
-  List<HotTierEntry> retireSuperseded(Map<String, Long> current, long usedBeforeNanos) {
-    List<HotTierEntry> evicted = new ArrayList<>();
-    for (HotTierEntry entry : idle()) {
-      Long now = current.get(entry.key().table());
-      if (now != null
-          && now != entry.key().snapshot()
-          && entry.lastUsedNanos() - usedBeforeNanos < 0) {
-        evicted.addAll(retire(entry));
-      }
-    }
-    return evicted;
-  }
-
-  private List<HotTierEntry> idle() {
-    return entries.values().stream()
-        .filter(entry -> !entry.isUsed())
-        .sorted(
-            Comparator.comparing((HotTierEntry entry) -> !entry.isRefreshed())
-                .thenComparingLong(HotTierEntry::lastUsedNanos))
-        .toList();
   }
 }

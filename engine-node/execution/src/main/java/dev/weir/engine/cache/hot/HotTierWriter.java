@@ -1,27 +1,25 @@
 package dev.weir.engine.cache.hot;
 
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.execution.duckdb.HotContents;
 import dev.weir.engine.execution.duckdb.HotDatabase;
 import dev.weir.engine.execution.duckdb.HotDatabaseBuilder;
+import dev.weir.engine.execution.duckdb.HotWrite;
 import dev.weir.engine.planner.FilePlanner;
-import dev.weir.engine.planner.PlannedTable;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongPredicate;
-import org.apache.iceberg.DataFile;
+import java.util.concurrent.TimeUnit;
 import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Writes columns of a snapshot to a hot tier file. Not thread-safe, except for {@link #cancel}. */
+/** Writes and refreshes hot tier files within the size limit. Thread-safe. */
 final class HotTierWriter {
-  private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(5);
+  private static final Logger LOG = LoggerFactory.getLogger(HotTierWriter.class);
 
   /**
    * Assumed size of a hot tier file relative to the Parquet data; measured values range from 0.6 to
@@ -29,78 +27,123 @@ final class HotTierWriter {
    */
   private static final double GROWTH = 2;
 
-  /** A file is written anew if more than this share of its rows is in data files that are gone. */
-  private static final double REMOVED_SHARE_MAX = 0.25;
-
-  private final Path folder;
-  private final HotDatabaseBuilder filler;
+  private final HotDatabaseBuilder builder;
   private final FilePlanner planner;
-  private long serial;
+  private final HotTierIndex index;
+  private final HotTierFiles files;
+  private final HotTierMetrics metrics;
 
-  HotTierWriter(Path folder, HotDatabaseBuilder filler, FilePlanner planner) {
-    this.folder = folder;
-    this.filler = filler;
+  HotTierWriter(
+      HotDatabaseBuilder builder,
+      FilePlanner planner,
+      HotTierIndex index,
+      HotTierFiles files,
+      HotTierMetrics metrics) {
+    this.builder = builder;
     this.planner = planner;
-  }
-
-  /** Returns whether changing a copy of {@code previous} is cheaper than writing all rows. */
-  boolean isRefreshable(ResolvedTable table, HotTierEntry previous) {
-    PlannedTable now = planner.plan(table, Expressions.alwaysTrue());
-    return previous.database().contents().changesTo(now).rowsRemoved()
-        <= REMOVED_SHARE_MAX * previous.rows();
+    this.index = index;
+    this.files = files;
+    this.metrics = metrics;
   }
 
   /**
-   * Writes the columns to a new hot tier file. Returns null if there is not enough space.
+   * Writes a new file with these columns and those of the file that it replaces, if there is space.
    *
-   * @param previous the entry of another snapshot, whose file is copied and changed; null to write
-   *     all rows
-   * @param hasSpace receives the estimated size in bytes and returns whether that much space is
-   *     available
+   * @param usedBeforeMillis files that were read since this time are not evicted
    */
-  @Nullable HotTierEntry write(
-      ResolvedTable table,
-      Set<Integer> columns,
-      @Nullable HotTierEntry previous,
-      LongPredicate hasSpace)
+  void fill(ResolvedTable table, Set<Integer> columns, long usedBeforeMillis, HotWrite write)
       throws IOException {
-    PlannedTable all = planner.plan(table, Expressions.alwaysTrue());
-    List<NestedField> fields =
-        table.schema().columns().stream()
-            .filter(field -> columns.contains(field.fieldId()))
-            .toList();
-    HotDatabaseBuilder.Source source =
-        new HotDatabaseBuilder.Source(
-            table, fields, previous == null ? null : previous.database(), all);
-    List<DataFile> files = source.changes().added();
-    if (!hasSpace.test(
-        estimate(table, all, files, fields) + (previous == null ? 0 : previous.bytes()))) {
-      return null;
+    long startNanos = System.nanoTime();
+    HotDatabaseBuilder.Source source = source(table, columns, index.findPrevious(table));
+    if (!files.makeRoom(estimate(source, source.planned().rowsTotal()), usedBeforeMillis)) {
+      return;
     }
-    HotDatabase database = filler.fill(source, folder, ++serial, Instant.now().plus(FETCH_TIMEOUT));
-    return new HotTierEntry(
-        HotTierEntry.Key.of(table),
-        database,
-        fields,
-        all.rowsTotal(),
-        table.snapshot().sequenceNumber(),
-        Files.size(database.file()),
-        System.nanoTime());
+    HotDatabase database = builder.fill(source, files.directory(), files.nextNumber(), write);
+    long bytes = database.bytes();
+    if (!files.makeRoom(bytes, usedBeforeMillis)) {
+      database.close();
+      return;
+    }
+    double seconds = secondsSince(startNanos);
+    metrics.filled(seconds, false);
+    index.add(new HotTierEntry(database, System.currentTimeMillis()));
+    LOG.info(
+        "loaded columns into the hot tier: table=%s snapshot=%d columns=%d bytes=%d seconds=%.2f"
+            .formatted(
+                table.name(),
+                table.snapshot().snapshotId(),
+                source.columns().size(),
+                bytes,
+                seconds));
   }
 
-  private static long estimate(
-      ResolvedTable table, PlannedTable all, List<DataFile> files, List<NestedField> fields) {
-    Map<Integer, HotTierCosts.Column> costs = HotTierCosts.of(table, all);
-    double width = 0;
-    for (NestedField field : fields) {
-      width += costs.get(field.fieldId()).width();
+  /**
+   * Applies commits and schema changes to the table's file.
+   *
+   * @param budgetNanos the highest acceptable estimate of the cost
+   * @return whether the file now serves the read
+   */
+  boolean refresh(ResolvedTable table, Set<Integer> columns, double budgetNanos, HotWrite write)
+      throws IOException, InterruptedException {
+    HotTierEntry entry = index.findPrevious(table);
+    if (entry == null || !entry.mayReach(table, columns)) {
+      return false;
     }
-    long rows = files.stream().mapToLong(DataFile::recordCount).sum();
+    HotDatabaseBuilder.Source source = source(table, columns, entry);
+    HotContents.Changes changes = entry.contents().changesTo(source);
+    if (changes.rowsRemoved() > HotTierEntry.REPLACED_SHARE_MAX * entry.contents().rows()) {
+      entry.markUnreachable(table);
+      return false;
+    }
+    if (HotTierCosts.ofRefresh(source, changes) <= budgetNanos
+        && index.tryLock(entry, it -> !it.serves(table, columns) && it.mayReach(table, columns))) {
+      try {
+        if (files.makeRoom(estimate(source, changes.rowsAdded()), Long.MAX_VALUE)) {
+          apply(entry, source, write);
+        }
+      } finally {
+        index.release(entry);
+      }
+      files.enforceLimit();
+    }
+    return entry.serves(table, columns);
+  }
+
+  private void apply(HotTierEntry entry, HotDatabaseBuilder.Source source, HotWrite write)
+      throws IOException {
+    long startNanos = System.nanoTime();
+    try {
+      builder.refresh(entry.database(), source, write);
+      metrics.filled(secondsSince(startNanos), true);
+    } catch (HotDatabaseBuilder.RowsMissingException e) {
+      entry.markUnreachable(source.table());
+    } catch (IOException e) {
+      index.retire(entry);
+      throw e;
+    } finally {
+      index.resize(entry, entry.database().bytes());
+    }
+  }
+
+  private HotDatabaseBuilder.Source source(
+      ResolvedTable table, Set<Integer> columns, @Nullable HotTierEntry previous) {
+    Set<Integer> stored = previous == null ? Set.of() : previous.contents().columnsOf(table);
+    List<NestedField> fields =
+        table.schema().columns().stream()
+            .filter(field -> columns.contains(field.fieldId()) || stored.contains(field.fieldId()))
+            .toList();
+    return new HotDatabaseBuilder.Source(
+        table, fields, planner.plan(table, Expressions.alwaysTrue()));
+  }
+
+  private static long estimate(HotDatabaseBuilder.Source source, long rows) {
+    Map<Integer, HotTierCosts.Column> costs = HotTierCosts.of(source.table(), source.planned());
+    double width =
+        source.columns().stream().mapToDouble(field -> costs.get(field.fieldId()).width()).sum();
     return (long) (GROWTH * width * rows);
   }
 
-  /** Cancels the write in progress. May be called from any thread. */
-  void cancel() {
-    filler.cancel();
+  private static double secondsSince(long startNanos) {
+    return (System.nanoTime() - startNanos) / (double) TimeUnit.SECONDS.toNanos(1);
   }
 }

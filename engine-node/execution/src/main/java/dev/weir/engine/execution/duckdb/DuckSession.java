@@ -415,6 +415,10 @@ public final class DuckSession implements SqlSession {
             e, (at, length) -> position(executed, at - prefixLength, length), hidesValues());
     usable &= failure.code() != ErrorCode.INTERNAL;
     lackedMemory |= DuckErrors.isFailedAllocation(failure);
+    if (mayBeDamage(failure)) {
+      // Even if the statement cannot be retried: a damaged file would otherwise outlive a restart.
+      hot.forEach(HotTables.Lease::invalidate);
+    }
     return failure;
   }
 
@@ -426,11 +430,15 @@ public final class DuckSession implements SqlSession {
    * @return whether the statement used any local copy, in which case a retry may succeed
    */
   public boolean invalidateLocalCopies(WeirException failure) {
-    if (failure.code() != ErrorCode.INTERNAL && failure.code() != ErrorCode.CORRUPT_DATA_FILE) {
+    if (!mayBeDamage(failure)) {
       return false;
     }
     hot.forEach(HotTables.Lease::invalidate);
     return files.markSuspect() || !hot.isEmpty();
+  }
+
+  private static boolean mayBeDamage(WeirException failure) {
+    return failure.code() == ErrorCode.INTERNAL || failure.code() == ErrorCode.CORRUPT_DATA_FILE;
   }
 
   /** Records that the statement is about to run, so that its progress can be queried. */

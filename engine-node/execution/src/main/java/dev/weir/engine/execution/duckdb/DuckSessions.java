@@ -338,7 +338,7 @@ public final class DuckSessions implements SessionOpener {
       return external.open(context, statement, resolution, filters, tables, columns);
     }
     Map<RelationKey, HotTables.Lease> hot =
-        useHotTier ? leaseHotTables(tables, resolution, columns) : Map.of();
+        useHotTier ? hotTables.leaseAll(tables, resolution, columns) : Map.of();
     Map<RelationKey, HotScan> hotScans = new LinkedHashMap<>();
     hot.forEach((key, lease) -> hotScans.put(key, lease.scan()));
     StatementPlan plan = new StatementPlan(resolution, tables, hotScans);
@@ -359,25 +359,6 @@ public final class DuckSessions implements SessionOpener {
     StatementPlan plan =
         new StatementPlan(resolution, plan(context, statement, resolution, filters), Map.of());
     return factory.open(context, statement, plan, filters, plan.reads(null), List.of());
-  }
-
-  private Map<RelationKey, HotTables.Lease> leaseHotTables(
-      Map<RelationKey, PlannedTable> tables,
-      Resolution resolution,
-      Map<RelationKey, Set<Integer>> columns) {
-    Map<RelationKey, HotTables.Lease> hot = new LinkedHashMap<>();
-    tables.forEach(
-        (key, planned) -> {
-          if (!planned.files().isEmpty()
-              && resolution.relations().get(key) instanceof ResolvedTable table) {
-            HotTables.Lease lease =
-                hotTables.lease(table, planned, columns.getOrDefault(key, Set.of()));
-            if (lease != null) {
-              hot.put(key, lease);
-            }
-          }
-        });
-    return hot;
   }
 
   /**

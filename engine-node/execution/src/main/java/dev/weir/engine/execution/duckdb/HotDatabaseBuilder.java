@@ -3,26 +3,20 @@ package dev.weir.engine.execution.duckdb;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.planner.FileRead;
 import dev.weir.engine.planner.PlannedTable;
-import dev.weir.sql.SqlText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.time.Instant;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.types.Types.NestedField;
-import org.duckdb.DuckDBConnection;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Copies table columns into DuckDB database files for the hot tier. Used by one thread at a time.
- */
+/** Copies table columns into DuckDB database files for the hot tier. Thread-safe. */
 public final class HotDatabaseBuilder {
   /** Selects DuckDB's latest storage format, which enables its newer compression methods. */
   private static final String STORAGE = "latest";
@@ -41,16 +35,12 @@ public final class HotDatabaseBuilder {
   /** The table property of the option {@code row_group_rows}. */
   private static final String ROW_GROUP_ROWS = "weir.row-group-rows";
 
-  /** DuckDB's default row group size. */
-  private static final int ROW_GROUP_ROWS_MAX = 122_880;
-
   /** A row group consists of whole vectors of this size. */
   private static final int VECTOR_ROWS = 2_048;
 
   private final DuckEngine engine;
   private final DataFileLocator locator;
   private final ParquetScans scans;
-  private @Nullable DuckDBConnection running;
 
   public HotDatabaseBuilder(DuckEngine engine, DataFileLocator locator, ParquetScans scans) {
     this.engine = engine;
@@ -63,47 +53,38 @@ public final class HotDatabaseBuilder {
    *
    * @param table the source table
    * @param columns the columns to copy
-   * @param previous a hot tier file of another snapshot with the same columns, which is copied and
-   *     changed; null to copy all rows
    * @param planned all data files of the snapshot
    */
-  public record Source(
-      ResolvedTable table,
-      List<NestedField> columns,
-      @Nullable HotDatabase previous,
-      PlannedTable planned) {
-    private HotContents contents() {
-      return previous == null ? HotContents.EMPTY : previous.contents();
+  public record Source(ResolvedTable table, List<NestedField> columns, PlannedTable planned) {
+    Set<Integer> columnIds() {
+      return columns.stream().map(NestedField::fieldId).collect(Collectors.toSet());
     }
 
-    /** Returns the changes that the new file needs. */
-    public HotContents.Changes changes() {
-      return contents().changesTo(planned);
+    private boolean repeatsFiles() {
+      return planned.files().stream().map(DataFile::location).distinct().count()
+          < planned.files().size();
     }
 
     /** A table with small row groups is read by key, and a lookup scans a whole row group. */
     private int rowGroupRows() {
-      if (previous != null) {
-        return previous.rowGroupRows();
-      }
-      int rows = table.metadata().propertyTryAsInt(ROW_GROUP_ROWS, ROW_GROUP_ROWS_MAX);
-      return Math.clamp(rows, VECTOR_ROWS, ROW_GROUP_ROWS_MAX) / VECTOR_ROWS * VECTOR_ROWS;
+      int rows = table.metadata().propertyTryAsInt(ROW_GROUP_ROWS, HotDatabase.ROW_GROUP_ROWS_MAX);
+      return Math.clamp(rows, VECTOR_ROWS, HotDatabase.ROW_GROUP_ROWS_MAX)
+          / VECTOR_ROWS
+          * VECTOR_ROWS;
     }
 
-    /** Returns the name of the row key column, which differs from those of the copied columns. */
+    /** Returns a name for the row key column that differs from those of the table's columns. */
     private String keyColumn() {
       String name = "weir_row_key";
-      while (columns.stream().map(NestedField::name).anyMatch(name::equalsIgnoreCase)) {
+      while (table.columns().stream().anyMatch(name::equalsIgnoreCase)) {
         name += "_";
       }
       return name;
     }
   }
 
-  /**
-   * Signals that a snapshot has rows that were deleted in the previous file, as after a restore.
-   */
-  public static final class RestoredRowsException extends IOException {
+  /** Signals that a refresh cannot produce all rows, as when a restore brings deleted rows back. */
+  public static final class RowsMissingException extends IOException {
     private static final long serialVersionUID = 1;
   }
 
@@ -111,168 +92,111 @@ public final class HotDatabaseBuilder {
    * Writes a hot tier file and attaches it. Leaves no file behind on failure.
    *
    * @param number a unique number that names the file
-   * @param deadline when to stop waiting for data files
-   * @throws RestoredRowsException if the file cannot be derived from the previous file
    * @throws IOException if the file cannot be written or attached
    */
-  public HotDatabase fill(Source source, Path directory, long number, Instant deadline)
+  public HotDatabase fill(Source source, Path directory, long number, HotWrite write)
       throws IOException {
-    String name = HotDatabase.PREFIX + number;
-    Path file = directory.resolve(number + ".duckdb");
-    HotContents.Changes changes = source.changes();
-    Set<Integer> ids =
-        source.columns().stream().map(NestedField::fieldId).collect(Collectors.toSet());
-    List<FileRead> reads = changes.added().stream().map(each -> new FileRead(each, ids)).toList();
+    ResolvedTable table = source.table();
+    HotContents.Header header =
+        new HotContents.Header(
+            source.keyColumn(),
+            source.rowGroupRows(),
+            !HotSnapshot.isCurrent(table),
+            table.foreign() != null,
+            source.repeatsFiles());
+    int blockBytes = source.planned().bytesTotal() < SMALL_BYTES ? SMALL_BLOCK_BYTES : BLOCK_BYTES;
+    HotDatabase database = new HotDatabase(engine, directory, number);
+    database.setContents(
+        new HotContents(header, HotSnapshot.of(table), source.columns(), Map.of(), 0));
     boolean done = false;
-    scans.materializeDeletes(source.table(), source.planned());
-    try (DataFileLocator.Lease lease = locator.lease(reads, deadline)) {
-      if (source.previous() != null) {
-        Files.copy(source.previous().file(), file);
-      }
-      FileRows.Keyed rows =
-          scans
-              .rowsOf(source.table())
-              .withKeys(
-                  scans.sources(lease, source.table(), source.planned(), changes.added()),
-                  source.keyColumn(),
-                  source.contents().nextNumber(),
-                  HotContents.KEYS_PER_FILE);
-      write(source, statements(source, changes, rows, HotDatabase.relationIn(name)), name, file);
-      HotDatabase database =
-          new HotDatabase(
-              engine,
-              name,
-              file,
-              source.contents().after(source.planned(), rows.files()),
-              source.rowGroupRows());
-      database.open();
+    try {
+      database.attach(
+          header.rowGroupRows(), ", STORAGE_VERSION '" + STORAGE + "', BLOCK_SIZE " + blockBytes);
+      apply(database, source, write);
+      // Detaching flushes data that is still in memory or in the write-ahead log.
+      database.detach();
+      database.attach(header.rowGroupRows(), "");
       done = true;
       return database;
     } catch (SQLException e) {
-      throw new IOException("cannot create the hot tier file " + file, e);
+      throw new IOException("cannot create the hot tier file " + database.file(), e);
     } finally {
       if (!done) {
-        Files.deleteIfExists(file);
-        Files.deleteIfExists(Path.of(file + ".wal"));
+        database.close();
       }
     }
   }
 
-  private List<String> statements(
-      Source source, HotContents.Changes changes, FileRows.Keyed rows, String target) {
-    String key = SqlText.name(source.keyColumn());
-    List<String> statements = new ArrayList<>();
-    if (!changes.removed().isEmpty()) {
-      statements.add(
-          "DELETE FROM %s WHERE %s // %s IN (SELECT unnest(%s))"
-              .formatted(target, key, HotContents.KEYS_PER_FILE, changes.removed()));
+  /**
+   * Changes a file in place, in one transaction, to hold the source. No query may be reading it. It
+   * is unchanged after an unchecked exception.
+   *
+   * @throws RowsMissingException if the source must be written anew; the file is unchanged
+   * @throws IOException if the file must be discarded
+   */
+  public void refresh(HotDatabase database, Source source, HotWrite write) throws IOException {
+    if (source.repeatsFiles()
+        || database.contents().header().repeatsFiles()
+        || source.table().columns().stream()
+            .anyMatch(database.contents().header().keyColumn()::equalsIgnoreCase)) {
+      throw new RowsMissingException();
     }
-    List<DataFile> shrunk = withDeletes(source, changes.changed());
-    if (!shrunk.isEmpty()) {
-      statements.add(
-          "DELETE FROM %s WHERE %s IN (SELECT %s[file_index::BIGINT + 1] + %s FROM %s)"
-              .formatted(
-                  target,
-                  key,
-                  shrunk.stream().map(source.contents()::firstKeyOf).toList(),
-                  DeletedRows.ROW,
-                  deletedRows(source, shrunk)));
+    try {
+      apply(database, source, write);
+    } catch (SQLException e) {
+      throw new IOException("cannot change the hot tier file " + database.file(), e);
     }
-    if (!changes.added().isEmpty()) {
-      String columns =
-          source.columns().stream()
-              .map(field -> SqlText.name(field.name()))
-              .collect(Collectors.joining(", "));
-      statements.add(
-          (source.previous() == null ? "CREATE TABLE " + target + " AS" : "INSERT INTO " + target)
-              + " SELECT %s, %s FROM %s".formatted(columns, key, rows.sql()));
-    }
-    return statements;
   }
 
-  private static List<DataFile> withDeletes(Source source, List<DataFile> files) {
-    return files.stream().filter(file -> !source.planned().deletesOf(file).isEmpty()).toList();
+  /**
+   * Attaches a file that an earlier process wrote.
+   *
+   * @throws IOException if the file is damaged or incomplete; it has then been deleted
+   */
+  public HotDatabase reopen(Path directory, long number) throws IOException {
+    HotDatabase database = new HotDatabase(engine, directory, number);
+    try {
+      database.load();
+      return database;
+    } catch (SQLException | IOException | RuntimeException e) {
+      database.close();
+      throw new IOException("cannot open the hot tier file " + database.file(), e);
+    }
   }
 
-  private String deletedRows(Source source, List<DataFile> files) {
-    List<String> paths =
-        files.stream()
-            .map(file -> scans.deletedRows(source.table(), file, source.planned().deletesOf(file)))
-            .toList();
-    return "read_parquet(" + SqlText.strings(paths) + ")";
+  /** Returns the gate for writes that can wait until the engine is idle. */
+  public IdleGate idleGate() {
+    return engine.budget().idleGate();
   }
 
-  private void write(Source source, List<String> statements, String name, Path file)
-      throws SQLException, RestoredRowsException {
-    DuckDBConnection connection = engine.borrow();
-    boolean usable = false;
-    try (ResourceBudget.Claim claim = engine.budget().claim(null);
-        Statement statement = connection.createStatement()) {
-      begin(connection);
-      statement.execute(
-          "ATTACH " + SqlText.string(file.toString()) + " AS " + name + options(source));
-      // A failed statement is closed, so DETACH needs a separate one.
-      try (Statement change = connection.createStatement()) {
-        for (String sql : statements) {
-          change.execute(sql);
-        }
-        if (source.previous() != null) {
-          requireAllRows(source, change, HotDatabase.relationIn(name));
-        }
-      } finally {
-        // Detaching flushes data that is still in memory or in the write-ahead log.
-        statement.execute("DETACH " + name);
-      }
-      usable = true;
+  private void apply(HotDatabase database, Source source, HotWrite write)
+      throws SQLException, IOException {
+    HotContents.Changes changes = database.contents().changesTo(source);
+    Set<Integer> ids = source.columnIds();
+    List<FileRead> reads = changes.added().stream().map(each -> new FileRead(each, ids)).toList();
+    // Before the lease: waiting for delete files while holding it could deadlock.
+    Map<String, DeleteBitmap> deleted = loadDeletes(source, changes);
+    Runnable unpin = DeleteBitmap.pin(deleted.values());
+    try (DataFileLocator.Lease lease = locator.lease(reads, write.fetchDeadline())) {
+      List<FileRows.Source> added =
+          scans.sources(lease, source.table(), source.planned(), changes.added());
+      HotTableUpdate update = new HotTableUpdate(database, source, deleted, write);
+      database.setContents(
+          write.commit(engine, () -> update.apply(changes, scans.rowsOf(source.table()), added)));
     } finally {
-      end();
-      engine.release(connection, usable);
+      unpin.run();
     }
   }
 
-  /** Every remaining row belongs to the snapshot, so equal counts prove that none is missing. */
-  private void requireAllRows(Source source, Statement statement, String target)
-      throws SQLException, RestoredRowsException {
-    List<DataFile> all = source.planned().files();
-    List<DataFile> shrunk = withDeletes(source, all);
-    String deleted =
-        shrunk.isEmpty() ? "" : " + (SELECT count(*) FROM " + deletedRows(source, shrunk) + ")";
-    try (ResultSet count =
-        statement.executeQuery("SELECT (SELECT count(*) FROM " + target + ")" + deleted)) {
-      if (!count.next()
-          || count.getLong(1) != all.stream().mapToLong(DataFile::recordCount).sum()) {
-        throw new RestoredRowsException();
+  private Map<String, DeleteBitmap> loadDeletes(Source source, HotContents.Changes changes) {
+    Map<String, DeleteBitmap> deleted = new HashMap<>();
+    for (DataFile file :
+        Stream.concat(changes.added().stream(), changes.changed().stream()).toList()) {
+      List<DeleteFile> deletes = source.planned().deletesOf(file);
+      if (!deletes.isEmpty()) {
+        deleted.put(file.location(), scans.deleteBitmap(source.table(), file, deletes));
       }
     }
-  }
-
-  /** Returns the ATTACH options. A file that is appended to retains its format and block size. */
-  private static String options(Source source) {
-    String rowGroups = " (ROW_GROUP_SIZE " + source.rowGroupRows();
-    if (source.previous() != null) {
-      return rowGroups + ")";
-    }
-    long bytes = source.planned().files().stream().mapToLong(DataFile::fileSizeInBytes).sum();
-    return rowGroups
-        + ", STORAGE_VERSION '"
-        + STORAGE
-        + "', BLOCK_SIZE "
-        + (bytes < SMALL_BYTES ? SMALL_BLOCK_BYTES : BLOCK_BYTES)
-        + ")";
-  }
-
-  private synchronized void begin(DuckDBConnection connection) {
-    running = connection;
-  }
-
-  private synchronized void end() {
-    running = null;
-  }
-
-  /** Aborts the write in progress. May be called from any thread. */
-  public synchronized void cancel() {
-    if (running != null) {
-      Interrupts.interrupt(running);
-    }
+    return deleted;
   }
 }

@@ -1,8 +1,13 @@
 package dev.weir.engine.execution.duckdb;
 
+import dev.weir.engine.analyzer.resolve.RelationKey;
+import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.planner.HotScan;
 import dev.weir.engine.planner.PlannedTable;
+import dev.weir.engine.planner.ScannedRows;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +32,42 @@ public interface HotTables {
   }
 
   /**
-   * Leases a cached copy of the table's snapshot that has at least the given columns. On a miss,
-   * returns null and records the table as a candidate for caching.
+   * Leases a cached copy of the table's snapshot that has at least the given columns, which may
+   * first apply a small commit to the copy. On a miss, returns null and records the table as a
+   * candidate for caching.
    *
    * @param planned the files that would be read without the hot tier
    * @param columns field IDs of the columns that the statement may read
+   * @param statementRows the rows that the statement scans in all of its tables
    */
-  @Nullable Lease lease(ResolvedTable table, PlannedTable planned, Set<Integer> columns);
+  @Nullable Lease lease(
+      ResolvedTable table, PlannedTable planned, Set<Integer> columns, long statementRows);
+
+  /** Leases the tables of a statement that are cached. */
+  default Map<RelationKey, Lease> leaseAll(
+      Map<RelationKey, PlannedTable> tables,
+      Resolution resolution,
+      Map<RelationKey, Set<Integer>> columns) {
+    Map<RelationKey, ResolvedTable> read = new LinkedHashMap<>();
+    tables.forEach(
+        (key, planned) -> {
+          if (!planned.files().isEmpty()
+              && resolution.relations().get(key) instanceof ResolvedTable table) {
+            read.put(key, table);
+          }
+        });
+    long rows =
+        read.keySet().stream()
+            .mapToLong(key -> ScannedRows.of(read.get(key).schema(), tables.get(key)))
+            .sum();
+    Map<RelationKey, Lease> leases = new LinkedHashMap<>();
+    read.forEach(
+        (key, table) -> {
+          Lease lease = lease(table, tables.get(key), columns.getOrDefault(key, Set.of()), rows);
+          if (lease != null) {
+            leases.put(key, lease);
+          }
+        });
+    return leases;
+  }
 }

@@ -35,6 +35,7 @@ final class ResourceBudget {
   private final DuckDBConnection root;
   private final EngineConfig.SqlEngine node;
   private final Set<Claim> claims = new HashSet<>();
+  private final IdleGate idleGate = new IdleGate();
   private long memoryBytes;
   private long spillBytes;
 
@@ -100,6 +101,7 @@ final class ResourceBudget {
     Claim claim =
         new Claim(cluster == null ? ClusterDefinition.getDefaultInstance() : cluster, queryId);
     claims.add(claim);
+    idleGate.operationStarted();
     apply();
     return claim;
   }
@@ -134,8 +136,13 @@ final class ResourceBudget {
     return true;
   }
 
+  IdleGate idleGate() {
+    return idleGate;
+  }
+
   private synchronized void release(Claim claim) {
     if (claims.remove(claim)) {
+      idleGate.operationFinished();
       apply();
     }
   }

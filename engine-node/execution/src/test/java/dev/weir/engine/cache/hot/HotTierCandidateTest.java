@@ -46,7 +46,19 @@ class HotTierCandidateTest {
 
   @Test
   void shouldBeDueSoonerForFilesWithDeletes() {
-    assertThat(readsUntilDue(Set.of(NUMBER), ROWS)).isLessThan(3);
+    assertThat(readsUntilDue(Set.of(NUMBER), ROWS))
+        .isLessThan(new HotTierCandidateTest().readsUntilDue(Set.of(NUMBER)));
+  }
+
+  @Test
+  void shouldBeFrequentAfterThreeScansOfMuchOfTheTable() {
+    for (int scan = 0; scan < 3; scan++) {
+      assertThat(candidate.frequent()).isEmpty();
+      candidate.recordScan(Set.of(TEXT), 1);
+      candidate.recordScan(Set.of(NUMBER), 0.01);
+    }
+
+    assertThat(candidate.frequent()).containsExactly(TEXT);
   }
 
   @Test
