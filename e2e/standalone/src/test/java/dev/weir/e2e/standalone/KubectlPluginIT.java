@@ -2,9 +2,11 @@ package dev.weir.e2e.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.client.testing.TestingApi;
 import dev.weir.e2e.standalone.RunningWeir.Outcome;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -38,6 +40,7 @@ class KubectlPluginIT {
           exec sleep 600 ;;
         *"get secret lake-admin"*) printf %%s '%s' ;;
         *.items*) echo lake ;;
+        *.metadata.namespace*) echo sales ;;
       esac
       """;
 
@@ -75,6 +78,26 @@ class KubectlPluginIT {
     weir.api().succeed("DROP USER plugin_user");
     assertThat(succeed("search", "rebuild")).contains("search index");
     succeed("jobs", "ls");
+  }
+
+  @Test
+  void shouldCompareWithTheDashboardInTheWarehousesNamespace(RunningWeir weir) throws Exception {
+    String path = "/api/v1/dashboards/sales~plugin";
+    String dashboard =
+        """
+        {"apiVersion": "weir.dev/v1alpha1", "kind": "Dashboard", "metadata": {"name": "plugin"%s},
+         "spec": {"warehouseRef": {"name": "lake"}, "title": "Plugin",
+                  "charts": [{"name": "total", "type": "Table", "sql": "SELECT %d AS total"}]}}""";
+    Files.writeString(home.resolve("plugin.json"), dashboard.formatted("", 100));
+    String deployed = dashboard.formatted(", \"namespace\": \"sales\"", 120);
+    var request = weir.api().request(path).header("Content-Type", "application/json");
+    assertThat(TestingApi.send(request.PUT(BodyPublishers.ofString(deployed))).statusCode())
+        .isEqualTo(200);
+    try {
+      assertThat(succeed("diff", "--markdown", "-f", "plugin.json")).contains("| 120 | 100 |");
+    } finally {
+      weir.api().delete(path);
+    }
   }
 
   @Test
