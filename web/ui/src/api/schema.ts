@@ -1705,6 +1705,7 @@ export interface QueryStats {
   tables: PinnedTable[];
   stages?: QueryStage[] | null;
   filesStreamed?: number | null;
+  rollup?: RollupUse | null;
 }
 
 export interface QueryStatus {
@@ -1962,6 +1963,11 @@ export interface RoleResponse {
   managed: boolean;
   closedTables?: ClosedTableEntry[] | null;
   warnings?: string[] | null;
+}
+
+export interface RollupUse {
+  used: boolean;
+  detail: string;
 }
 
 export interface RowReceipt {

@@ -4,6 +4,7 @@ import { CopyButton } from '../../ui/CopyButton.tsx';
 import { bytes, dateTime, duration, exact } from '../../ui/format.ts';
 import { X } from '../../ui/icons.ts';
 import { Sql } from '../../ui/Sql.tsx';
+import { RollupFact } from '../queries/RollupFact.tsx';
 import type { CardStatus } from './ChartCard.tsx';
 
 interface Step {
@@ -127,6 +128,7 @@ function Statistics({ stats, queryId }: { stats: QueryStats; queryId: string }) 
       <dd>
         {exact(stats.rowsRead)} of {exact(stats.rowsTotal)}
       </dd>
+      <RollupFact rollup={stats.rollup} />
       <dt>Rows returned</dt>
       <dd>
         {exact(stats.rowsReturned)}

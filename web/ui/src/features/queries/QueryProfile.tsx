@@ -10,6 +10,7 @@ import { Sql } from '../../ui/Sql.tsx';
 import { Warnings } from '../../ui/Warnings.tsx';
 import { CancelButton } from './CancelButton.tsx';
 import { originText } from './origin.ts';
+import { RollupFact } from './RollupFact.tsx';
 import { Stages } from './Stages.tsx';
 import { StateTag } from './StateTag.tsx';
 import './queries.css';
@@ -95,6 +96,7 @@ export function QueryProfile({ query, cluster, onClose, brief = false }: QueryPr
       )}
       <Stages stages={stats.stages ?? []} />
       <dl className="facts">
+        <RollupFact rollup={stats.rollup} />
         {stats.tables.map((table) => (
           <div key={table.name} className="profile-table">
             <dt className="mono">{table.name}</dt>
