@@ -63,6 +63,9 @@ public final class BytesReadEstimator {
     while (!open.isEmpty()) {
       PlanNode node = open.removeLast();
       open.addAll(node.children());
+      if (ScanMatcher.isRollup(node)) {
+        return profile.bytesRead();
+      }
       if (ScanMatcher.isTable(node) && !ScanMatcher.isStreamed(node)) {
         TableRead read = scans.claim(node);
         long scanned = read == null ? -1 : of(node, read);

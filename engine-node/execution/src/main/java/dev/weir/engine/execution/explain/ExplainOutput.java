@@ -7,6 +7,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.contracts.query.RollupUse;
 import dev.weir.engine.execution.duckdb.RunProfile;
 import dev.weir.engine.planner.StatementPlan;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ public final class ExplainOutput {
     List<String> lines =
         new PlanFormatter(tables, null, columns, usesNumbers).write(shape(planJson));
     addTables(lines, tables, plan);
+    addRollup(lines, plan);
     return lines;
   }
 
@@ -56,6 +58,7 @@ public final class ExplainOutput {
         new PlanFormatter(tables, bytesRead, columns, usesNumbers)
             .write(PlanSimplifier.of(PlanNode.of(profile.plan())));
     addTables(lines, tables, plan);
+    addRollup(lines, plan);
 
     JsonNode query = profile.root().path("query");
     lines.add(
@@ -101,6 +104,13 @@ public final class ExplainOutput {
     } catch (JsonProcessingException e) {
       throw new WeirException(
           ErrorCode.INTERNAL, "cannot parse the SQL engine's query plan", null, e);
+    }
+  }
+
+  private static void addRollup(List<String> lines, StatementPlan plan) {
+    RollupUse rollup = plan.rollup();
+    if (rollup != null) {
+      lines.add("Rollup: " + (rollup.used() ? "used " : "none, because ") + rollup.detail());
     }
   }
 

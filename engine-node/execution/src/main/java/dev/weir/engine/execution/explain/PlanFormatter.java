@@ -135,6 +135,9 @@ final class PlanFormatter {
             + suffix(node, "Filters", ", push_downs: [filters: [", "]]");
       }
     }
+    if (ScanMatcher.isRollup(node)) {
+      return "ReadRollup" + suffix(node, "Filters", ": push_downs: [filters: [", "]]");
+    }
     if (node.name().equals("RANGE")) {
       long rows = Long.parseLong("0" + list(node, "Estimated Cardinality").replaceAll("\\D", ""));
       return source(

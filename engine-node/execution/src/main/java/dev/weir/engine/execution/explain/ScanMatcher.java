@@ -1,5 +1,6 @@
 package dev.weir.engine.execution.explain;
 
+import dev.weir.engine.analyzer.rollup.RollupShape;
 import dev.weir.engine.execution.duckdb.DeletedRows;
 import dev.weir.engine.execution.duckdb.HotDatabase;
 import dev.weir.engine.execution.duckdb.StreamedTable;
@@ -32,7 +33,7 @@ final class ScanMatcher {
 
   /** Returns whether a plan leaf reads a table, from Parquet files or from the hot tier. */
   static boolean isTable(PlanNode node) {
-    return (node.name().equals("READ_PARQUET") && !isDeletes(node))
+    return (node.name().equals("READ_PARQUET") && !isDeletes(node) && !isRollup(node))
         || isHot(node)
         || isStreamed(node);
   }
@@ -45,6 +46,12 @@ final class ScanMatcher {
   /** Returns whether a plan leaf reads a table's deleted row numbers. */
   static boolean isDeletes(PlanNode node) {
     return node.strings("Projections").contains(DeletedRows.ROW);
+  }
+
+  /** Returns whether a plan leaf reads a rollup's files. */
+  static boolean isRollup(PlanNode node) {
+    return node.strings("Projections").stream()
+        .anyMatch(column -> column.startsWith(RollupShape.PREFIX));
   }
 
   /** Returns whether a plan leaf reads a hot tier table. */
