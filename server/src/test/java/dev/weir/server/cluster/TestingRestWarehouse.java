@@ -59,6 +59,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.rest.RESTCatalog;
@@ -202,15 +203,28 @@ final class TestingRestWarehouse implements AutoCloseable {
    * Starts a gateway that runs queries itself, with an empty disk; it is closed with the warehouse.
    */
   Gateway startGateway() throws IOException {
-    return new Gateway(root.resolve("gateway-" + started.size()), EngineNode::start);
+    return startGateway(UnaryOperator.identity());
+  }
+
+  /** Like {@link #startGateway()}, with a changed configuration. */
+  Gateway startGateway(UnaryOperator<EngineConfig> change) throws IOException {
+    return new Gateway(
+        root.resolve("gateway-" + started.size()),
+        (config, dependencies) -> EngineNode.start(change.apply(config), dependencies));
   }
 
   /** Starts a gateway and one compute node, whose metrics are in {@code metrics}. */
   Gateway startCluster(CollectorRegistry metrics) throws IOException, InterruptedException {
+    return startCluster(metrics, UnaryOperator.identity());
+  }
+
+  /** Like {@link #startCluster(CollectorRegistry)}, with a changed configuration of the node. */
+  Gateway startCluster(CollectorRegistry metrics, UnaryOperator<EngineConfig> change)
+      throws IOException, InterruptedException {
     node =
         register(
             ComputeNode.start(
-                EngineConfig.defaults(root.resolve("compute"), 1, MEMORY_BYTES),
+                change.apply(EngineConfig.defaults(root.resolve("compute"), 1, MEMORY_BYTES)),
                 TestingCluster.computeConfig("one"),
                 new ComputeNode.Dependencies(
                     store, new ObjectStoreFileIO(store), meta(), TOKEN, metrics)));
