@@ -1,5 +1,6 @@
 package dev.weir.engine.execution.duckdb;
 
+import java.util.Set;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
@@ -34,14 +35,14 @@ import org.jspecify.annotations.Nullable;
  * @param withFile whether to add the columns {@link #FILE} and {@link #POSITION}
  * @param matchesSchema tests whether files with IDs already match the table's column names and
  *     types, and so need no mapping
- * @param layouts returns the layout that other files with IDs share, or null to use a mapping
+ * @param layouts returns the layout of a file with IDs, or null to use a mapping
  */
 public record FileRows(
     ResolvedTable table,
     List<NestedField> columns,
     boolean withFile,
     Predicate<List<FileRows.Source>> matchesSchema,
-    Function<List<FileRows.Source>, @Nullable FileLayout> layouts) {
+    Function<FileRows.Source, @Nullable FileLayout> layouts) {
   /** Name of the column that holds the path of a row's file. */
   public static final String FILE = "weir_file";
 
@@ -93,8 +94,9 @@ public record FileRows(
    * The properties that data files must have in common to be read in one scan.
    *
    * @param fromPartition columns whose values come from the partition
+   * @param layout null for files that need a field ID or name mapping
    */
-  private record Kind(List<String> names, boolean deletes, List<NestedField> fromPartition) {}
+  private record Kind(List<String> names, boolean deletes, List<NestedField> fromPartition, @Nullable FileLayout layout) {}
 
   /** Creates a generator that uses a mapping for all files that do not match the schema. */
   public FileRows(
@@ -102,21 +104,20 @@ public record FileRows(
       List<NestedField> columns,
       boolean withFile,
       Predicate<List<Source>> matchesSchema) {
-    this(table, columns, withFile, matchesSchema, files -> null);
+    this(table, columns, withFile, matchesSchema, file -> null);
   }
 
   /** Returns the FROM item for a non-empty list of files. */
   public String of(List<Source> files) {
     Map<Kind, List<Source>> kinds = byKind(files);
-    boolean plain =
-        kinds.size() == 1
-            && !withFile
-            && kinds.containsKey(new Kind(List.of(), false, List.of()))
-            && columns.stream().noneMatch(field -> isRowLineage(field) || hasNanoseconds(field))
-            && (matchesSchema.test(files) || layouts.apply(files) == null);
-    return plain
-        ? read(files, NestedField::name)
-        : kinds.entrySet().stream()
+    FileLayout layout = kinds.keySet().iterator().next().layout();
+    if (kinds.keySet().equals(Set.of(new Kind(List.of(), false, List.of(), layout)))
+        && !withFile
+        && columns.stream().noneMatch(field -> isRowLineage(field) || hasNanoseconds(field))
+        && (layout == null || layout.matches(columns))) {
+      return layout == null ? read(files, NestedField::name) : readUnmapped(files);
+    }
+    return kinds.entrySet().stream()
             .map(kind -> select(kind.getKey(), kind.getValue(), ""))
             .collect(Collectors.joining(" UNION ALL ", "(", ")"));
   }
@@ -154,11 +155,25 @@ public record FileRows(
                   .toList();
       kinds
           .computeIfAbsent(
-              new Kind(file.names(), file.deleted() != null, fromPartition),
+              new Kind(file.names(), file.deleted() != null, fromPartition, null),
               key -> new ArrayList<>())
           .add(file);
     }
-    return kinds;
+    return splitByLayout(kinds);
+  }
+
+  private Map<Kind, List<Source>> splitByLayout(Map<Kind, List<Source>> kinds) {
+    Map<Kind, List<Source>> split = new LinkedHashMap<>();
+    kinds.forEach(
+        (kind, files) -> {
+          boolean inspect = kind.names().isEmpty() && files.size() <= FileSchemaCache.FILES_MAX;
+          for (Source file : files) {
+            FileLayout layout = inspect ? layouts.apply(file) : null;
+            Kind exact = new Kind(kind.names(), kind.deletes(), kind.fromPartition(), layout);
+            split.computeIfAbsent(exact, key -> new ArrayList<>()).add(file);
+          }
+        });
+    return split;
   }
 
   private String select(Kind kind, List<Source> files, String extraColumns) {
@@ -166,7 +181,7 @@ public record FileRows(
     if (kind.deletes() || withFile) {
       requireIndexColumns(kind.names());
     }
-    FileLayout layout = mapping == null ? layouts.apply(files) : null;
+    FileLayout layout = kind.layout();
     String selected =
         columns.stream()
             .map(
@@ -174,7 +189,7 @@ public record FileRows(
                     (isRowLineage(field)
                             ? rowLineage(field, files, mapping == null)
                             : mapping == null
-                                ? columnById(field, files, kind, layout)
+                                ? columnById(field, files, kind)
                                 : columnByName(
                                     field, files, mapping.find(field.fieldId()), kind.names()))
                         + " AS "
@@ -182,18 +197,26 @@ public record FileRows(
             .collect(Collectors.joining(", "));
     selected +=
         (withFile ? ", " + FILE + ", " + position(files) + " AS " + POSITION : "") + extraColumns;
-    String from =
-        (mapping == null && layout == null ? read(files, FileRows::scanName) : read(files, ""))
-            + " AS weir_rows"
-            + (layout == null ? "" : layout.aliases(columns, FileRows::scanName));
+    String from = layout != null
+        ? readUnmapped(files) + " AS weir_rows" + layout.aliases(columns, FileRows::scanName)
+        : (mapping == null ? read(files, FileRows::scanName) : read(files, "")) + " AS weir_rows";
+    Function<Source, String> handle = file -> file.bitmapHandle() + "::BIGINT";
     return kind.deletes()
         ? LiveRowFunction.select(
             selected,
             columns.stream().map(NestedField::name).toList(),
             from,
-            perFile(files, file -> file.bitmapHandle() + "::BIGINT"),
+            files.size() == 1 ? handle.apply(files.getFirst()) : perFile(files, handle),
             position(files))
         : "SELECT " + selected + " FROM " + from;
+  }
+
+  /**
+   * Returns the scan of files with equal layouts. Only with {@code union_by_name} does DuckDB plan
+   * with the statistics of several files; otherwise it assumes that all are as large as the first.
+   */
+  private String readUnmapped(List<Source> files) {
+    return read(files, files.size() > 1 ? ", union_by_name = true" : "");
   }
 
   /** Returns the scan of files that have field IDs. */
@@ -247,7 +270,8 @@ public record FileRows(
 
   /** Returns the expression for a column in files that have field IDs. */
   private String columnById(
-      NestedField field, List<Source> files, Kind kind, @Nullable FileLayout layout) {
+      NestedField field, List<Source> files, Kind kind) {
+ FileLayout layout = kind.layout();
     String name = SqlText.name(scanName(field));
     return kind.fromPartition().contains(field)
         ? "CAST(" + partitionValues(field, files) + " AS " + SqlTypeNames.of(field.type()) + ")"

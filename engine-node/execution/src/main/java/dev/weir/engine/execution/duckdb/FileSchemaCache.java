@@ -23,7 +23,7 @@ final class FileSchemaCache {
    * Maximum number of files to inspect for one scan. Larger scans always use a column mapping,
    * because inspecting every file would cost more than it saves.
    */
-  private static final int FILES_MAX = 64;
+  static final int FILES_MAX = 64;
 
   private static final String COLUMNS =
       "SELECT name, field_id, duckdb_type, num_children FROM parquet_schema(?)";
@@ -49,14 +49,10 @@ final class FileSchemaCache {
             .allMatch(layout -> layout != null && layout.matches(table.schema().columns()));
   }
 
-  /** Returns the layout that all the files have, or null if they need a column mapping. */
-  @Nullable FileLayout findCommonLayout(List<String> paths) {
-    FileLayout first = paths.size() > FILES_MAX ? null : schemas.get(paths.getFirst(), this::read);
-    return first != null
-            && first.isUnambiguous()
-            && paths.stream().allMatch(path -> first.equals(schemas.get(path, this::read)))
-        ? first
-        : null;
+  /** Returns the layout of a file, or null if the file needs a column mapping. */
+  @Nullable FileLayout findLayout(String path) {
+    FileLayout layout = schemas.get(path, this::read);
+    return layout != null && layout.isUnambiguous() ? layout : null;
   }
 
   /**

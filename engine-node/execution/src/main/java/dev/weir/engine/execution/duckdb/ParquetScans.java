@@ -103,12 +103,8 @@ public final class ParquetScans {
         table,
         table.schema().columns(),
         false,
-        some -> fileSchemas.allMatch(table, footerPaths(some)),
-        some -> fileSchemas.findCommonLayout(footerPaths(some)));
-  }
-
-  private List<String> footerPaths(List<FileRows.Source> files) {
-    return files.stream().map(each -> locator.pathOf(each.file().location())).toList();
+        some -> false,
+        source -> fileSchemas.findLayout(locator.pathOf(source.file().location())));
   }
 
   /**

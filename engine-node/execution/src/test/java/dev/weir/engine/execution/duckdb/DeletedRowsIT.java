@@ -1,5 +1,8 @@
 package dev.weir.engine.execution.duckdb;
 
+import dev.weir.engine.session.SqlSession;
+import java.sql.SQLException;
+import java.sql.Statement;
 import static org.apache.iceberg.types.Types.NestedField.optional;
 import static org.apache.iceberg.types.Types.NestedField.required;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +13,8 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.testing.TestingDeletes;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingIcebergWarehouse;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.AfterAll;
@@ -36,12 +42,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DeletedRowsIT {
+  private Path folder;
   private TestingEngine engine;
   private TestingIcebergWarehouse warehouse;
   private TestingDeletes deletes;
 
   @BeforeAll
   void start(@TempDir Path folder) throws Exception {
+    this.folder = folder;
     engine = engine(folder);
     warehouse = engine.warehouse();
     deletes = new TestingDeletes(warehouse, folder);
@@ -177,6 +185,69 @@ class DeletedRowsIT {
           .as("step " + step)
           .containsExactly(rows.size() + "," + rows.stream().mapToLong(Row::id).sum());
     }
+  }
+
+  @Test
+  void shouldNotEvaluateExpressionsOnDeletedRows() {
+    String rows =
+        "SELECT if(range = 7, 9223372036854775807, range) AS id,"
+            + " if(range = 7, 'secret', (range % 5)::VARCHAR) AS t FROM range(3000)";
+    warehouse.table(
+        "hidden",
+        required(1, "id", Types.LongType.get()),
+        optional(2, "t", Types.StringType.get()));
+    deletes.byPosition("hidden", warehouse.insert("hidden", rows), List.of(7L));
+    String reference =
+        "WITH hidden AS (SELECT range AS id, (range % 5)::VARCHAR AS t FROM range(3000) WHERE range <> 7) ";
+
+    for (String sql :
+        List.of(
+            "SELECT sum(t::INT), sum(id::INT) FROM hidden",
+            "SELECT min(id), max(id), max(t), count(t) FROM hidden",
+            "SELECT count(*) FROM hidden WHERE t::INT = 2",
+            "SELECT count(*) FROM hidden WHERE id::INT > 2",
+            "SELECT count(*) FROM hidden WHERE id > 1 AND id * id > 9",
+            "SELECT count(*) FROM hidden WHERE t::INT IN (1, 3) OR id + id = 4",
+            "SELECT count(*) FROM hidden WHERE t::JSON IS NOT NULL",
+            "SELECT count(*) FROM hidden WHERE json_type(t) = 'UBIGINT'",
+            "SELECT count(*) FROM hidden WHERE year(strptime('200' || t, '%Y')) = 2002",
+            "SELECT count(*) FROM hidden WHERE sqrt(2 - length(t)) > 0",
+            "SELECT count(*) FROM hidden JOIN range(3) ON t::BIGINT = range",
+            "SELECT count(*) FROM hidden JOIN range(30) ON id::INT = range::INT",
+            "SELECT count(*) FROM hidden a JOIN hidden b USING (id) WHERE a.t::INT < 2",
+            "SELECT sum((SELECT max(id) FROM hidden WHERE t::INT = range)) FROM range(3)",
+            "SELECT sum((SELECT count(*) FROM hidden WHERE id + range > 9)) FROM range(3)",
+            "SELECT count(*) FROM range(9) WHERE EXISTS (FROM hidden WHERE id >= range AND t::INT > range)",
+            "SELECT count(*) FROM range(9) WHERE range NOT IN (SELECT t::INT FROM hidden)",
+            "SELECT count(*) FROM hidden WHERE t::INT IN (FROM range(2))",
+            "SELECT count(*) FROM (SELECT t::INT AS n FROM hidden) WHERE n = 2",
+            "SELECT id, t FROM hidden ORDER BY t::INT DESC, id LIMIT 2",
+            "SELECT id, t FROM hidden ORDER BY id DESC LIMIT 2",
+            "SELECT id, t FROM hidden LIMIT 3 OFFSET 6")) {
+      assertThat(engine.rows(sql)).as(sql).isEqualTo(engine.rows(reference + sql));
+    }
+    assertThatThrownBy(() -> engine.rows("SELECT weir_is_live(1, id) FROM hidden"))
+        .isInstanceOfSatisfying(
+            WeirException.class,
+            e -> assertThat(e.code()).isEqualTo(ErrorCode.FUNCTION_NOT_ALLOWED));
+  }
+
+  @Test
+  void shouldReplaceADamagedBitmap() throws Exception {
+    deletes.byPosition("damaged", create("damaged"), List.of(0L));
+    String sql = "SELECT min(id) FROM damaged";
+    try (SqlSession session = engine.sessions().open(TestingEngine.context(TestingEngine.request(sql)), sql);
+        Statement statement = session.connection().createStatement();
+Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".bitmap")).toList()) {
+        Files.write(file, new byte[0]);
+      }
+
+      // A JDBC result set loses the message of an error that occurs while it streams.
+      assertThatThrownBy(() -> statement.execute("CREATE TEMP TABLE unused AS " + session.sql()))
+          .isInstanceOfSatisfying(SQLException.class, e -> assertThat(session.failure(e).code()).isEqualTo(ErrorCode.UNAVAILABLE));
+    }
+    assertThat(engine.rows(sql)).containsExactly("1");
   }
 
   @Test

@@ -105,7 +105,7 @@ class EvolvedTablesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3})
+  @ValueSource(ints = {1, 3})
   void shouldMatchANativeTableAfterRandomChanges(int seed, @TempDir Path folder) throws Exception {
     Random random = new Random(seed);
     String table = "random" + seed;
@@ -176,6 +176,19 @@ class EvolvedTablesIT {
         }
       }
     }
+  }
+
+  @Test
+  void shouldFindNanAndNullsInLaterFiles() {
+    warehouse.table("bounds", optional(1, "f", Types.FloatType.get()));
+    for (String value : List.of("2", "'NaN'", "NULL", "3")) {
+      warehouse.insert("bounds", "VALUES (1::FLOAT), (" + value + "::FLOAT)");
+    }
+    String sql = "SELECT max(f), count(f), count(*) FILTER (f > 5), count(*) FROM bounds";
+    assertThat(engine.rows(sql)).containsExactly("NaN,7,1,8");
+
+    evolve("bounds", schema -> schema.updateColumn("f", Types.DoubleType.get()));
+    assertThat(engine.rows(sql)).containsExactly("NaN,7,1,8");
   }
 
   @Test

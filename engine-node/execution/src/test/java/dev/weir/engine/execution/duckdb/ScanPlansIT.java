@@ -49,6 +49,13 @@ class ScanPlansIT {
 
       new TestingDeletes(warehouse, folder).byPosition("facts", file, List.of(20L, 30_000L));
       assertPlannedWithStatistics(plan(engine, QUERY.formatted("sort")));
+
+      warehouse.insert("facts", "SELECT range, range % 7, range, range FROM range(20)");
+      warehouse.insert("facts", "SELECT range, range % 7, range, range FROM range(30)");
+      facts.refresh();
+      facts.updateSchema().addColumn("last", bigint).commit();
+      warehouse.insert("facts", "SELECT range, range % 7, range, range, range FROM range(20)");
+      assertPlannedWithStatistics(plan(engine, QUERY.formatted("sort")));
     }
   }
 
@@ -67,9 +74,15 @@ class ScanPlansIT {
     assertThat(probe.toString()).doesNotContain("JOIN");
     assertThat(probe.findValues("Filters").toString()).as("%s", plan).contains("> 10");
     // DuckDB assumes that a fifth of the rows satisfy the range condition.
-    assertThat(probe.findValue("Estimated Cardinality").asLong())
+    assertThat(estimate(probe))
         .as("%s", plan)
         .isBetween(9_900L, 10_100L);
+  }
+
+  /** A union has no estimate of its own. */
+  private static long estimate(JsonNode node) {
+    JsonNode rows = node.path("extra_info").path("Estimated Cardinality");
+    return rows.isMissingNode() ? node.path("children").valueStream().mapToLong(ScanPlansIT::estimate).sum() : rows.asLong();
   }
 
   private static JsonNode plan(TestingEngine engine, String sql) throws Exception {
