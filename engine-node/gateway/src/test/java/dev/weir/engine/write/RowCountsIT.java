@@ -32,7 +32,7 @@ class RowCountsIT {
         assertThat(column(node, "SHOW FILES FROM " + name, 1))
             .containsExactlyInAnyOrder("988", "2");
         assertThat(TestingNode.json(node.run("EXPLAIN SELECT * FROM " + name)))
-            .contains("rows=990/990");
+            .contains("rows=990/990", "Filter: row is not deleted");
 
         // This deletion rewrites the file and removes its delete files.
         node.administer("DELETE FROM " + name + " WHERE id >= 500");

@@ -1,6 +1,5 @@
 package dev.weir.engine.execution.duckdb;
 
-import java.util.Set;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
@@ -11,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -96,7 +96,11 @@ public record FileRows(
    * @param fromPartition columns whose values come from the partition
    * @param layout null for files that need a field ID or name mapping
    */
-  private record Kind(List<String> names, boolean deletes, List<NestedField> fromPartition, @Nullable FileLayout layout) {}
+  private record Kind(
+      List<String> names,
+      boolean deletes,
+      List<NestedField> fromPartition,
+      @Nullable FileLayout layout) {}
 
   /** Creates a generator that uses a mapping for all files that do not match the schema. */
   public FileRows(
@@ -118,8 +122,8 @@ public record FileRows(
       return layout == null ? read(files, NestedField::name) : readUnmapped(files);
     }
     return kinds.entrySet().stream()
-            .map(kind -> select(kind.getKey(), kind.getValue(), ""))
-            .collect(Collectors.joining(" UNION ALL ", "(", ")"));
+        .map(kind -> select(kind.getKey(), kind.getValue(), ""))
+        .collect(Collectors.joining(" UNION ALL ", "(", ")"));
   }
 
   /**
@@ -197,9 +201,11 @@ public record FileRows(
             .collect(Collectors.joining(", "));
     selected +=
         (withFile ? ", " + FILE + ", " + position(files) + " AS " + POSITION : "") + extraColumns;
-    String from = layout != null
-        ? readUnmapped(files) + " AS weir_rows" + layout.aliases(columns, FileRows::scanName)
-        : (mapping == null ? read(files, FileRows::scanName) : read(files, "")) + " AS weir_rows";
+    String from =
+        layout != null
+            ? readUnmapped(files) + " AS weir_rows" + layout.aliases(columns, FileRows::scanName)
+            : (mapping == null ? read(files, FileRows::scanName) : read(files, ""))
+                + " AS weir_rows";
     Function<Source, String> handle = file -> file.bitmapHandle() + "::BIGINT";
     return kind.deletes()
         ? LiveRowFunction.select(
@@ -269,9 +275,8 @@ public record FileRows(
   }
 
   /** Returns the expression for a column in files that have field IDs. */
-  private String columnById(
-      NestedField field, List<Source> files, Kind kind) {
- FileLayout layout = kind.layout();
+  private String columnById(NestedField field, List<Source> files, Kind kind) {
+    FileLayout layout = kind.layout();
     String name = SqlText.name(scanName(field));
     return kind.fromPartition().contains(field)
         ? "CAST(" + partitionValues(field, files) + " AS " + SqlTypeNames.of(field.type()) + ")"

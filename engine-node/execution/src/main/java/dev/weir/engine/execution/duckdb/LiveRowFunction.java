@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LiveRowFunction {
   /** The function's name in SQL. */
-  public static final String NAME = "weir_is_live";
+  private static final String NAME = "weir_is_live";
 
   /** The message of the function's only error. */
   static final String FAILURE = "cannot read the node's cached bitmap of deleted rows";
@@ -70,6 +70,11 @@ public final class LiveRowFunction {
     String row = unusedName("row_position", names);
     return "SELECT * EXCLUDE (%1$s, %2$s) FROM (SELECT %3$s, %4$s AS %1$s, %5$s AS %2$s FROM %6$s) WHERE %7$s"
         .formatted(bitmap, row, columns, handle, position, from, call(bitmap, row));
+  }
+
+  /** Replaces the call of {@link #select} in a condition of a plan with a description. */
+  public static String describeIn(String condition) {
+    return condition.replaceAll(NAME + "\\([^()]*\\)", "row is not deleted");
   }
 
   private static String unusedName(String name, List<String> names) {

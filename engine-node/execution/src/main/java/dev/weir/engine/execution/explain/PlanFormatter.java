@@ -1,6 +1,7 @@
 package dev.weir.engine.execution.explain;
 
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.engine.execution.duckdb.LiveRowFunction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -96,7 +97,7 @@ final class PlanFormatter {
       return "Limit: " + list(node, "Limit") + suffix(node, "Offset", ", offset: ");
     }
     if (name.equals("FILTER")) {
-      return "Filter: " + list(node, "Expression");
+      return "Filter: " + LiveRowFunction.describeIn(list(node, "Expression"));
     }
     if (name.contains("JOIN")) {
       top = false;
@@ -146,7 +147,7 @@ final class PlanFormatter {
           rows,
           rows * NUMBER_BYTES);
     }
-    return ScanMatcher.isDeletes(node) ? "ReadDeletedRows" : camel(node.name());
+    return camel(node.name());
   }
 
   /** Returns the bytes that an executed scan read, or an upper bound if the scan was not run. */

@@ -1,7 +1,6 @@
 package dev.weir.engine.execution.explain;
 
 import dev.weir.engine.analyzer.rollup.RollupShape;
-import dev.weir.engine.execution.duckdb.DeletedRows;
 import dev.weir.engine.execution.duckdb.HotDatabase;
 import dev.weir.engine.execution.duckdb.StreamedTable;
 import dev.weir.sql.EditedText;
@@ -33,7 +32,7 @@ final class ScanMatcher {
 
   /** Returns whether a plan leaf reads a table, from Parquet files or from the hot tier. */
   static boolean isTable(PlanNode node) {
-    return (node.name().equals("READ_PARQUET") && !isDeletes(node) && !isRollup(node))
+    return (node.name().equals("READ_PARQUET") && !isRollup(node))
         || isHot(node)
         || isStreamed(node);
   }
@@ -41,11 +40,6 @@ final class ScanMatcher {
   /** Returns whether a plan leaf reads a table that does not fit in the file cache. */
   static boolean isStreamed(PlanNode node) {
     return node.name().equals(StreamedTable.OPERATOR);
-  }
-
-  /** Returns whether a plan leaf reads a table's deleted row numbers. */
-  static boolean isDeletes(PlanNode node) {
-    return node.strings("Projections").contains(DeletedRows.ROW);
   }
 
   /** Returns whether a plan leaf reads a rollup's files. */
@@ -98,7 +92,12 @@ final class ScanMatcher {
         return read;
       }
     }
-    return null;
+    // A table has several scans if its files differ in their columns or deletes.
+    return tables.stream()
+        .filter(read -> read.hot() == null && read.streamed() == null)
+        .filter(read -> projected.stream().allMatch(column -> read.find(column) != null))
+        .findFirst()
+        .orElse(null);
   }
 
   /**

@@ -1,8 +1,5 @@
 package dev.weir.engine.execution.duckdb;
 
-import dev.weir.engine.session.SqlSession;
-import java.sql.SQLException;
-import java.sql.Statement;
 import static org.apache.iceberg.types.Types.NestedField.optional;
 import static org.apache.iceberg.types.Types.NestedField.required;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.session.SqlSession;
 import dev.weir.engine.testing.TestingDeletes;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingIcebergWarehouse;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -236,16 +235,19 @@ class DeletedRowsIT {
   void shouldReplaceADamagedBitmap() throws Exception {
     deletes.byPosition("damaged", create("damaged"), List.of(0L));
     String sql = "SELECT min(id) FROM damaged";
-    try (SqlSession session = engine.sessions().open(TestingEngine.context(TestingEngine.request(sql)), sql);
+    try (SqlSession session =
+            engine.sessions().open(TestingEngine.context(TestingEngine.request(sql)), sql);
         Statement statement = session.connection().createStatement();
-Stream<Path> files = Files.walk(folder)) {
+        Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.filter(each -> each.toString().endsWith(".bitmap")).toList()) {
         Files.write(file, new byte[0]);
       }
 
       // A JDBC result set loses the message of an error that occurs while it streams.
       assertThatThrownBy(() -> statement.execute("CREATE TEMP TABLE unused AS " + session.sql()))
-          .isInstanceOfSatisfying(SQLException.class, e -> assertThat(session.failure(e).code()).isEqualTo(ErrorCode.UNAVAILABLE));
+          .isInstanceOfSatisfying(
+              SQLException.class,
+              e -> assertThat(session.failure(e).code()).isEqualTo(ErrorCode.UNAVAILABLE));
     }
     assertThat(engine.rows(sql)).containsExactly("1");
   }

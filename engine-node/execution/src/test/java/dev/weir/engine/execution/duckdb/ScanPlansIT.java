@@ -74,15 +74,15 @@ class ScanPlansIT {
     assertThat(probe.toString()).doesNotContain("JOIN");
     assertThat(probe.findValues("Filters").toString()).as("%s", plan).contains("> 10");
     // DuckDB assumes that a fifth of the rows satisfy the range condition.
-    assertThat(estimate(probe))
-        .as("%s", plan)
-        .isBetween(9_900L, 10_100L);
+    assertThat(estimate(probe)).as("%s", plan).isBetween(9_900L, 10_100L);
   }
 
   /** A union has no estimate of its own. */
   private static long estimate(JsonNode node) {
     JsonNode rows = node.path("extra_info").path("Estimated Cardinality");
-    return rows.isMissingNode() ? node.path("children").valueStream().mapToLong(ScanPlansIT::estimate).sum() : rows.asLong();
+    return rows.isMissingNode()
+        ? node.path("children").valueStream().mapToLong(ScanPlansIT::estimate).sum()
+        : rows.asLong();
   }
 
   private static JsonNode plan(TestingEngine engine, String sql) throws Exception {
