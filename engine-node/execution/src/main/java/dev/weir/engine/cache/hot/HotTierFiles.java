@@ -34,6 +34,9 @@ final class HotTierFiles {
 
   private static final Duration HISTORICAL_RETENTION = Duration.ofMinutes(5);
 
+  /** A checkpoint blocks refreshes, so a file that keeps changing is left to DuckDB's log limit. */
+  private static final Duration CHECKPOINT_DELAY = Duration.ofMinutes(1);
+
   private final Path directory;
   private final SharedDisk disk;
   private final long bytesMax;
@@ -124,7 +127,7 @@ final class HotTierFiles {
     for (HotTierEntry entry : index.list()) {
       if (isExpired(entry)) {
         index.retire(entry);
-      } else if (entry.database().needsCheckpoint() && index.tryAcquire(entry)) {
+      } else if (entry.database().needsCheckpoint(CHECKPOINT_DELAY) && index.tryAcquire(entry)) {
         checkpoint(entry);
       }
       saveLastUse(entry);

@@ -65,8 +65,8 @@ final class HotTierWriter {
       return;
     }
     double seconds = secondsSince(startNanos);
-    metrics.filled(seconds, false);
     index.add(new HotTierEntry(database, System.currentTimeMillis()));
+    metrics.filled(seconds, false);
     LOG.info(
         "loaded columns into the hot tier: table=%s snapshot=%d columns=%d bytes=%d seconds=%.2f"
             .formatted(

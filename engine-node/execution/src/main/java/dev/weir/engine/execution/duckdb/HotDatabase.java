@@ -1,6 +1,7 @@
 package dev.weir.engine.execution.duckdb;
 
 import dev.weir.sql.SqlText;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 
 /**
  * A DuckDB database file that holds one table of the hot tier, the local cache of tables in
@@ -105,9 +107,10 @@ public final class HotDatabase implements AutoCloseable {
     }
   }
 
-  /** Returns whether changes are only in memory and in the write-ahead log. */
-  public boolean needsCheckpoint() {
-    return log().toFile().length() > 0;
+  /** Returns whether the write-ahead log has changes, and none within {@code quiet}. */
+  public boolean needsCheckpoint(Duration quiet) {
+    File log = log().toFile();
+    return log.length() > 0 && System.currentTimeMillis() - log.lastModified() > quiet.toMillis();
   }
 
   /** Compresses recent changes into the file, which frees their memory. Queries may be running. */

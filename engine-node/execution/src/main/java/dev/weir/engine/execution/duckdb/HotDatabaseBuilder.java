@@ -28,9 +28,9 @@ public final class HotDatabaseBuilder {
 
   /**
    * If the source data is smaller than this, the database file uses the small block size to avoid
-   * wasting space.
+   * wasting space. Small blocks make compressing strings several times slower.
    */
-  private static final long SMALL_BYTES = 16L << 20;
+  private static final long SMALL_BYTES = 1L << 20;
 
   /** The table property of the option {@code row_group_rows}. */
   private static final String ROW_GROUP_ROWS = "weir.row-group-rows";

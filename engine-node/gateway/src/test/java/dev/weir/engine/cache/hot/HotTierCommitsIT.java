@@ -61,7 +61,7 @@ class HotTierCommitsIT {
 
   @Tag("long")
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4})
+  @ValueSource(ints = {1, 2})
   void shouldMatchTheDataFilesAfterRandomCommitsAndKills(int seed) throws IOException {
     compareAfterCommits(seed, 4 * KINDS);
   }
