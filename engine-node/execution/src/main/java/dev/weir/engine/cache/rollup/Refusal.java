@@ -12,6 +12,7 @@ enum Refusal {
   BUILDING("the rollup is being built"),
   CHANGED("too much of the table has changed since the rollup was built"),
   TOO_MANY_GROUPS("the grouped and filtered columns have too many values"),
+  TOO_LONG("the keys and aggregates are too long"),
   TYPE("a rollup cannot store the type of a key or aggregate"),
   NO_SPACE("the rollup does not fit in the cache"),
   DAMAGED("a rollup file was damaged"),

@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
 public final class RollupAttempt implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RollupAttempt.class);
 
+  /** Limits the heap that the keys of rollups and candidates take. */
+  private static final int SHAPE_CHARS_MAX = 16_384;
+
   private final RollupStore store;
   private final RollupMaintenance maintenance;
   private final RollupMetrics metrics;
@@ -152,6 +155,10 @@ public final class RollupAttempt implements AutoCloseable {
   }
 
   private void lookUp(RollupMatch match) {
+    if (match.shapes().stream().anyMatch(shape -> shape.toString().length() > SHAPE_CHARS_MAX)) {
+      use = Refusal.TOO_LONG.toUse();
+      return;
+    }
     String inputs = RollupKey.inputsOf(match.shape(), statement);
     List<Rollup> built = store.listBuilt(inputs);
     for (Rollup rollup : built) {

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  *     a commit has removed or changed files
  */
 record RollupContents(RollupColumns columns, Partial total, List<Partial> parts) {
-  /** Each file adds about 0.3 ms to a query. */
+  /** A query verifies and opens each file. */
   private static final int UNMERGED_FILES_MAX = 16;
 
   /** Below this size, reading the unmerged rows costs less than opening the files. */

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.Policy;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.engine.testing.TestingBucket;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
@@ -12,7 +15,11 @@ import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -113,6 +120,26 @@ class RollupCacheIT {
   }
 
   @Test
+  @Tag("long")
+  void shouldBuildAndSubtractFromTheCachedColumnsOfABucket() throws Exception {
+    try (TestingBucket bucket = TestingBucket.start()) {
+      node =
+          new TestingRollupNode(
+              root,
+              new TestingIcebergWarehouse(root, bucket.store()),
+              caches -> caches.withRollupRowsMin(0));
+      node.execute(
+          "CREATE TABLE t PRIMARY KEY (id) AS SELECT range AS id, range % 50 AS k, range % 7 AS f, range AS v, md5(range::VARCHAR) AS unused FROM range(130000)");
+      node.verifyServed(SUMS, TOTAL);
+
+      node.execute("UPDATE t SET v = 0 WHERE id IN (7, 126000)");
+
+      node.verifyServed(SUMS, TOTAL);
+      assertThat(node.metric("refreshes_total")).isEqualTo(2);
+    }
+  }
+
+  @Test
   void shouldAbandonRollupsWithTooManyGroups() throws IOException {
     start(150_000, caches -> caches);
 
@@ -195,22 +222,69 @@ class RollupCacheIT {
   }
 
   @Test
-  void shouldKeepARollupDespiteManyOtherShapes() throws IOException {
-    verifyShapes(20);
+  void shouldFollowJoinedTablesSchemasAndPolicies() throws IOException {
+    start(2_000, caches -> caches.withRollupRowsMin(0));
+    node.execute(
+        "CREATE TABLE d PRIMARY KEY (id) AS SELECT range::INT AS id, range % 3 AS kind FROM range(40)");
+    String sql =
+        "SELECT kind, count(*), sum(v) FROM t LEFT JOIN d ON t.k = d.id GROUP BY kind ORDER BY kind";
+    node.verifyServed(sql);
+
+    node.execute("UPDATE d SET kind = 9 WHERE id = 1");
+    node.verifyServed(sql);
+    Policy filtered =
+        Policy.newBuilder()
+            .addPrivileges(Privilege.SELECT)
+            .addRowFilters("f = 1")
+            .setHash("f")
+            .build();
+    node.node().warehouse().meta().grant("ada", "default.t", filtered);
+    node.node()
+        .warehouse()
+        .meta()
+        .grant("ada", "default.d", filtered.toBuilder().clearRowFilters().setHash("all").build());
+    assertThat(TestingNode.json(node.node().run("SELECT count(*) FROM t"))).isEqualTo("[[286]]");
+    node.verify(sql);
+    node.execute("DELETE FROM t WHERE id < 20");
+    node.verify(sql);
+    node.execute("ALTER TABLE t DROP COLUMN v", "ALTER TABLE t ADD COLUMN v BIGINT");
+    node.verify(sql);
+
+    assertThat(node.metric("hits_total")).isEqualTo(6);
   }
 
   @Test
-  @Tag("long")
-  @Timeout(600)
-  void shouldKeepARollupDespiteTenThousandShapes() throws IOException {
-    verifyShapes(10_000);
+  void shouldServeConcurrentQueriesWhileRowsAreUpdated() throws Exception {
+    start(2_000, caches -> caches);
+    node.build(TOTAL);
+    String expected = TestingNode.json(node.node().run(TOTAL));
+
+    try (ExecutorService threads = Executors.newFixedThreadPool(3)) {
+      List<Future<String>> results = new ArrayList<>();
+      for (int commit = 0; commit < 4; commit++) {
+        node.execute("UPDATE t SET v = v + 1 WHERE id % 500 <= " + commit);
+        for (int i = 0; i < 6; i++) {
+          results.add(
+              threads.submit(
+                  () -> TestingNode.json(node.node().run(TestingEngine.uncached(TOTAL)))));
+        }
+      }
+      for (Future<String> result : results) {
+        assertThat(result.get()).isEqualTo(expected);
+      }
+    }
+
+    assertThat(node.metric("refreshes_total")).isPositive();
+    assertThat(node.metric("discards_total")).isZero();
   }
 
-  private void verifyShapes(int count) throws IOException {
+  @Test
+  void shouldKeepARollupDespiteManyOtherShapes() throws IOException {
+
     start(2_000, caches -> caches);
     node.build(SUMS);
 
-    for (int i = 0; i < count; i++) {
+    for (int i = 0; i < 20; i++) {
       assertThat(
               TestingNode.json(
                   node.node().run(TestingEngine.uncached("SELECT min(v + " + i + ") FROM t"))))

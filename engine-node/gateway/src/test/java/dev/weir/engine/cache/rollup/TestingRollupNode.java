@@ -51,10 +51,11 @@ final class TestingRollupNode implements AutoCloseable {
   /** Runs a query that reads {@code FROM t}, and checks its rows. */
   RollupUse verify(String sql) {
     QueryHandle actual = node.run(TestingEngine.uncached(sql));
+    long hits = metric("hits_total");
     QueryHandle expected =
         node.run(TestingEngine.uncached(sql.replace("FROM t", "FROM (FROM t LIMIT 1000000000) t")));
     assertThat(TestingNode.json(actual)).as(sql).isEqualTo(TestingNode.json(expected));
-    assertThat(expected.status().stats().rollup().used()).isFalse();
+    assertThat(metric("hits_total")).isEqualTo(hits);
     return actual.status().stats().rollup();
   }
 
