@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BenchRun implements AutoCloseable {
   private final BenchReport report;
-  private final boolean quick;
+  private final BenchOptions options;
   private final Path directory;
   private final DirectoryCache cache = DirectoryCache.ofUser();
   private final BufferAllocator allocator = new RootAllocator();
@@ -32,14 +32,12 @@ public final class BenchRun implements AutoCloseable {
   /**
    * Creates a run.
    *
-   * @param quick whether to use tiny data sets and few rounds; a smoke test whose results are
-   *     meaningless
    * @param baseline the earlier commit to compare with, if any
    */
-  public BenchRun(BenchReport report, boolean quick, @Nullable WeirBuild baseline)
+  public BenchRun(BenchReport report, BenchOptions options, @Nullable WeirBuild baseline)
       throws IOException {
     this.report = report;
-    this.quick = quick;
+    this.options = options;
     this.directory = Files.createTempDirectory("weir-bench");
     this.current = withFlights(WeirBuild.current(), "data");
     this.baseline = baseline == null ? null : withFlights(baseline, "baseline");
@@ -55,7 +53,24 @@ public final class BenchRun implements AutoCloseable {
   }
 
   public boolean quick() {
-    return quick;
+    return options.quick();
+  }
+
+  public boolean targetsOnly() {
+    return options.targetsOnly();
+  }
+
+  /** Returns a cache that is deleted at the end of the run. */
+  public DirectoryCache temporaryCache() {
+    return new DirectoryCache(directory);
+  }
+
+  /** Profiles a server until the result is closed, if the run has a directory for profiles. */
+  public AutoCloseable profile(WeirInstance weir, String name) throws IOException {
+    Path profiles = options.profiles();
+    return profiles == null
+        ? () -> {}
+        : weir.process().startRecording(Files.createDirectories(profiles).resolve(name + ".jfr"));
   }
 
   public DirectoryCache cache() {
@@ -70,12 +85,12 @@ public final class BenchRun implements AutoCloseable {
    * Returns {@code quickValue} in a smoke test ({@code --quick}), and {@code full} in a normal run.
    */
   public int choose(int full, int quickValue) {
-    return quick ? quickValue : full;
+    return quick() ? quickValue : full;
   }
 
   /** Returns the TPC-H scale factor of this run. */
   public String tpchScale() {
-    return quick ? "0.01" : "1";
+    return quick() ? "0.01" : "1";
   }
 
   /** Creates an empty directory that is deleted at the end of the run. */
@@ -134,7 +149,7 @@ public final class BenchRun implements AutoCloseable {
   }
 
   private void createStartupCache(WeirBuild build) throws IOException {
-    boolean disabled = quick || "off".equals(System.getenv("WEIR_AOT"));
+    boolean disabled = quick() || "off".equals(System.getenv("WEIR_AOT"));
     if (!disabled && !build.hasStartupCache()) {
       report.progress("creating the JVM startup cache of " + build.name() + " (once per build)");
       WeirProcess.createStartupCache(build, createDirectory("training"));

@@ -1,10 +1,12 @@
 """Runs SQL over Parquet files with a peer engine. Reads one JSON string per line and prints its duration, row count and column sums, or its error, as JSON.
 
 Arguments: the engine, then TABLE=FILE for each table. Each engine returns two functions: one runs a query, and one converts the result to columns.
+ClickHouse stores its tables in the directory PEER_STORAGE, if that variable is set.
 """
 
 import json
 import numbers
+import os
 import sys
 import time
 
@@ -30,15 +32,17 @@ def clickhouse(tables):
     import pyarrow
     from chdb.session import Session
 
-    session = Session()
+    storage = os.environ.get("PEER_STORAGE")
+    session = Session(storage)
     session.query("CREATE DATABASE IF NOT EXISTS bench")
     session.query("USE bench")
-    # Standard SQL semantics for outer joins and empty aggregates, which TPC-H relies on.
-    session.query("SET join_use_nulls = 1, aggregate_functions_null_for_empty = 1")
-    session.query("SET max_execution_time = 30")
+    if not storage:
+        # Standard SQL semantics for outer joins and empty aggregates, which TPC-H relies on.
+        session.query("SET join_use_nulls = 1, aggregate_functions_null_for_empty = 1")
+        session.query("SET max_execution_time = 30")
     for name, file in tables:
         session.query(f"CREATE VIEW {name} AS SELECT * FROM file('{file}', Parquet)")
-    return lambda sql: session.query(sql, "Arrow"), lambda result: arrow_columns(pyarrow.ipc.open_file(result.bytes()).read_all())
+    return lambda sql: session.query(sql, "Arrow"), lambda result: arrow_columns(pyarrow.ipc.open_file(result.bytes()).read_all()) if result.bytes() else []
 
 
 def arrow_columns(table) -> list[list]:

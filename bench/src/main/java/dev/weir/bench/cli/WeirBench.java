@@ -1,5 +1,6 @@
 package dev.weir.bench.cli;
 
+import dev.weir.bench.BenchOptions;
 import dev.weir.bench.BenchReport;
 import dev.weir.bench.BenchResult;
 import dev.weir.bench.BenchRun;
@@ -27,18 +28,24 @@ import dev.weir.bench.measurement.RowFilterBenchmark;
 import dev.weir.bench.measurement.SmallCacheBenchmark;
 import dev.weir.bench.measurement.StreamBenchmark;
 import dev.weir.bench.measurement.SustainedIngestBenchmark;
+import dev.weir.bench.measurement.TextLoadBenchmark;
 import dev.weir.bench.measurement.TpcdsBenchmark;
 import dev.weir.bench.measurement.TpchBenchmark;
+import dev.weir.bench.measurement.TpchParquetBenchmark;
 import dev.weir.bench.measurement.TrinoBenchmark;
 import dev.weir.bench.measurement.WritesBenchmark;
+import dev.weir.bench.view.UnservedBenchmark;
+import dev.weir.bench.view.ViewsBenchmark;
 import dev.weir.bench.weir.WeirBuild;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -69,9 +76,13 @@ public final class WeirBench implements Callable<Integer> {
           new ChartsBenchmark(),
           new PageBenchmark(),
           new LoadBenchmark(),
+          TextLoadBenchmark.csv(),
+          TextLoadBenchmark.json(),
           new StreamBenchmark(),
           new RestartBenchmark(),
-          new TpchBenchmark(),
+          new TpchParquetBenchmark(),
+          new TpchBenchmark(false),
+          new TpchBenchmark(true),
           new LookupBenchmark(),
           new PostgresProtocolBenchmark(),
           new ExecuteManyBenchmark(),
@@ -91,8 +102,19 @@ public final class WeirBench implements Callable<Integer> {
           new FairnessBenchmark(),
           new TrinoBenchmark(),
           new IdleBenchmark(),
+          new ViewsBenchmark(ViewsBenchmark.Scenario.STATIC),
+          new ViewsBenchmark(ViewsBenchmark.Scenario.APPEND),
+          new ViewsBenchmark(ViewsBenchmark.Scenario.UPDATE),
+          new ViewsBenchmark(ViewsBenchmark.Scenario.MODEL),
+          new ViewsBenchmark(ViewsBenchmark.Scenario.FLIGHTS),
+          new ViewsBenchmark(ViewsBenchmark.Scenario.SCALE),
+          new UnservedBenchmark(),
           new CloneBenchmark(false),
           new CloneBenchmark(true));
+
+  /** The benchmarks that {@code --only views} selects. */
+  private static final List<String> VIEWS =
+      List.of("views-static", "views-append", "views-update", "views-model", "views-flights");
 
   @Spec CommandSpec command;
 
@@ -102,9 +124,12 @@ public final class WeirBench implements Callable<Integer> {
       paramLabel = "BENCHMARK",
       description = {
         "Benchmarks to run. Default: charts, page, load, stream, restart, tpch, lookup, postgres, "
-            + "executemany.",
+            + "executemany, tpch-parquet.",
         "On request: writes, ingest, ingest-sustained, tpcds, planning, catalog, dialect, peers, outside, "
-            + "bucket, small-cache, foreign, fairness, trino, idle, clone, clone-empty."
+            + "bucket, small-cache, foreign, fairness, trino, idle, clone, clone-empty, row-filter, "
+            + "tpch-changed, load-csv, load-json.",
+        "Dashboard views, on request: views-static, views-append, views-update, views-model, "
+            + "views-flights (views selects these five), views-unserved, views-scale."
       })
   List<String> only = List.of();
 
@@ -118,6 +143,19 @@ public final class WeirBench implements Callable<Integer> {
 
   @Option(names = "--quick", description = "Use tiny data sets and a single round.")
   boolean quick;
+
+  @Option(
+      names = "--targets-only",
+      description = "In dashboard views, leave out ClickHouse and Weir without rollups.")
+  boolean targetsOnly;
+
+  @Option(
+      names = "--profile",
+      paramLabel = "DIRECTORY",
+      description =
+          "Write JFR recordings of the server during dashboard views, tpch, tpch-changed, "
+              + "load-csv and load-json.")
+  @Nullable Path profiles;
 
   /** Runs the command and exits with its status. */
   public static void main(String[] args) {
@@ -146,16 +184,22 @@ public final class WeirBench implements Callable<Integer> {
   /** Runs the selected benchmarks and returns how many failed. */
   int run(BenchReport report) throws Exception {
     List<String> names = BENCHMARKS.stream().map(Benchmark::name).toList();
-    for (String name : only) {
+    List<String> selected =
+        only.stream()
+            .flatMap(name -> name.equals("views") ? VIEWS.stream() : Stream.of(name))
+            .toList();
+    for (String name : selected) {
       if (!names.contains(name)) {
         throw new ParameterException(
             command.commandLine(), "unknown benchmark '" + name + "'; expected one of " + names);
       }
     }
     int failed = 0;
-    try (BenchRun run = new BenchRun(report, quick, buildBaseline(report))) {
+    try (BenchRun run =
+        new BenchRun(
+            report, new BenchOptions(quick, targetsOnly, profiles), buildBaseline(report))) {
       for (Benchmark benchmark : BENCHMARKS) {
-        if (only.isEmpty() ? !benchmark.onlyOnRequest() : only.contains(benchmark.name())) {
+        if (only.isEmpty() ? !benchmark.onlyOnRequest() : selected.contains(benchmark.name())) {
           report.progress("measuring " + benchmark.name());
           long started = System.nanoTime();
           failed += measure(benchmark, run);

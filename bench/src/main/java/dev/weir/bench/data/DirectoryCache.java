@@ -7,6 +7,8 @@ import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.sql.SQLException;
+import java.util.List;
 
 /**
  * Caches directories that are expensive to generate, keyed by a hash of their inputs. Directories
@@ -15,6 +17,8 @@ import java.nio.file.StandardCopyOption;
  * @param root the cache directory, created on demand
  */
 public record DirectoryCache(Path root) {
+  private static final int COPY_SECONDS_MAX = 600;
+
   /** Returns the user's cache: {@code $XDG_CACHE_HOME/weir}, or else {@code ~/.cache/weir}. */
   public static DirectoryCache ofUser() {
     String xdg = System.getenv("XDG_CACHE_HOME");
@@ -27,7 +31,7 @@ public record DirectoryCache(Path root) {
 
   /** Fills an empty directory. */
   public interface Generator {
-    void generate(Path folder) throws IOException;
+    void generate(Path folder) throws IOException, SQLException;
   }
 
   /**
@@ -46,10 +50,20 @@ public record DirectoryCache(Path root) {
     try {
       generator.generate(work);
       publish(work, folder);
+    } catch (SQLException failure) {
+      throw new IOException("cannot generate " + name + ": " + failure.getMessage(), failure);
     } finally {
       FileTrees.delete(work);
     }
     return folder;
+  }
+
+  /** Replaces {@code target} with a copy of a directory, retaining links and permissions. */
+  public static Path copy(Path source, Path target) throws IOException {
+    FileTrees.delete(target);
+    ExternalCommand.run(
+        source, COPY_SECONDS_MAX, List.of("cp", "-a", source.toString(), target.toString()));
+    return target;
   }
 
   private static void publish(Path work, Path folder) throws IOException {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Generates the TPC-H tables as Parquet files, using the PyPI package {@code tpchgen-cli} in a
@@ -50,6 +51,13 @@ public final class TpchData {
             }
           }
         });
+  }
+
+  /** Returns the files of {@link #directory} by table name. */
+  public static Map<String, Path> files(Path directory) {
+    Map<String, Path> files = new TreeMap<>();
+    PRIMARY_KEYS.keySet().forEach(table -> files.put(table, directory.resolve(table + ".parquet")));
+    return files;
   }
 
   private static Path venv(DirectoryCache cache) throws IOException {

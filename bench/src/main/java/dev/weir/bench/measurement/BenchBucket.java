@@ -20,12 +20,15 @@ record BenchBucket(TestingS3Server server, ThrottlingProxy network) implements A
         server, new ThrottlingProxy(server.port(), LATENCY_MILLIS, BYTES_PER_SECOND));
   }
 
-  /** Returns the settings for direct access, without the hot tier. */
+  /** Returns the settings for direct access, without the hot tier and rollups. */
   Map<String, String> localSettings() {
     return settings("http://127.0.0.1:" + server.port());
   }
 
-  /** Returns the settings for access through the simulated network, without the hot tier. */
+  /**
+   * Returns the settings for access through the simulated network, without the hot tier and
+   * rollups.
+   */
   Map<String, String> remoteSettings() {
     return settings(network.endpoint());
   }
@@ -36,7 +39,8 @@ record BenchBucket(TestingS3Server server, ThrottlingProxy network) implements A
         Map.entry("WEIR_STORAGE_BUCKET", NAME),
         Map.entry("AWS_ACCESS_KEY_ID", TestingS3Server.ACCESS_KEY),
         Map.entry("AWS_SECRET_ACCESS_KEY", TestingS3Server.SECRET_KEY),
-        Map.entry("WEIR_HOT_BYTES", "0"));
+        Map.entry("WEIR_HOT_BYTES", "0"),
+        Map.entry("WEIR_ROLLUP_BYTES", "0"));
   }
 
   @Override

@@ -13,6 +13,7 @@ import dev.weir.bench.WeirTables;
 import dev.weir.bench.peer.DuckPeer;
 import dev.weir.bench.peer.MaterializedResult;
 import dev.weir.bench.weir.WeirInstance;
+import dev.weir.bench.weir.WeirSettings;
 import dev.weir.contracts.json.JsonMappers;
 import java.io.IOException;
 import java.util.List;
@@ -37,8 +38,8 @@ public final class ChartsBenchmark implements Benchmark {
   public void measure(BenchRun run) throws Exception {
     Map<String, String> statements = BenchQueries.bi();
     Set<String> names = statements.keySet();
-    WeirInstance weir = run.current();
-    Baseline baseline = run.baseline();
+    WeirInstance weir = run.current(WeirSettings.NO_ROLLUPS);
+    Baseline baseline = run.baseline(WeirSettings.NO_ROLLUPS);
     BiDashboard.save(weir.rest(), statements);
     baseline.run(earlier -> BiDashboard.save(earlier.rest(), statements));
     try (DuckPeer duck = new DuckPeer(run.allocator())) {

@@ -10,6 +10,7 @@ import dev.weir.bench.data.TpchData;
 import dev.weir.bench.peer.DuckPeer;
 import dev.weir.bench.weir.BenchFlightClient;
 import dev.weir.bench.weir.WeirInstance;
+import dev.weir.bench.weir.WeirSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ public final class DialectBenchmark implements Benchmark {
   public void measure(BenchRun run) throws Exception {
     Map<String, String> statements = BenchQueries.tpch(run.tpchScale());
     Path data = TpchData.directory(run.cache(), run.tpchScale());
-    WeirInstance weir = run.current(run.quick() ? Map.of() : TpchBenchmark.HOT_TIER_DISABLED);
+    WeirInstance weir = run.current(run.quick() ? Map.of() : WeirSettings.PARQUET_ONLY);
     try (DuckPeer duck = new DuckPeer(run.allocator());
         BenchFlightClient postgres =
             new BenchFlightClient(

@@ -10,6 +10,7 @@ import dev.weir.bench.Target;
 import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.QueryLoad;
 import dev.weir.bench.weir.WeirInstance;
+import dev.weir.bench.weir.WeirSettings;
 import dev.weir.client.RestClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,7 +44,7 @@ public final class FairnessBenchmark implements Benchmark {
 
   @Override
   public void measure(BenchRun run) throws Exception {
-    WeirInstance weir = run.current();
+    WeirInstance weir = run.current(WeirSettings.NO_ROLLUPS);
     String token = prepare(weir.rest(), run.choose(4_000_000, 500_000));
     for (int i = 0; i < run.choose(1_000, 100); i++) {
       runSmall(weir);

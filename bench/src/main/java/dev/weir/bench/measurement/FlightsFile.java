@@ -9,12 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Locates the source file that Weir downloaded when it applied the flights example. */
-final class FlightsFile {
+public final class FlightsFile {
   private static final Pattern SOURCE = Pattern.compile("source: npm:(\\S+?@[^/\\s]+)/(\\S+)");
 
   private FlightsFile() {}
 
-  static Path find(DirectoryCache cache) throws IOException {
+  /** Returns the Parquet file. */
+  public static Path find(DirectoryCache cache) throws IOException {
     String table = Files.readString(WeirBuild.current().flightsExample().resolve("table.yaml"));
     Matcher source = SOURCE.matcher(table);
     if (!source.find()) {

@@ -14,10 +14,10 @@ import dev.weir.bench.peer.MaterializedResult;
 import dev.weir.bench.peer.PythonPeer;
 import dev.weir.bench.peer.PythonPeer.Outcome;
 import dev.weir.bench.weir.WeirInstance;
+import dev.weir.bench.weir.WeirSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +45,7 @@ public final class PeersBenchmark implements Benchmark {
   @Override
   public void measure(BenchRun run) throws Exception {
     Path data = TpchData.directory(run.cache(), run.tpchScale());
-    WeirInstance weir = run.current(TpchBenchmark.HOT_TIER_DISABLED);
+    WeirInstance weir = run.current(WeirSettings.PARQUET_ONLY);
     try (DuckPeer duck = new DuckPeer(run.allocator())) {
       ConformanceCheck.loadMissing(run, weir.rest(), duck, data, TpchData.PRIMARY_KEYS, "");
     }
@@ -64,10 +64,7 @@ public final class PeersBenchmark implements Benchmark {
   }
 
   private static List<Comparison> startPeers(BenchRun run, Path data) {
-    Map<String, Path> files = new LinkedHashMap<>();
-    TpchData.PRIMARY_KEYS
-        .keySet()
-        .forEach(table -> files.put(table, data.resolve(table + ".parquet")));
+    Map<String, Path> files = TpchData.files(data);
     List<Comparison> comparisons = new ArrayList<>();
     for (String engine : new TreeSet<>(PythonPeer.PACKAGES.keySet())) {
       try {

@@ -9,6 +9,7 @@ import dev.weir.bench.Target;
 import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.BenchFlightClient;
 import dev.weir.bench.weir.WeirInstance;
+import dev.weir.bench.weir.WeirSettings;
 import dev.weir.client.RestClient;
 import java.io.IOException;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class RowFilterBenchmark implements Benchmark {
 
   @Override
   public void measure(BenchRun run) throws Exception {
-    WeirInstance weir = run.current();
+    WeirInstance weir = run.current(WeirSettings.NO_ROLLUPS);
     String token = prepare(weir.rest(), run.choose(6_000_000, 100_000));
     String filtered = CHART.formatted("");
     String written = CHART.formatted("WHERE " + CONDITION.formatted("'" + USER + "'"));

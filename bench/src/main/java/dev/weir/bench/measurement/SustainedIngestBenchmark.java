@@ -11,6 +11,7 @@ import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.BenchFlightClient;
 import dev.weir.bench.weir.RowSender;
 import dev.weir.bench.weir.WeirProcess;
+import dev.weir.bench.weir.WeirSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ public final class SustainedIngestBenchmark implements Benchmark {
 
   @Override
   public void measure(BenchRun run) throws Exception {
-    Map<String, String> settings = run.quick() ? Map.of() : Map.of("WEIR_HOT_BYTES", "0");
+    Map<String, String> settings = run.quick() ? Map.of() : WeirSettings.PARQUET_ONLY;
     WeirProcess weir = run.current(settings).process();
     try (BenchApi rest = new BenchApi(weir.url(), weir.token());
         RowSender table = new RowSender(weir, TABLE)) {

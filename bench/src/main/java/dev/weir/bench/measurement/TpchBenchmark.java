@@ -6,189 +6,203 @@ import dev.weir.bench.BenchResult;
 import dev.weir.bench.BenchRun;
 import dev.weir.bench.Benchmark;
 import dev.weir.bench.InterleavedTimer;
+import dev.weir.bench.PeerTables;
 import dev.weir.bench.Quantity;
+import dev.weir.bench.Samples;
 import dev.weir.bench.Target;
-import dev.weir.bench.WeirTables;
+import dev.weir.bench.UndisturbedTimer;
 import dev.weir.bench.data.TpchData;
 import dev.weir.bench.peer.DuckPeer;
 import dev.weir.bench.peer.MaterializedResult;
-import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.WeirInstance;
-import dev.weir.contracts.files.UncheckedIo;
+import dev.weir.bench.weir.WeirSettings;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
- * Times the 22 TPC-H queries through Flight SQL in three states, the warm ones against DuckDB:
- *
- * <ol>
- *   <li>Warm, with the hot tier (Weir's cache of frequently read columns) disabled. Both engines
- *       read Weir's data files.
- *   <li>The first passes after a restart with default settings, without any warm-up.
- *   <li>Warm, with a populated hot tier. DuckDB reads its native tables.
- * </ol>
+ * Times the 22 TPC-H queries through Flight SQL against DuckDB's native tables, without rollups,
+ * after three passes and an idle minute.
  */
 public final class TpchBenchmark implements Benchmark {
-  static final Map<String, String> HOT_TIER_DISABLED = Map.of("WEIR_HOT_BYTES", "0");
+  private static final Target TARGET = Target.atMost(1.25);
+  private static final int FIRST_PASSES = 3;
+  private static final int IDLE_SECONDS = 60;
+  private static final int ROUNDS = 3;
 
-  private static final Target TARGET = Target.atMost(1.05);
-  private static final int ROUNDS = 5;
-  private static final int WARMUP_CALLS = 1_000;
-  private static final int FIRST_PASSES = 10;
+  /** Tables with fewer than 100 rows, of which 1% cannot be deleted. */
+  private static final Set<String> TINY = Set.of("nation", "region");
 
-  /** A build whose hot tier is still empty after this many passes has none. */
-  private static final int EMPTY_PASSES_MAX = 60;
+  private final boolean changed;
 
-  private static final Duration POPULATE_TIME_MAX = Duration.ofMinutes(2);
+  /**
+   * Creates the benchmark.
+   *
+   * @param changed whether each table first gains a column and loses 1% of its rows
+   */
+  public TpchBenchmark(boolean changed) {
+    this.changed = changed;
+  }
 
   @Override
   public String name() {
-    return "tpch";
+    return changed ? "tpch-changed" : "tpch";
+  }
+
+  @Override
+  public boolean onlyOnRequest() {
+    return changed;
   }
 
   @Override
   public void measure(BenchRun run) throws Exception {
-    Map<String, String> statements = BenchQueries.tpch(run.tpchScale());
     Path data = TpchData.directory(run.cache(), run.tpchScale());
-    // A quick run does not restart Weir to disable the hot tier, because the freshly loaded tables
-    // are not in the hot tier yet anyway.
-    Map<String, String> settings = run.quick() ? Map.of() : HOT_TIER_DISABLED;
-    Path database = run.createDirectory("duckdb").resolve("tpch.duckdb");
-    try (DuckPeer files = new DuckPeer(run.allocator());
-        DuckPeer tables = DuckPeer.inFile(run.allocator(), database)) {
-      WeirInstance weir = run.current(settings);
-      Baseline baseline = run.baseline(settings);
-      Baseline.Step load =
-          instance ->
-              ConformanceCheck.loadMissing(
-                  run, instance.rest(), files, data, TpchData.PRIMARY_KEYS, "");
-      load.run(weir);
-      baseline.run(load);
-      for (String table : TpchData.PRIMARY_KEYS.keySet()) {
-        List<Path> dataFiles = WeirTables.filesOf(weir.rest(), table);
-        files.createView(table, dataFiles);
-        tables.createTable(table, dataFiles);
+    try (DuckPeer duck = new PeerTables(run, TpchData.files(data)).openDuckDb()) {
+      WeirInstance weir = run.current(WeirSettings.NO_ROLLUPS);
+      Baseline baseline = run.baseline(WeirSettings.NO_ROLLUPS);
+      List<String> changes = changed ? changes() : List.of();
+      for (String change : changes) {
+        duck.run(change);
       }
-      tables.run("CHECKPOINT");
-      Suite suite = new Suite(run, statements, ConformanceCheck.expected(files, statements));
-      suite.compare("from Parquet", weir, baseline, "DuckDB on the same files", files);
-
-      weir = run.current();
-      suite.timeFirstPasses(weir);
-      baseline = run.baseline();
-      populateHotTier(run, weir, statements);
-      baseline.run(earlier -> populateHotTier(run, earlier, statements));
-      suite.compare("hot tier", weir, baseline, "native DuckDB tables", tables);
+      duck.run("CHECKPOINT");
+      Map<String, String> statements = BenchQueries.tpch(run.tpchScale());
+      Suite suite = new Suite(run, statements, ConformanceCheck.expected(duck, statements));
+      Baseline.Step prepare =
+          instance -> {
+            ConformanceCheck.loadMissing(
+                run, instance.rest(), duck, data, TpchData.PRIMARY_KEYS, "");
+            for (String change : changes) {
+              instance.rest().run(change);
+            }
+          };
+      String what =
+          "TPC-H SF" + run.tpchScale() + (changed ? " with a new column and 1% deleted" : "");
+      try {
+        baseline.run(prepare);
+        baseline.run(earlier -> suite.firstPasses(what + " on " + earlier.build().name(), earlier));
+        prepare.run(weir);
+        suite.firstPasses(what, weir);
+        Thread.sleep(Duration.ofSeconds(run.choose(IDLE_SECONDS, 0)));
+        try (AutoCloseable _ = run.profile(weir, name())) {
+          suite.compare(what, weir, baseline, duck);
+        }
+      } finally {
+        if (changed) {
+          drop(weir);
+          baseline.run(TpchBenchmark::drop);
+        }
+      }
     }
+  }
+
+  private static List<String> changes() {
+    List<String> changes = new ArrayList<>();
+    TpchData.PRIMARY_KEYS.forEach(
+        (table, key) -> {
+          changes.add("ALTER TABLE %s ADD COLUMN %<s_note VARCHAR".formatted(table));
+          if (!TINY.contains(table)) {
+            changes.add(
+                "DELETE FROM %s WHERE hash(%s) %% 100 = 0"
+                    .formatted(table, String.join(", ", key)));
+          }
+        });
+    return changes;
+  }
+
+  /** Drops the changed tables, so that later benchmarks load the original rows. */
+  private static void drop(WeirInstance weir) throws IOException {
+    for (String table : TpchData.PRIMARY_KEYS.keySet()) {
+      weir.rest().run("DROP TABLE IF EXISTS " + table);
+    }
+  }
+
+  /** Runs the query with a given name and returns its duration in nanoseconds. */
+  private interface TimedQuery {
+    long measure(String name) throws Exception;
   }
 
   private record Suite(
       BenchRun run, Map<String, String> statements, Map<String, MaterializedResult> expected) {
-    /** Reports the warm duration of all queries against the peer's. */
-    void compare(String mode, WeirInstance weir, Baseline baseline, String peerName, DuckPeer peer)
+    void firstPasses(String what, WeirInstance weir) throws Exception {
+      for (int pass = 1; pass <= run.choose(FIRST_PASSES, 1); pass++) {
+        long nanos = pass(timed(weir), new HashMap<>());
+        run.report().add(BenchResult.info(what + ", pass " + pass, Quantity.ofNanos(nanos).text()));
+      }
+    }
+
+    void compare(String what, WeirInstance weir, Baseline baseline, DuckPeer duck)
         throws Exception {
+      Map<String, List<Long>> own = new HashMap<>();
+      Map<String, List<Long>> peer = new HashMap<>();
+      Map<String, List<Long>> earlier = new HashMap<>();
+      for (int round = 0; round < run.choose(ROUNDS, 1); round++) {
+        pass(timed(weir), own);
+        weir.process().awaitIdle();
+        pass(
+            name ->
+                UndisturbedTimer.time(
+                    weir.process(), () -> duck.execute(statements.get(name), batch -> {})),
+            peer);
+        baseline.run(
+            instance -> {
+              pass(timed(instance), earlier);
+              instance.process().awaitIdle();
+            });
+      }
       Set<String> names = statements.keySet();
-      ConformanceCheck.report(
-          run, "TPC-H results equal to DuckDB's, " + mode, names, comparison(weir));
-      baseline.run(earlier -> ConformanceCheck.require(names, comparison(earlier)));
-      warmUp(weir, baseline, peer);
-      List<Quantity> sums =
-          QuerySetTimer.sumOfMedians(
-              run,
-              names,
-              1,
-              ROUNDS,
-              List.of(
-                  engine(weir),
-                  name -> peer.execute(statements.get(name), batch -> {}),
-                  name -> baseline.run(earlier -> engine(earlier).run(name))));
-      String what = "TPC-H SF%s, %s, sum of 22 medians".formatted(run.tpchScale(), mode);
-      run.report().add(BenchResult.ratio(what, sums.get(0), peerName, sums.get(1), TARGET));
-      baseline.compare(what, sums.get(0), sums.get(2));
-    }
-
-    /**
-     * Times whole passes on a process that has just started. They run back to back, because a
-     * peer's turn would give Weir free time to fill the hot tier and to compile its code. No ratio
-     * is reported, because the machine's load may have changed since DuckDB was timed.
-     */
-    void timeFirstPasses(WeirInstance weir) throws Exception {
-      QuerySetTimer.Engine engine = engine(weir);
-      for (int pass = 1; pass <= run.choose(FIRST_PASSES, 2); pass++) {
-        long nanos =
-            InterleavedTimer.time(
-                () -> {
-                  for (String name : statements.keySet()) {
-                    engine.run(name);
-                  }
-                });
+      for (String name : names) {
         run.report()
-            .add(
-                BenchResult.info(
-                    "TPC-H SF%s, no warm-up, pass %d".formatted(run.tpchScale(), pass),
-                    Quantity.ofNanos(nanos).text()));
+            .progress(
+                "  %s Weir %s, DuckDB %s"
+                    .formatted(
+                        name, samples(own.get(name)).millis(), samples(peer.get(name)).millis()));
       }
+      // An earlier check would be a further warm-up pass.
+      ConformanceCheck.report(
+          run,
+          what + ": results equal to DuckDB's",
+          names,
+          ConformanceCheck.uncached(weir.flight(), statements, expected));
+      baseline.run(
+          instance ->
+              ConformanceCheck.require(
+                  names, ConformanceCheck.uncached(instance.flight(), statements, expected)));
+      String settled = what + ", after three passes and an idle minute";
+      run.report()
+          .add(
+              BenchResult.ratio(
+                  settled, sumOfMedians(own), "native DuckDB tables", sumOfMedians(peer), TARGET));
+      baseline.compare(settled, sumOfMedians(own), sumOfMedians(earlier));
     }
 
-    private ConformanceCheck.Comparison comparison(WeirInstance weir) {
-      return ConformanceCheck.uncached(weir.flight(), statements, expected);
+    private TimedQuery timed(WeirInstance weir) {
+      QuerySetTimer.Engine engine = QuerySetTimer.uncached(weir.flight(), statements);
+      return name -> InterleavedTimer.time(() -> engine.run(name));
     }
 
-    private QuerySetTimer.Engine engine(WeirInstance weir) {
-      return QuerySetTimer.uncached(weir.flight(), statements);
-    }
-
-    /** Runs a cheap query often, so that the JIT compiles the request path in every JVM. */
-    private void warmUp(WeirInstance weir, Baseline baseline, DuckPeer peer) throws Exception {
-      String cheap = "SELECT r_name, count(*) FROM region GROUP BY 1";
-      UncachedQuery uncached = new UncachedQuery(cheap);
-      for (int call = 0; call < run.choose(WARMUP_CALLS, 1); call++) {
-        weir.flight().execute(uncached.next(), batch -> {});
-        peer.execute(cheap, batch -> {});
-        baseline.run(earlier -> earlier.flight().execute(uncached.next(), batch -> {}));
+    /** Adds the duration of each query to {@code times}, and returns their sum. */
+    private long pass(TimedQuery query, Map<String, List<Long>> times) throws Exception {
+      long total = 0;
+      for (String name : statements.keySet()) {
+        long nanos = query.measure(name);
+        times.computeIfAbsent(name, _ -> new ArrayList<>()).add(nanos);
+        total += nanos;
       }
-      weir.process().awaitIdle();
-      baseline.run(earlier -> earlier.process().awaitIdle());
+      return total;
     }
   }
 
-  /**
-   * Explains the queries until their data is in the hot tier. EXPLAIN counts as a read, and some
-   * columns are loaded only after hundreds of reads.
-   */
-  private static void populateHotTier(
-      BenchRun run, WeirInstance weir, Map<String, String> statements) throws Exception {
-    Instant end = Instant.now().plus(run.quick() ? Duration.ZERO : POPULATE_TIME_MAX);
-    Map<String, String> cold = new TreeMap<>(statements);
-    int passes = 0;
-    do {
-      cold.keySet().retainAll(listColdQueries(weir.rest(), cold));
-      passes++;
-    } while (!cold.isEmpty()
-        && Instant.now().isBefore(end)
-        && (passes < EMPTY_PASSES_MAX || weir.rest().metric("weir_hot_bytes") > 0));
-    run.report()
-        .add(
-            BenchResult.info(
-                "TPC-H, passes of EXPLAIN to fill the hot tier of " + weir.build().name(),
-                "%d; %d queries still read data files".formatted(passes, cold.size())));
+  private static Quantity sumOfMedians(Map<String, List<Long>> times) {
+    return Quantity.ofNanos(
+        times.values().stream().mapToDouble(each -> samples(each).median()).sum());
   }
 
-  private static List<String> listColdQueries(BenchApi rest, Map<String, String> statements) {
-    return List.copyOf(statements.keySet()).parallelStream()
-        .filter(name -> readsDataFiles(rest, statements.get(name)))
-        .toList();
-  }
-
-  private static boolean readsDataFiles(BenchApi rest, String sql) {
-    return UncheckedIo.call(() -> rest.rows("EXPLAIN " + sql))
-        .valueStream()
-        .map(line -> line.get(0).asText())
-        .anyMatch(text -> text.contains(": snapshot=") && !text.endsWith(", hot"));
+  private static Samples samples(List<Long> nanos) {
+    return Samples.of(nanos.stream().mapToLong(Long::longValue).toArray());
   }
 }

@@ -10,6 +10,7 @@ import dev.weir.bench.Target;
 import dev.weir.bench.peer.DuckPeer;
 import dev.weir.bench.weir.BenchFlightClient;
 import dev.weir.bench.weir.WeirProcess;
+import dev.weir.bench.weir.WeirSettings;
 import dev.weir.contracts.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ public final class WritesBenchmark implements Benchmark {
 
   @Override
   public void measure(BenchRun run) throws Exception {
-    try (BenchFlightClient weir = connect(run, Map.of())) {
+    try (BenchFlightClient weir = connect(run, WeirSettings.NO_ROLLUPS)) {
       updates(run, weir);
       upserts(run, weir);
       inserts(run, weir);
@@ -60,7 +61,7 @@ public final class WritesBenchmark implements Benchmark {
       scans(run, weir, true);
     }
     try (BenchFlightClient weir =
-        connect(run, run.quick() ? Map.of() : Map.of("WEIR_HOT_BYTES", "0"))) {
+        connect(run, run.quick() ? WeirSettings.NO_ROLLUPS : WeirSettings.PARQUET_ONLY)) {
       scans(run, weir, false);
       drop(weir, "bench_deleted", "bench_rewritten");
     }
@@ -230,7 +231,8 @@ public final class WritesBenchmark implements Benchmark {
 
   /** Returns the size of all files of a table in the default namespace. */
   private static long bytesOf(BenchRun run, String table) throws IOException {
-    try (Stream<Path> files = Files.walk(run.weir().objects())) {
+    try (Stream<Path> files =
+        Files.walk(run.current(WeirSettings.NO_ROLLUPS).process().objects())) {
       return files
           .filter(file -> file.toString().contains("/" + table + "-") && Files.isRegularFile(file))
           .mapToLong(file -> file.toFile().length())

@@ -28,9 +28,11 @@ public final class MaterializedResult {
 
   private final List<List<@Nullable Object>> rows = new ArrayList<>();
   private List<Field> fields = List.of();
+  private long conversionNanos;
 
   /** Appends the rows of a batch. */
   public void add(VectorSchemaRoot batch) {
+    long started = System.nanoTime();
     fields = batch.getSchema().getFields();
     for (int row = 0; row < batch.getRowCount(); row++) {
       List<@Nullable Object> values = new ArrayList<>();
@@ -41,6 +43,12 @@ public final class MaterializedResult {
       }
       rows.add(values);
     }
+    conversionNanos += System.nanoTime() - started;
+  }
+
+  /** Returns the time spent in {@link #add}, which is not part of a query's duration. */
+  public long conversionNanos() {
+    return conversionNanos;
   }
 
   /**

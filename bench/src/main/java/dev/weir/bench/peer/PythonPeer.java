@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PythonPeer implements AutoCloseable {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
+  private static final int EXIT_SECONDS_MAX = 30;
 
   /** Python packages of each supported engine, keyed by the name used in {@code peers.py}. */
   public static final Map<String, List<String>> PACKAGES =
@@ -59,6 +61,20 @@ public final class PythonPeer implements AutoCloseable {
    */
   public static PythonPeer start(DirectoryCache cache, String engine, Map<String, Path> tables)
       throws IOException {
+    return start(cache, engine, tables, Map.of());
+  }
+
+  /** Starts ClickHouse on its own storage, in a new or existing directory. */
+  public static PythonPeer startClickHouse(DirectoryCache cache, Path storage) throws IOException {
+    return start(cache, "clickhouse", Map.of(), Map.of("PEER_STORAGE", storage.toString()));
+  }
+
+  private static PythonPeer start(
+      DirectoryCache cache,
+      String engine,
+      Map<String, Path> tables,
+      Map<String, String> environment)
+      throws IOException {
     Path script = Files.createTempFile("weir-bench-peers", ".py");
     try (InputStream text = PythonPeer.class.getResourceAsStream("/dev/weir/bench/peers.py")) {
       Files.write(script, text.readAllBytes());
@@ -66,8 +82,9 @@ public final class PythonPeer implements AutoCloseable {
     Path python = Venv.directory(cache, PACKAGES.get(engine)).resolve("bin").resolve("python");
     List<String> command = new ArrayList<>(List.of(python.toString(), script.toString(), engine));
     tables.forEach((table, file) -> command.add(table + "=" + file));
-    Process process =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(environment);
+    Process process = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
     PythonPeer peer = new PythonPeer(process, script);
     var unused = peer.read();
     return peer;
@@ -85,6 +102,15 @@ public final class PythonPeer implements AutoCloseable {
         response.path("error").textValue());
   }
 
+  /** Like {@link #run}, but throws if the statement fails. */
+  public Outcome require(String statement) throws IOException {
+    Outcome outcome = run(statement);
+    if (outcome.error() != null) {
+      throw new IOException("the peer engine failed: " + outcome.error());
+    }
+    return outcome;
+  }
+
   private JsonNode read() throws IOException {
     String line = responses.readLine();
     if (line == null) {
@@ -95,7 +121,15 @@ public final class PythonPeer implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    process.destroy();
+    // The end of its input lets the engine close its storage.
+    try {
+      requests.close();
+      process.waitFor(EXIT_SECONDS_MAX, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      process.destroy();
+    }
     Files.deleteIfExists(script);
   }
 }

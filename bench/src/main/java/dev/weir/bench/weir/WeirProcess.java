@@ -255,6 +255,18 @@ public final class WeirProcess implements AutoCloseable {
     }
   }
 
+  /** Starts the JDK Flight Recorder. Closing the result writes the recording to the file. */
+  public AutoCloseable startRecording(Path file) throws IOException {
+    jcmd("JFR.start name=bench settings=profile");
+    return () -> jcmd("JFR.stop name=bench filename=\"" + file.toAbsolutePath() + "\"");
+  }
+
+  private void jcmd(String command) throws IOException {
+    Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+    ExternalCommand.run(
+        data, DOWN_SECONDS_MAX, List.of(jcmd.toString(), Long.toString(pid), command));
+  }
+
   /** Stops the process and waits for it to exit. The data directory is retained. */
   @Override
   public void close() throws IOException {
