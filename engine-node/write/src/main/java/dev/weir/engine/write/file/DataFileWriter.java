@@ -8,16 +8,14 @@ import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.UUID;
 import org.apache.iceberg.Schema;
-import org.apache.iceberg.types.Type.TypeID;
 import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
 
@@ -54,25 +52,23 @@ public final class DataFileWriter {
       TableLayout layout,
       Path folder)
       throws SQLException, InterruptedException {
-    String order =
-        layout.orderBy().isEmpty() ? "" : " ORDER BY " + String.join(", ", layout.orderBy());
-    String columns = SqlText.names(names(layout.schema()));
-    String rows = "SELECT " + columns + " FROM (" + source + "\n) AS weir_rows" + order;
-    List<Statistics> files =
-        copy(run, connection, rows, layout, newFolder(folder).resolve("part-0.parquet"), "");
-    Statistics whole = files.getFirst();
+    String rows = sorted(source, layout);
+    Statistics whole =
+        copy(run, connection, rows, layout, newFolder(folder).resolve("part-0.parquet"), "")
+            .getFirst();
     if (whole.rows() == 0) {
       return List.of();
     }
-    long parts = Math.ceilDiv(whole.bytes(), layout.fileBytes());
-    if (parts > 1 && whole.rows() > layout.rowGroupRows()) {
-      files = split(run, connection, whole, columns, layout, folder, parts);
-    }
-    List<WrittenFile> written = new ArrayList<>();
-    for (Statistics file : files) {
-      written.add(complete(run, connection, file, layout));
-    }
-    return written;
+    return new FileInspector(run, connection, layout)
+        .complete(limitSize(run, connection, whole, layout, folder));
+  }
+
+  /** Returns a query for the layout's columns of {@code source}, in the layout's order. */
+  static String sorted(String source, TableLayout layout) {
+    String order =
+        layout.orderBy().isEmpty() ? "" : " ORDER BY " + String.join(", ", layout.orderBy());
+    String columns = SqlText.names(names(layout.schema()));
+    return "SELECT " + columns + " FROM (" + source + "\n) AS weir_rows" + order;
   }
 
   private static Path newFolder(Path folder) {
@@ -87,16 +83,22 @@ public final class DataFileWriter {
    * Splits an oversized file into several files, in key order where possible. DuckDB's own
    * size-based splitting is only a fallback, because its threads write row groups in arbitrary
    * order.
+   *
+   * @return the new files in {@code folder}, or {@code whole} if it is small enough
    */
-  private static List<Statistics> split(
+  static List<Statistics> limitSize(
       CancellableSqlRunner run,
       DuckDBConnection connection,
       Statistics whole,
-      String columns,
       TableLayout layout,
-      Path folder,
-      long parts)
+      Path folder)
       throws SQLException, InterruptedException {
+    long parts = Math.ceilDiv(whole.bytes(), layout.fileBytes());
+    if (parts <= 1 || whole.rows() <= layout.rowGroupRows()) {
+      return List.of(whole);
+    }
+    newFolder(folder);
+    String columns = SqlText.names(names(layout.schema()));
     String rows = "SELECT " + columns + " FROM read_parquet(" + SqlText.string(whole.file()) + ")";
     List<Statistics> files = new ArrayList<>();
     boolean hidden = layout.schema().caseInsensitiveFindField(ROW_NUMBER) != null;
@@ -135,24 +137,40 @@ public final class DataFileWriter {
     return copy(run, connection, rows, layout, target, "").getFirst();
   }
 
-  /** Writes a contiguous range of rows from a staged file to a separate file. */
-  static WrittenFile writeRange(
+  /**
+   * Writes one sorted file for each group of rows, in a single statement. Beyond DuckDB's {@code
+   * partitioned_write_flush_threshold}, which the engine raises, a group would get several files.
+   *
+   * @param rows a query with the layout's columns, followed by {@code group}
+   * @param group the unquoted name of an integer column, which is not written
+   * @return the files by the value of that column
+   */
+  static Map<Integer, List<Statistics>> writeGroups(
       CancellableSqlRunner run,
       DuckDBConnection connection,
-      Path staged,
-      long first,
-      long rows,
+      String rows,
+      String group,
       TableLayout layout,
-      Path target)
+      Path folder)
       throws SQLException, InterruptedException {
-    String range =
-        "SELECT "
-            + SqlText.names(names(layout.schema()))
-            + " FROM "
-            + StoredFiles.writtenRelation(List.of(staged))
-            + between(first, rows);
-    Statistics file = copy(run, connection, range, layout, target, "").getFirst();
-    return complete(run, connection, file, layout);
+    String order =
+        layout.orderBy().isEmpty()
+            ? ""
+            : ", ORDER_BY (" + String.join(", ", layout.orderBy()) + ")";
+    String options = ", PARTITION_BY (" + group + "), HIVE_FILE_PATTERN false" + order;
+    return run.query(
+        connection,
+        copySql(rows, layout, newFolder(folder), options),
+        result -> {
+          Map<Integer, List<Statistics>> files = new HashMap<>();
+          while (result.next()) {
+            Object key = ((Map<?, ?>) result.getObject("partition_keys")).get(group);
+            files
+                .computeIfAbsent(Integer.valueOf(key.toString()), _ -> new ArrayList<>())
+                .add(FileStatistics.read(result, layout.schema()));
+          }
+          return files;
+        });
   }
 
   private static List<Statistics> copy(
@@ -163,22 +181,9 @@ public final class DataFileWriter {
       Path target,
       String limit)
       throws SQLException, InterruptedException {
-    String copy =
-        "COPY ("
-            + rows
-            + ") TO "
-            + SqlText.string(target.toString())
-            + " (FORMAT parquet, PARQUET_VERSION "
-            + layout.pageVersion()
-            + ", COMPRESSION zstd, ROW_GROUP_SIZE "
-            + layout.rowGroupRows()
-            + limit
-            + ", RETURN_STATS, FIELD_IDS "
-            + NestedFieldPaths.fieldIds(layout.schema())
-            + ")";
     return run.query(
         connection,
-        copy,
+        copySql(rows, layout, target, limit),
         result -> {
           List<Statistics> files = new ArrayList<>();
           while (result.next()) {
@@ -188,6 +193,26 @@ public final class DataFileWriter {
         });
   }
 
+  private static String copySql(String rows, TableLayout layout, Path target, String options) {
+    return "COPY ("
+        + rows
+        + ") TO "
+        + SqlText.string(target.toString())
+        + " (FORMAT parquet, PARQUET_VERSION "
+        + layout.pageVersion()
+        + ", COMPRESSION zstd, ROW_GROUP_SIZE "
+        + layout.rowGroupRows()
+        + options
+        + ", RETURN_STATS, FIELD_IDS "
+        + NestedFieldPaths.fieldIds(layout.schema())
+        + ")";
+  }
+
+  /** Returns an identifier that needs no quotes and that no column of a table has. */
+  static String uniqueName() {
+    return "weir_" + UUID.randomUUID().toString().replace("-", "");
+  }
+
   private static List<String> names(Schema schema) {
     return schema.columns().stream().map(Types.NestedField::name).toList();
   }
@@ -195,75 +220,5 @@ public final class DataFileWriter {
   private static int partNumber(Path file) {
     String name = file.getFileName().toString();
     return Integer.parseInt(name.substring("part-".length(), name.indexOf('.')));
-  }
-
-  private static WrittenFile complete(
-      CancellableSqlRunner run, DuckDBConnection connection, Statistics file, TableLayout layout)
-      throws SQLException, InterruptedException {
-    Map<Integer, FieldStatistics> fields = new HashMap<>(file.fields());
-    fields.putAll(NestedNulls.find(run, connection, Path.of(file.file()), layout.schema()));
-    if (!file.missing().isEmpty()) {
-      addMissingBounds(run, connection, file, NestedFieldPaths.leaves(layout.schema()), fields);
-    }
-    List<Long> offsets =
-        run.query(
-            connection,
-            "SELECT min(coalesce(dictionary_page_offset, data_page_offset)) FROM parquet_metadata("
-                + SqlText.string(file.file())
-                + ") GROUP BY row_group_id ORDER BY 1",
-            DataFileWriter::longs);
-    return new WrittenFile(
-        Path.of(file.file()),
-        file.rows(),
-        file.bytes(),
-        Map.copyOf(fields),
-        offsets,
-        layout.partitioning(),
-        null);
-  }
-
-  private static List<Long> longs(ResultSet rows) throws SQLException {
-    List<Long> values = new ArrayList<>();
-    while (rows.next()) {
-      values.add(rows.getLong(1));
-    }
-    return List.copyOf(values);
-  }
-
-  // DuckDB's writer omits bounds for very long strings, so compute them by reading the column
-  // again.
-  private static void addMissingBounds(
-      CancellableSqlRunner run,
-      DuckDBConnection connection,
-      Statistics file,
-      Map<String, NestedFieldPaths.Leaf> leaves,
-      Map<Integer, FieldStatistics> fields)
-      throws SQLException, InterruptedException {
-    String bounds =
-        file.missing().stream()
-            .map(path -> printed("min", path, leaves) + ", " + printed("max", path, leaves))
-            .collect(Collectors.joining(", "));
-    run.query(
-        connection,
-        "SELECT " + bounds + " FROM read_parquet(" + SqlText.string(file.file()) + ")",
-        rows -> {
-          rows.next();
-          int column = 1;
-          for (String path : file.missing()) {
-            NestedFieldPaths.Leaf leaf = leaves.get(path);
-            Object lower = FileStatistics.nullable(rows.getString(column++), leaf);
-            Object upper = FileStatistics.nullable(rows.getString(column++), leaf);
-            fields.computeIfPresent(
-                leaf.field().fieldId(), (id, field) -> field.withBounds(lower, upper));
-          }
-          return true;
-        });
-  }
-
-  private static String printed(
-      String function, String path, Map<String, NestedFieldPaths.Leaf> leaves) {
-    String value = function + "(" + path + ")";
-    TypeID type = leaves.get(path).field().type().typeId();
-    return type == TypeID.STRING ? value : "hex(" + value + ")";
   }
 }

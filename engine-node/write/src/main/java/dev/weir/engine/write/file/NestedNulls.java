@@ -16,9 +16,9 @@ import org.duckdb.DuckDBConnection;
 final class NestedNulls {
   private NestedNulls() {}
 
-  /** Returns statistics for the nested columns in which a file violates NOT NULL, by field ID. */
+  /** Returns statistics for the nested columns in which files violate NOT NULL, by field ID. */
   static Map<Integer, FieldStatistics> find(
-      CancellableSqlRunner run, DuckDBConnection connection, Path file, Schema schema)
+      CancellableSqlRunner run, DuckDBConnection connection, List<Path> files, Schema schema)
       throws SQLException, InterruptedException {
     Map<Integer, FieldStatistics> found = new HashMap<>();
     for (Types.NestedField column : schema.columns()) {
@@ -29,7 +29,7 @@ final class NestedNulls {
             run.query(
                 connection,
                 "SELECT count(*) FROM "
-                    + StoredFiles.writtenRelation(List.of(file))
+                    + StoredFiles.writtenRelation(files)
                     + " WHERE "
                     + violation,
                 count -> count.next() ? count.getLong(1) : 0);

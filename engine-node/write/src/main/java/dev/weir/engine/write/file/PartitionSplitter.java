@@ -3,6 +3,7 @@ package dev.weir.engine.write.file;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.execution.duckdb.PrintedValue;
+import dev.weir.engine.write.file.FileStatistics.Statistics;
 import dev.weir.engine.write.table.PartitionSql;
 import dev.weir.engine.write.table.TableLayout;
 import java.io.IOException;
@@ -11,7 +12,10 @@ import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.iceberg.PartitionData;
@@ -23,15 +27,18 @@ import org.duckdb.DuckDBConnection;
 /**
  * Splits written files so that each contains rows of only one partition, as Iceberg requires.
  * DuckDB groups the rows by partition ({@link PartitionSql}); the partition value is then computed
- * from one row of each group with Iceberg's own transforms.
+ * from one row of each group with Iceberg's own transforms. One statement writes all partitions but
+ * the dominant ones. It identifies them by number, so that no value has to survive DuckDB's
+ * encoding of paths.
  */
 public final class PartitionSplitter {
   /** Maximum number of partitions that one statement may write to; each gets at least one file. */
   static final int PARTITIONS_MAX = 2_000;
 
-  private static final int ROW_GROUP_ROWS_MIN = 2_048;
+  private static final long DOMINANT_ROWS_MIN = 1_000_000;
+  private static final int DOMINANT_PARTITIONS_MAX = 4;
 
-  /** The rows of one partition, which are contiguous in the staged file. */
+  /** One partition and its number of rows. */
   private record Group(PartitionData partition, long rows) {}
 
   private PartitionSplitter() {}
@@ -68,97 +75,157 @@ public final class PartitionSplitter {
     String written = StoredFiles.writtenRelation(files.stream().map(WrittenFile::path).toList());
     List<String> terms = PartitionSql.terms(layout);
     PartitionSql.registerFunctions(connection, terms);
-    List<Group> groups = groups(run, connection, written, terms, layout, partitionsMax);
+    // After a failure, closing the connection drops the table.
+    String index = DataFileWriter.uniqueName();
+    run.execute(connection, createIndex(index, written, layout, partitionsMax + 1));
+    List<Group> groups = groups(run, connection, index, layout, partitionsMax);
+    List<WrittenFile> split;
     if (groups.size() == 1) {
-      PartitionData only = groups.getFirst().partition();
-      return files.stream().map(file -> file.withPartition(only)).toList();
-    }
-    long rows = TableWriter.rowsOf(files);
-    Files.createDirectories(folder);
-    Path staged = folder.resolve("staged.parquet");
-    List<String> order = new ArrayList<>(terms);
-    order.addAll(layout.orderBy());
-    long bytes =
-        DataFileWriter.stage(
-                run,
-                connection,
-                "SELECT * FROM " + written + " ORDER BY " + String.join(", ", order),
-                layout.withRowGroupRows(rowGroupRows(layout, rows / groups.size())),
-                staged)
-            .bytes();
-    for (WrittenFile file : files) {
-      Files.delete(file.path());
-    }
-    List<WrittenFile> split = new ArrayList<>();
-    long first = 0;
-    for (Group group : groups) {
-      long parts = Math.ceilDiv(bytes / rows * group.rows() + 1, layout.fileBytes());
-      long step = Math.ceilDiv(group.rows(), parts);
-      for (long at = 0; at < group.rows(); at += step) {
-        long count = Math.min(step, group.rows() - at);
-        Path file = folder.resolve("part-" + split.size() + ".parquet");
-        split.add(
-            DataFileWriter.writeRange(run, connection, staged, first + at, count, layout, file)
-                .withPartition(group.partition()));
+      split =
+          files.stream().map(file -> file.withPartition(groups.getFirst().partition())).toList();
+    } else {
+      Map<Integer, List<Statistics>> byGroup =
+          write(
+              run, connection, numberedRows(index, written, terms), index, groups, layout, folder);
+      for (WrittenFile file : files) {
+        Files.delete(file.path());
       }
-      first += group.rows();
+      split = complete(run, connection, groups, byGroup, layout, folder);
     }
-    Files.delete(staged);
+    run.execute(connection, "DROP TABLE " + index);
     return split;
   }
 
   /**
-   * Returns the row group size for the temporary file that holds all partitions. It is small enough
-   * that extracting one partition reads few rows of other partitions.
+   * Returns the new files by partition number. A dominant partition gets its own statement, because
+   * DuckDB's partitioned sort costs about three times as much as its plain sort once it spills one.
    */
-  private static int rowGroupRows(TableLayout layout, long partitionRows) {
-    return (int)
-        Math.clamp(
-            partitionRows, ROW_GROUP_ROWS_MIN, Math.max(ROW_GROUP_ROWS_MIN, layout.rowGroupRows()));
+  private static Map<Integer, List<Statistics>> write(
+      CancellableSqlRunner run,
+      DuckDBConnection connection,
+      String rows,
+      String index,
+      List<Group> groups,
+      TableLayout layout,
+      Path folder)
+      throws SQLException, IOException, InterruptedException {
+    long rowsMin =
+        Math.max(
+            DOMINANT_ROWS_MIN,
+            groups.stream().mapToLong(Group::rows).sum() / DOMINANT_PARTITIONS_MAX);
+    Files.createDirectories(folder);
+    Map<Integer, List<Statistics>> files = new HashMap<>();
+    for (int number = 0; number < groups.size(); number++) {
+      if (groups.get(number).rows() >= rowsMin) {
+        String sorted = DataFileWriter.sorted(rows + " WHERE " + index + " = " + number, layout);
+        files.put(
+            number,
+            List.of(
+                DataFileWriter.stage(
+                    run, connection, sorted, layout, folder.resolve(number + ".parquet"))));
+      }
+    }
+    if (files.size() < groups.size()) {
+      String others = files.isEmpty() ? rows : rows + " WHERE " + index + "_rows < " + rowsMin;
+      files.putAll(
+          DataFileWriter.writeGroups(
+              run, connection, others, index, layout, folder.resolve("others")));
+    }
+    return files;
+  }
+
+  /**
+   * Returns the statement that creates a table of the partitions, numbered from 0. Its columns are
+   * prefixed with its name, so that they hide no column in a join.
+   */
+  private static String createIndex(String index, String written, TableLayout layout, int limit) {
+    List<String> terms = PartitionSql.terms(layout);
+    List<PartitionField> fields = layout.partitioning().fields();
+    String keys = join(terms, ", ", i -> index + "_key" + i);
+    return """
+    CREATE TEMP TABLE %1$s AS
+    SELECT *, (row_number() OVER (ORDER BY %2$s) - 1)::INTEGER AS %1$s
+    FROM (SELECT count(*) AS %1$s_rows, %3$s, %4$s FROM %5$s GROUP BY %2$s LIMIT %6$s)
+    """
+        .formatted(
+            index,
+            keys,
+            join(
+                terms,
+                ", ",
+                i ->
+                    "any_value("
+                        + PartitionSql.printed(layout, fields.get(i))
+                        + ") AS "
+                        + index
+                        + "_value"
+                        + i),
+            join(terms, ", ", i -> terms.get(i) + " AS " + index + "_key" + i),
+            written,
+            limit);
+  }
+
+  /** Returns a query for the written rows, each followed by the number of its partition. */
+  private static String numberedRows(String index, String written, List<String> terms) {
+    return "SELECT %1$s_data.*, %1$s.%1$s FROM %2$s AS %1$s_data LEFT JOIN %1$s ON %3$s"
+        .formatted(
+            index,
+            written,
+            join(
+                terms,
+                " AND ",
+                i -> "(" + terms.get(i) + ") IS NOT DISTINCT FROM " + index + "_key" + i));
+  }
+
+  private static String join(List<String> terms, String separator, IntFunction<String> part) {
+    return IntStream.range(0, terms.size()).mapToObj(part).collect(Collectors.joining(separator));
+  }
+
+  /** Splits oversized files, and gives every file its statistics and partition value. */
+  private static List<WrittenFile> complete(
+      CancellableSqlRunner run,
+      DuckDBConnection connection,
+      List<Group> groups,
+      Map<Integer, List<Statistics>> byGroup,
+      TableLayout layout,
+      Path folder)
+      throws SQLException, InterruptedException {
+    List<Statistics> files = new ArrayList<>();
+    List<PartitionData> partitions = new ArrayList<>();
+    for (int number = 0; number < groups.size(); number++) {
+      Group group = groups.get(number);
+      List<Statistics> ofGroup = byGroup.getOrDefault(number, List.of());
+      long rows = ofGroup.stream().mapToLong(Statistics::rows).sum();
+      if (rows != group.rows()) {
+        throw new IllegalStateException(
+            "wrote " + rows + " rows to a partition of " + group.rows());
+      }
+      for (Statistics whole : ofGroup) {
+        for (Statistics part :
+            DataFileWriter.limitSize(
+                run, connection, whole, layout, folder.resolve("split-" + files.size()))) {
+          files.add(part);
+          partitions.add(group.partition());
+        }
+      }
+    }
+    List<WrittenFile> written = new FileInspector(run, connection, layout).complete(files);
+    return IntStream.range(0, written.size())
+        .mapToObj(i -> written.get(i).withPartition(partitions.get(i)))
+        .toList();
   }
 
   private static List<Group> groups(
       CancellableSqlRunner run,
       DuckDBConnection connection,
-      String written,
-      List<String> terms,
+      String index,
       TableLayout layout,
       int partitionsMax)
       throws SQLException, InterruptedException {
-    List<PartitionField> fields = layout.partitioning().fields();
-    String inner =
-        IntStream.range(0, terms.size())
-            .mapToObj(
-                i ->
-                    terms.get(i)
-                        + " AS p"
-                        + i
-                        + ", "
-                        + PartitionSql.printed(layout, fields.get(i))
-                        + " AS v"
-                        + i)
-            .collect(Collectors.joining(", "));
-    String values =
-        IntStream.range(0, terms.size())
-            .mapToObj(i -> "any_value(v" + i + ")")
-            .collect(Collectors.joining(", "));
-    String partition =
-        IntStream.range(0, terms.size()).mapToObj(i -> "p" + i).collect(Collectors.joining(", "));
     List<Group> groups =
         run.query(
             connection,
-            "SELECT count(*), "
-                + values
-                + " FROM (SELECT "
-                + inner
-                + " FROM "
-                + written
-                + ") GROUP BY "
-                + partition
-                + " ORDER BY "
-                + partition
-                + " LIMIT "
-                + (partitionsMax + 1),
+            "FROM " + index + " ORDER BY " + index,
             result -> {
               List<Group> found = new ArrayList<>();
               while (result.next()) {

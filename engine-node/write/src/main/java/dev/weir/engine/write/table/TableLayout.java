@@ -132,11 +132,6 @@ public record TableLayout(
         : this;
   }
 
-  public TableLayout withRowGroupRows(int rows) {
-    return new TableLayout(
-        schema, partitioning, keyColumns, orderBy, fileBytes, rows, pageVersion, defaults, types);
-  }
-
   /**
    * Returns the primary key. Iceberg stores it as a set, so its order is that of the sort order.
    */
