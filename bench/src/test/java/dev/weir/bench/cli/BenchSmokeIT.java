@@ -7,6 +7,8 @@ import dev.weir.bench.BenchResult;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -16,15 +18,16 @@ import picocli.CommandLine;
 class BenchSmokeIT {
   @Test
   void shouldRunLoadWriteStreamAndTpchBenchmarks() throws Exception {
-    BenchReport report = measure("load,writes,stream,tpch,lookup,postgres,executemany");
+    BenchReport report =
+        measure("load,writes,stream,tpch,tpch-parquet,lookup,postgres,executemany");
 
     assertThat(report.lines())
         .extracting(BenchResult::description)
         .anyMatch(what -> what.startsWith("loading flights"))
         .anyMatch(what -> what.startsWith("one-row UPDATE"))
         .anyMatch(what -> what.contains("over Flight SQL"))
-        .anyMatch(what -> what.startsWith("TPC-H SF0.01, hot tier"))
-        .anyMatch(what -> what.startsWith("TPC-H SF0.01, no warm-up, pass 1"))
+        .anyMatch(what -> what.startsWith("TPC-H SF0.01, after three passes"))
+        .anyMatch(what -> what.startsWith("TPC-H SF0.01, pass 1"))
         .anyMatch(what -> what.startsWith("lookup by primary key"))
         .anyMatch(what -> what.startsWith("a batch of 500 upserts"))
         .anyMatch(what -> what.startsWith("SELECT 1 through pgjdbc"));
@@ -53,6 +56,21 @@ class BenchSmokeIT {
         .anyMatch(what -> what.startsWith("acknowledged to visible"))
         .anyMatch(what -> what.startsWith("sustained stream: scan"));
     assertResultsAreEqual(report, 1);
+  }
+
+  @Test
+  void shouldRunTextLoadAndChangedTpchBenchmarks() throws Exception {
+    BenchReport report = measure("load-csv,load-json,tpch-changed");
+
+    assertThat(targets(report)).containsExactly("≤ 2", "≤ 2.5", "≤ 1.25");
+    assertResultsAreEqual(report, 1);
+  }
+
+  private static List<String> targets(BenchReport report) {
+    return report.lines().stream()
+        .map(BenchResult::target)
+        .filter(target -> target.startsWith("≤"))
+        .toList();
   }
 
   private static void assertResultsAreEqual(BenchReport report, int comparisons) {
@@ -133,11 +151,14 @@ class BenchSmokeIT {
     assertResultsAreEqual(measure("trino"), 1);
   }
 
-  private static BenchReport measure(String benchmarks) throws Exception {
+  private static BenchReport measure(String benchmarks, String... options) throws Exception {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     BenchReport report = new BenchReport(new PrintStream(printed, true, StandardCharsets.UTF_8));
     WeirBench bench = new WeirBench();
-    new CommandLine(bench).parseArgs("--quick", "--only", benchmarks);
+    new CommandLine(bench)
+        .parseArgs(
+            Stream.concat(Stream.of("--quick", "--only", benchmarks), Stream.of(options))
+                .toArray(String[]::new));
 
     int failed = bench.run(report);
 
