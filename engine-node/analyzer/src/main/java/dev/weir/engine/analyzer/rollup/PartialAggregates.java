@@ -18,6 +18,8 @@ final class PartialAggregates {
       Set.of(
           "count",
           "count_star",
+          "count_if",
+          "countif",
           "sum",
           "min",
           "max",
@@ -44,7 +46,8 @@ final class PartialAggregates {
   }
 
   static boolean isAggregate(Expr.Call call) {
-    return !call.window() && (FUNCTIONS.contains(call.name()) || isIntervalList(call));
+    return !call.window()
+        && (FUNCTIONS.contains(call.name()) || isIntervalList(call) || isAggregatedSet(call));
   }
 
   /** The PostgreSQL dialect passes a sum's inputs as a list, which it reads only for intervals. */
@@ -53,6 +56,21 @@ final class PartialAggregates {
         && call.parent() instanceof Expr.Call total
         && total.name().equals("pg_op_total")
         && total.arguments().getLast() == call;
+  }
+
+  /** A model counts each joined row once by aggregating a list, whose order is then irrelevant. */
+  private static boolean isAggregatedSet(Expr.Call call) {
+    return call.name().equals("list")
+        && call.isOnlyDistinct()
+        && call.parent() instanceof Expr.Call values
+        && values.name().equals("list_transform")
+        && values.arguments().getLast() instanceof Expr.Lambda lambda
+        && lambda.parameters() instanceof Expr.Column
+        && values.parent() instanceof Expr.Call total
+        && total.name().equals("list_aggregate")
+        && total.arguments().size() > 1
+        && total.arguments().get(1) instanceof Expr.Literal function
+        && FUNCTIONS.contains(function.text());
   }
 
   /** Returns whether a SELECT groups its rows or selects a supported aggregate. */
@@ -81,13 +99,15 @@ final class PartialAggregates {
     Term filter = call.filter() == null ? null : terms.require(call.filter());
     if (name.equals("median") || name.startsWith("quantile")) {
       return quantile(call, filter);
-    } else if (call.arguments().isEmpty() && name.startsWith("count") && !call.modified()) {
+    } else if (call.arguments().isEmpty()
+        && (name.equals("count") || name.equals("count_star"))
+        && !call.modified()) {
       return partial("count", "*", filter);
     } else if (call.arguments().size() != 1 || (call.modified() && !call.isOnlyDistinct())) {
       throw TermReader.unsupported(call);
     }
     Term value = storable(terms.require(call.arguments().getFirst()));
-    if (call.modified() && !name.equals("list")) {
+    if (call.modified() && !isIntervalList(call)) {
       return distinct(name, value, filter);
     } else if (name.equals("count")) {
       return partial(name, value.sql(), filter);
@@ -96,7 +116,7 @@ final class PartialAggregates {
     boolean supported =
         switch (name) {
           case "min", "max" -> KeySet.fits(type, true);
-          case "bool_and", "bool_or" -> type.equals("BOOLEAN");
+          case "bool_and", "bool_or", "count_if", "countif" -> type.equals("BOOLEAN");
           default -> TermTypes.isNumber(type);
         };
     if (!supported || value.sql().equals("NULL")) {
@@ -106,7 +126,8 @@ final class PartialAggregates {
       case "min", "bool_and" -> partial("min", value.sql(), filter);
       case "max", "bool_or" -> partial("max", value.sql(), filter);
       case "sum" -> partial(name, value.sql(), filter);
-      case "avg", "mean" -> average(value, type, filter);
+      case "count_if", "countif" -> partial("sum", Term.cast(value, "INTEGER").sql(), filter);
+      case "avg", "mean" -> average(call, value, type, filter);
       case "list" -> _ -> "CAST(NULL AS " + type + "[])";
       default -> throw TermReader.unsupported(call);
     };
@@ -134,13 +155,16 @@ final class PartialAggregates {
   }
 
   /**
-   * DuckDB divides exact sums in extended precision, so a quotient of doubles would sometimes
-   * differ in the last bit. Its own finalizer gives the same value on every platform.
+   * DuckDB's finalizer divides in extended precision. Its optimizer substitutes a quotient of
+   * doubles, which can differ in the last bit: always for a plain average without groups, and
+   * otherwise depending on other aggregates and on statistics.
    */
-  private Function<StoredColumns, String> average(Term value, String type, @Nullable Term filter) {
+  private Function<StoredColumns, String> average(
+      Expr.Call call, Term value, String type, @Nullable Term filter) {
     Function<StoredColumns, String> sum = partial("sum", value.sql(), filter);
     Function<StoredColumns, String> count = partial("count", value.sql(), filter);
-    if (TermTypes.isFloat(type)) {
+    if (TermTypes.isFloat(type)
+        || (call.name().equals("avg") && filter == null && isUngrouped(call))) {
       return stored -> "(" + sum.apply(stored) + " / " + count.apply(stored) + ")";
     }
     String overload = type.equals("TINYINT") ? "BIGINT" : type;
@@ -150,6 +174,14 @@ final class PartialAggregates {
     return stored ->
         "finalize(to_aggregate_state({'count': %s, 'value': coalesce(%s, 0)}, 'avg', ['%s']))"
             .formatted(count.apply(stored), digits.formatted(sum.apply(stored)), overload);
+  }
+
+  private static boolean isUngrouped(Expr.Call call) {
+    Node select = call;
+    while (!(select instanceof Query)) {
+      select = select.parent();
+    }
+    return select instanceof Query.Select owner && owner.grouping() == Query.Grouping.NONE;
   }
 
   private Function<StoredColumns, String> distinct(

@@ -33,11 +33,14 @@ public final class RollupMatch {
       }
     }
     RollupShape general = shapeWith(filtered);
-    RollupShape specific = shapeWith(outcomes);
+
     Refusal.unless(
         general.keys().size() <= KEYS_MAX && general.partials().size() <= PARTIALS_MAX,
         "the aggregate has too many keys or measures");
-    this.shapes = general.covers(specific) ? List.of(general) : List.of(general, specific);
+    this.shapes =
+        general.keys().containsAll(outcomes.keys().keySet())
+            ? List.of(general)
+            : List.of(general, shapeWith(outcomes));
   }
 
   /** Selected values and periods change from one request to the next, unlike most thresholds. */

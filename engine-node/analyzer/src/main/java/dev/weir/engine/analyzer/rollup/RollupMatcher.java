@@ -161,6 +161,12 @@ public final class RollupMatcher {
       throw new Refusal("rollups do not support recursion, PIVOT or DESCRIBE");
     } else if (node instanceof Expr.Star star) {
       Refusal.unless(!star.columns() || isOrderByAll(star), "rollups do not support COLUMNS");
+    } else if (node instanceof Query.OrderBy order
+        && order.parent() instanceof Query.SetOperation) {
+      // DuckDB looks for such an expression in the select lists, which the rewrite changes.
+      for (Expr key : order.keys()) {
+        Refusal.unless(key.children().isEmpty(), "a set operation is ordered by an expression");
+      }
     } else if (node instanceof Expr.Parameter parameter) {
       Refusal.unless(
           POSITION.matcher(parameter.identifier()).matches(), "the statement has named parameters");

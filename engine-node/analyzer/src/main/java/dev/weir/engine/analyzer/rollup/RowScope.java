@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,15 +40,12 @@ final class RowScope {
   /**
    * A column of the FROM item.
    *
-   * @param term null if the column is masked. A mask can have any type and collation
+   * @param term lazy, because a statement uses few columns of a wide table
    * @param merged whether USING has merged it into another column
    */
-  record Field(String label, String name, @Nullable Term term, boolean merged) {
+  record Field(String label, String name, Supplier<Term> term, boolean merged) {
     Term value() {
-      if (term == null) {
-        throw new Refusal("the column " + name + " is masked");
-      }
-      return term;
+      return term.get();
     }
   }
 
@@ -114,7 +112,8 @@ final class RowScope {
   }
 
   static boolean isSame(String first, String second) {
-    return first.equalsIgnoreCase(second) && fold(first).equals(fold(second));
+    return first.length() == second.length()
+        && (first.equals(second) || fold(first).equals(fold(second)));
   }
 
   /** DuckDB ignores only the case of ASCII letters. */

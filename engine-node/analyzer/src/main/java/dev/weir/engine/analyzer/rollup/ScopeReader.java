@@ -15,11 +15,13 @@ import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.sql.SqlText;
 import dev.weir.types.ColumnTypes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
@@ -157,17 +159,47 @@ final class ScopeReader {
     String alias = aliasOf(position);
     scope.tables.add(
         new RowScope.Table(new RollupShape.Source(key, "", " AS " + alias), countRows(table)));
-    Set<String> masked = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    masked.addAll(table.policy().getColumnMasksMap().keySet());
     ColumnTypes logical = table.types();
     for (NestedField field : table.schema().columns()) {
-      String name = field.name();
-      String type = TermTypes.canonical(logical.engineName(field));
-      Term term =
-          masked.contains(name) ? null : Term.column(name, alias + "." + SqlText.name(name), type);
-      scope.fields.add(new RowScope.Field("", name, term, false));
+      scope.fields.add(
+          new RowScope.Field("", field.name(), new Column(table, logical, field, alias), false));
     }
     return scope;
+  }
+
+  /** Creates the term of a table's column on first use. */
+  private static final class Column implements Supplier<Term> {
+    private final ResolvedTable table;
+    private final ColumnTypes types;
+    private final NestedField field;
+    private final String alias;
+    private @Nullable Term term;
+
+    Column(ResolvedTable table, ColumnTypes types, NestedField field, String alias) {
+      this.table = table;
+      this.types = types;
+      this.field = field;
+      this.alias = alias;
+    }
+
+    @Override
+    public Term get() {
+      if (term == null) {
+        String name = field.name();
+        for (String masked : table.policy().getColumnMasksMap().keySet()) {
+          // A mask can have any type and collation.
+          if (masked.equalsIgnoreCase(name)) {
+            throw new Refusal("the column " + name + " is masked");
+          }
+        }
+        term =
+            Term.column(
+                name,
+                alias + "." + SqlText.name(name),
+                TermTypes.canonical(types.engineName(field)));
+      }
+      return term;
+    }
   }
 
   /** The count only selects the fact table. Other writers may omit it. */
@@ -202,10 +234,10 @@ final class ScopeReader {
               ? expand(star, scope)
               : List.of(fieldOf(item, scope, terms)));
     }
-    Set<String> values = new HashSet<>();
+    Set<Supplier<Term>> values = Collections.newSetFromMap(new IdentityHashMap<>());
     Set<String> names = new HashSet<>();
     for (RowScope.Field field : fields) {
-      scope.computes |= field.term() != null && !values.add(field.term().sql());
+      scope.computes |= !values.add(field.term());
       Refusal.unless(
           field.name().isEmpty() || names.add(RowScope.fold(field.name())),
           "a subquery has two columns of the same name");
@@ -244,9 +276,10 @@ final class ScopeReader {
       // Unlike a column, a literal adapts its type to its context, and GROUP BY ALL ignores it.
       String type = types.of(term);
       Refusal.unless(!term.sql().contains("NULL"), "a column of a subquery may be a constant NULL");
-      term = Term.column(item.alias(), Term.cast(term, type).sql(), type);
+      Term constant = Term.column(item.alias(), Term.cast(term, type).sql(), type);
+      return new RowScope.Field("", item.alias(), () -> constant, false);
     }
-    return new RowScope.Field("", item.alias(), term, false);
+    return new RowScope.Field("", item.alias(), () -> term, false);
   }
 
   private static String aliasOf(int position) {

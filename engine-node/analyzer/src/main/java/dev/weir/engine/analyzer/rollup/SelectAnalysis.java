@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * the keys, so the rows behind one row of the rollup are filtered, joined and grouped alike.
  */
 final class SelectAnalysis {
+  /** Further scalar functions that structured queries apply to groups. */
+  private static final Set<String> LIST_FUNCTIONS =
+      Set.of("list_aggregate", "list_position", "list_transform");
+
   final Query.Select select;
 
   /** The view whose text has the SELECT; null for the statement. */
@@ -48,6 +52,7 @@ final class SelectAnalysis {
   private final List<FromItem.Join> laterJoins = new ArrayList<>();
   private final Map<String, Expr> aliases = new HashMap<>();
   private boolean groupsAreTerms = true;
+  private boolean readsAliasPerRow;
 
   /** Where an expression is evaluated. */
   private enum Position {
@@ -74,6 +79,11 @@ final class SelectAnalysis {
     readRows();
     readGroups();
     readResults();
+    for (Term group : groups.values()) {
+      Refusal.unless(
+          !readsAliasPerRow || values.isExact(group),
+          "a condition or key may use the alias of a floating-point key");
+    }
     boolean sets = select.grouping() == Query.Grouping.SETS;
     // Inlining could turn two grouping expressions, of which a set has one, into the same.
     Refusal.unless(!sets || !scope.computes, "grouping sets read computed columns of a subquery");
@@ -218,10 +228,14 @@ final class SelectAnalysis {
     } else if (grouped && node instanceof Expr.Call call && PartialAggregates.isAggregate(call)) {
       replacements.put(call, aggregates.split(call));
       return;
+    } else if (grouped && node instanceof Expr.Lambda && node.findAll(Expr.Call.class).isEmpty()) {
+      requireUncorrelated(node);
+      return;
     } else if (node instanceof Expr expression) {
       Term term = terms.find(expression);
       if (term == null) {
         requireAllowed(expression, grouped);
+        readsAliasPerRow |= !grouped && findAliased(expression) != null;
       } else if (!term.readsRows()) {
         return;
       } else if (!grouped) {
@@ -282,7 +296,10 @@ final class SelectAnalysis {
     boolean allowed;
     if (expression instanceof Expr.Call call) {
       boolean unnamedField = call.name().equals("struct_pack") && call.argumentNames().contains("");
-      allowed = call.window() ? grouped : TermReader.isScalar(call) && !unnamedField;
+      allowed =
+          call.window() || LIST_FUNCTIONS.contains(call.name())
+              ? grouped && !TermReader.isMethod(call)
+              : TermReader.isScalar(call) && !unnamedField;
     } else {
       allowed =
           !(expression instanceof Expr.Star
@@ -313,7 +330,8 @@ final class SelectAnalysis {
   /** Returns whether a column belongs to the FROM clause of the SELECT in which it occurs. */
   private boolean isLocal(Expr.Column column) {
     Node owner = column;
-    while (owner instanceof Expr || owner instanceof Query.OrderBy) {
+    while ((owner instanceof Expr && !(owner instanceof Expr.Lambda))
+        || owner instanceof Query.OrderBy) {
       owner = owner.parent();
     }
     try {

@@ -5,6 +5,7 @@ import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.sql.FilterLiterals;
+import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -186,8 +187,11 @@ final class TermReader {
 
   private @Nullable Term call(Expr.Call call) {
     String name = call.name();
-    // struct_pack names its fields after the columns.
-    boolean named = !String.join("", call.argumentNames()).isEmpty() || name.equals("struct_pack");
+    if (name.equals("struct_pack")) {
+      return isScalar(call) ? struct(call) : null;
+    }
+
+    boolean named = !String.join("", call.argumentNames()).isEmpty();
     List<Term> arguments = isScalar(call) && !named ? findAll(call.arguments()) : null;
     if (arguments == null) {
       return null;
@@ -202,6 +206,23 @@ final class TermReader {
     }
     Term term = Term.call(name, arguments);
     return isClock(name) ? term.asVariable() : term;
+  }
+
+  /** Returns null if a field has no name, because it is then named after its column. */
+  private @Nullable Term struct(Expr.Call call) {
+    List<String> text = new ArrayList<>();
+    List<Term> values = new ArrayList<>();
+    for (int i = 0; i < call.arguments().size(); i++) {
+      Term value = find(call.arguments().get(i));
+      String field = call.argumentNames().get(i);
+      if (value == null || field.isEmpty()) {
+        return null;
+      }
+      text.add((i == 0 ? "{" : ", ") + SqlText.string(field) + ": ");
+      values.add(value);
+    }
+    text.add("}");
+    return values.isEmpty() ? null : Term.of(Term.Kind.OTHER, call.name(), text, values);
   }
 
   private static @Nullable Term operation(Operator operator, List<Term> operands) {

@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.rollup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.files.BundledResources;
 import dev.weir.contracts.query.FilterReach;
@@ -112,6 +113,20 @@ class RollupMatcherTest {
         .singleElement()
         .asString()
         .startsWith(grain == null ? "t0." : "\"date_trunc\"('" + grain);
+  }
+
+  @Test
+  void shouldFailToBuildWhereAModelHasARepeatedKey() {
+    RollupShape shape =
+        shapeOf(
+            """
+        SELECT count(*) FROM sales LEFT JOIN (
+          SELECT item AS k FROM items
+          QUALIFY CAST(CASE WHEN count(*) OVER (PARTITION BY item) = 1 THEN '1' ELSE 'is not unique' END AS INTEGER) = 1
+        ) ON item = k""");
+
+    assertThatThrownBy(() -> database.build(shape))
+        .hasMessageContaining("Could not convert string 'repeated key'");
   }
 
   @Test

@@ -31,3 +31,7 @@ SELECT count(*) FROM sales, shops -- equality
 SELECT a, b, count(*) FROM (SELECT qty AS a, qty AS b FROM sales) GROUP BY ROLLUP (a, b) -- grouping sets
 SELECT count(*) AS _weir_rp0 FROM sales -- reserve
 SELECT * FROM mixed -- outside its aggregates
+SELECT odd AS o, count(*) FROM sales WHERE o::VARCHAR = '-0.0' GROUP BY o -- floating-point
+SELECT count(*), list(DISTINCT qty) FROM sales -- list
+SELECT list_transform([1], lambda qty: qty), count(*) FROM sales GROUP BY qty -- may depend
+SELECT count(*) FROM sales UNION ALL SELECT count(*) FROM shops ORDER BY count(*) -- set operation
