@@ -8,7 +8,7 @@ import java.time.DateTimeException;
  * dates and timestamps.
  */
 final class CanonicalValues {
-  private static final int INTEGER_DIGITS_MAX = 18;
+  static final int INTEGER_DIGITS_MAX = 18;
 
   private CanonicalValues() {}
 

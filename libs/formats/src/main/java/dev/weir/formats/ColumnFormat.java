@@ -191,14 +191,21 @@ public record ColumnFormat(
     if (plain == null) {
       return null;
     }
-    int comma = type.indexOf(',');
-    int precision = Integer.parseInt(type.substring(type.indexOf('(') + 1, comma).strip());
-    int scale = Integer.parseInt(type.substring(comma + 1, type.length() - 1).strip());
     if (plain.length() > 1_000) {
       return null;
     }
-    BigDecimal number = new BigDecimal(plain).setScale(scale, RoundingMode.HALF_UP);
-    return number.precision() <= precision ? number.toPlainString() : null;
+    BigDecimal number = new BigDecimal(plain).setScale(scale(), RoundingMode.HALF_UP);
+    return number.precision() <= precision() ? number.toPlainString() : null;
+  }
+
+  /** Returns the precision of a DECIMAL type. */
+  int precision() {
+    return Integer.parseInt(type.substring(type.indexOf('(') + 1, type.indexOf(',')).strip());
+  }
+
+  /** Returns the scale of a DECIMAL type. */
+  int scale() {
+    return Integer.parseInt(type.substring(type.indexOf(',') + 1, type.length() - 1).strip());
   }
 
   private @Nullable ParsedDateTime parseDateTime(String text) {

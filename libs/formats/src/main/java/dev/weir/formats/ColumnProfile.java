@@ -29,7 +29,7 @@ final class ColumnProfile {
    * Maximum number of distinct strings, such as {@code n/a}, that match no type but may occur any
    * number of times without ruling out the column's type.
    */
-  private static final int WORDS_MAX = 5;
+  static final int WORDS_MAX = 5;
 
   private static final int PLACEHOLDER_LENGTH_MAX = 30;
 
@@ -215,6 +215,42 @@ final class ColumnProfile {
     if (any != null) {
       observe(line, value, any);
     }
+  }
+
+  /**
+   * Counts the summarized values, provided that {@link #add} would change nothing else for them.
+   * Each of their traits must already have occurred in an added value.
+   *
+   * @return false if the values must be added one by one
+   */
+  boolean tryAdd(ValueSummary values) {
+    if (settled == null && !units.isRuledOut()) {
+      return false;
+    }
+    if (!candidates.isEmpty() && !values.hasOnly(settledShapes())) {
+      List<String> distinct = values.hasOnly(ValueTraits.TEXT) ? values.words() : null;
+      if (distinct == null || !distinct.stream().allMatch(this::isKnownWord)) {
+        return false;
+      }
+      wordCount += values.count();
+    }
+    count += values.count();
+    return true;
+  }
+
+  /** Returns the shapes that match every remaining candidate type. */
+  private int settledShapes() {
+    return switch (settled) {
+      case BOOLEAN -> ValueTraits.BOOLEAN;
+      case POINT, COMMA ->
+          candidates.containsKey(Interpretation.COMMA) ? ValueTraits.INTEGER : ValueTraits.NUMBERS;
+      case YMD -> hasDate ? ValueTraits.DATE_TIMES : 0;
+      case null, default -> 0;
+    };
+  }
+
+  private boolean isKnownWord(String value) {
+    return words.containsKey(value) && !isNumberOrBoolean(value);
   }
 
   /**

@@ -55,7 +55,7 @@ record FileProfile(
         for (int i = 0; i < columns.size(); i++) {
           String value = rows.strippedValue(i);
           if (!value.isEmpty() && !options.missing().contains(value)) {
-            columns.get(i).add(rows.row().line(), value, stored(origin, rows.row(), i));
+            columns.get(i).add(rows.row().line(), value, stored(origin.isTyped(), rows.row(), i));
             if (!origin.isTyped()) {
               nullText.add(rows.row(), i, header.names().get(i), value);
             }
@@ -74,11 +74,11 @@ record FileProfile(
     }
   }
 
-  private static StorageKind stored(RowOrigin origin, RowCursor row, int index) {
+  static StorageKind stored(boolean typed, RowCursor row, int index) {
     if (row.isNumber(index)) {
       return StorageKind.NUMBER;
     }
-    if (!origin.isTyped()) {
+    if (!typed) {
       return StorageKind.UNTYPED;
     }
     return row.isQuoted(index) ? StorageKind.STRING : StorageKind.JSON;

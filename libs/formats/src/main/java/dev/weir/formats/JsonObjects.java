@@ -12,7 +12,6 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.FileOption;
 import dev.weir.contracts.query.FilePreview.FileNote;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,7 +31,7 @@ record JsonObjects(
     TextSource source, Map<String, Integer> columns, long count, FileOption.Tool tool)
     implements RowOrigin {
   /** Limit on distinct keys; far above the maximum number of table columns. */
-  private static final int KEYS_MAX = 20_000;
+  static final int KEYS_MAX = 20_000;
 
   /** Accepts NaN and Infinity, which Python writes, and the lenient syntax of hand-edited files. */
   static final JsonFactory JSON =
@@ -50,8 +49,7 @@ record JsonObjects(
    * @param partial whether the file may be truncated; the objects before the truncation are then
    *     its rows
    */
-  static JsonObjects of(Path file, TextOptions options, boolean partial) throws IOException {
-    TextSource source = TextSource.of(file, options.encoding());
+  static JsonObjects of(TextSource source, TextOptions options, boolean partial) {
     Map<String, String> all = new LinkedHashMap<>();
     Set<String> conflicting = new HashSet<>();
     long count = 0;
@@ -69,6 +67,13 @@ record JsonObjects(
       throw source.toReadError(failure);
     }
     return new JsonObjects(source, columns(all, conflicting), count, options.tool());
+  }
+
+  /** Takes the keys from a file that has already been scanned. */
+  static JsonObjects of(TextSource source, TextOptions options, CleanFile clean) {
+    Map<String, Integer> columns = new LinkedHashMap<>();
+    clean.names().forEach(key -> columns.put(key, columns.size()));
+    return new JsonObjects(source, columns, clean.profile().rowCount(), options.tool());
   }
 
   private static void readKeys(JsonParser parser, Map<String, String> all, Set<String> conflicting)

@@ -48,14 +48,15 @@ final class JsonRowCursor implements RowCursor {
       values[column] =
           switch (token) {
             case VALUE_NULL -> null;
-            case START_OBJECT, START_ARRAY -> nested();
+            case START_OBJECT, START_ARRAY -> nested(parser);
             default -> parser.getText();
           };
     }
     return true;
   }
 
-  private String nested() throws IOException {
+  /** Returns the array or object that starts at the current token, as compact JSON. */
+  static String nested(JsonParser parser) throws IOException {
     StringWriter text = new StringWriter();
     try (JsonGenerator out = JsonObjects.JSON.createGenerator(text)) {
       int depth = 0;

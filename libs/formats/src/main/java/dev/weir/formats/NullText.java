@@ -11,6 +11,8 @@ import java.util.Set;
  * option names it. Not thread-safe.
  */
 final class NullText {
+  static final int LENGTH_MAX = 4;
+
   private static final Set<String> SPELLINGS = Set.of("NULL", "null", "\\N");
 
   private String spelling = "";
@@ -20,9 +22,13 @@ final class NullText {
   /** Whether the file has several spellings, or quotes one, which may mark it as a string. */
   private boolean doubtful;
 
+  static boolean isSpelling(String value) {
+    return value.length() <= LENGTH_MAX && SPELLINGS.contains(value);
+  }
+
   /** Examines a value that the options do not read as NULL. */
   void add(RowCursor row, int index, String column, String value) {
-    if (value.length() > "NULL".length() || !SPELLINGS.contains(value)) {
+    if (!isSpelling(value)) {
       return;
     }
     if (count == 0) {

@@ -65,6 +65,9 @@ final class NumberParser {
   }
 
   private static @Nullable String withExponent(StringBuilder plain, String text, int at) {
+    if (text.charAt(at) != 'e' && text.charAt(at) != 'E') {
+      return null;
+    }
     String exponent = text.substring(at);
     return exponent.length() <= 6 && exponent.matches("[eE][-+]?[0-9]+")
         ? plain.append(exponent).toString()

@@ -40,21 +40,35 @@ final class RowConverter {
       return new Fault("", fault);
     }
     for (int i = 0; i < values.length; i++) {
-      ColumnFormat format = formats.get(i);
-      String text = valueOrNull(rows, i, format);
-      String read = text == null ? null : format.read(text);
-      values[i] = read;
-      if (text == null) {
-        continue;
+      Fault invalid = convert(rows.row(), i, rows.strippedValue(i));
+      if (invalid != null) {
+        return invalid;
       }
-      if (read == null) {
-        return new Fault(names.get(i), FileNotes.quoted(text) + " is not a valid " + format.type());
-      }
-      String loss = losses.containsKey(i) ? null : format.describeLoss(text, read);
-      if (loss != null) {
-        String place = FileNotes.positionPrefix(rows.row().line(), names.get(i));
-        losses.put(i, FileNotes.warning(place + FileNotes.quoted(text) + " " + loss, null));
-      }
+    }
+    return null;
+  }
+
+  /**
+   * Converts one value of the current row.
+   *
+   * @param stripped see {@link DataRows#strippedValue}
+   */
+  @Nullable Fault convert(RowCursor row, int index, String stripped) {
+    ColumnFormat format = formats.get(index);
+    String text = valueOrNull(row, index, stripped, format);
+    String read = text == null ? null : format.read(text);
+    values[index] = read;
+    if (text == null) {
+      return null;
+    }
+    if (read == null) {
+      return new Fault(
+          names.get(index), FileNotes.quoted(text) + " is not a valid " + format.type());
+    }
+    String loss = losses.containsKey(index) ? null : format.describeLoss(text, read);
+    if (loss != null) {
+      String place = FileNotes.positionPrefix(row.line(), names.get(index));
+      losses.put(index, FileNotes.warning(place + FileNotes.quoted(text) + " " + loss, null));
     }
     return null;
   }
@@ -68,6 +82,10 @@ final class RowConverter {
     return List.copyOf(losses.values());
   }
 
+  Map<Integer, FileNote> lossesByColumn() {
+    return Map.copyOf(losses);
+  }
+
   /** Returns the option that probably fixes an invalid value, or null. */
   @Nullable String suggestOption(DataRows rows, Fault fault) {
     int index = names.indexOf(fault.column());
@@ -78,14 +96,14 @@ final class RowConverter {
   }
 
   /** Returns the value, stripped unless the column is text, or null if it is missing. */
-  private @Nullable String valueOrNull(DataRows rows, int index, ColumnFormat format) {
-    if (rows.row().isMissing(index)) {
+  private @Nullable String valueOrNull(
+      RowCursor row, int index, String stripped, ColumnFormat format) {
+    if (row.isMissing(index)) {
       return null;
     }
-    String stripped = rows.strippedValue(index);
     if (options.missing().contains(stripped) || (stripped.isEmpty() && !format.keepsEmpty())) {
       return null;
     }
-    return format.isText() ? rows.row().value(index) : stripped;
+    return format.isText() ? row.value(index) : stripped;
   }
 }

@@ -22,9 +22,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A delimited text file, workbook sheet or JSON file. Its format is detected once, from the entire
  * file; the rows are then copied to a canonical CSV file that DuckDB reads without auto-detection.
- * Not thread-safe.
+ * A {@link CleanFile} is read in parallel blocks, and any other file sequentially, with the same
+ * result. Not thread-safe.
  */
 public final class RowFile {
+  /** The size of the blocks of a clean file; small enough for the processor cache. */
+  private static final int BLOCK_BYTES = 256 << 10;
+
   private static final int ROW_SHOWN_MAX = 1_000;
 
   /** Maximum number of unreadable rows listed in a preview. */
@@ -40,6 +44,8 @@ public final class RowFile {
   private final TextOptions options;
   private final FileHeader header;
   private final FaultPolicy faults;
+  private int blockBytes;
+  private @Nullable CleanFile clean;
   private @Nullable FileProfile profile;
   private List<RowFile> siblings = List.of();
   private List<FileNote> formatNotes = List.of();
@@ -84,8 +90,16 @@ public final class RowFile {
    */
   public static RowFile open(
       Path file, TextOptions options, Set<String> known, FaultPolicy faults) {
+    return open(file, options, known, faults, BLOCK_BYTES);
+  }
+
+  /** Like the other overload, with the size of the blocks; 0 reads every file sequentially. */
+  public static RowFile open(
+      Path file, TextOptions options, Set<String> known, FaultPolicy faults, int blockBytes) {
     try {
-      return of(TextRows.of(file, options), options, known, faults);
+      RowFile rows = of(TextRows.of(file, options), options, known, faults);
+      rows.blockBytes = blockBytes;
+      return rows;
     } catch (IOException failure) {
       throw ReadFailures.toWeirException(failure, null);
     }
@@ -108,10 +122,23 @@ public final class RowFile {
    */
   public static RowFile openJson(
       Path file, TextOptions options, FaultPolicy faults, boolean partial) {
+    return openJson(file, options, faults, partial, BLOCK_BYTES);
+  }
+
+  /** Like the other overload, with the size of the blocks; 0 reads every file sequentially. */
+  public static RowFile openJson(
+      Path file, TextOptions options, FaultPolicy faults, boolean partial, int blockBytes) {
     try {
-      JsonObjects objects = JsonObjects.of(file, options, partial);
-      return new RowFile(
-          objects, options, new FileHeader(0, 0, objects.names(), List.of()), faults);
+      TextSource source = TextSource.of(file, options.encoding());
+      CleanFile clean = partial ? null : CleanFile.ofJson(source, options, blockBytes);
+      JsonObjects objects =
+          clean == null
+              ? JsonObjects.of(source, options, partial)
+              : JsonObjects.of(source, options, clean);
+      RowFile rows =
+          new RowFile(objects, options, new FileHeader(0, 0, objects.names(), List.of()), faults);
+      rows.clean = clean;
+      return rows;
     } catch (IOException failure) {
       throw ReadFailures.toWeirException(failure, null);
     }
@@ -251,8 +278,14 @@ public final class RowFile {
 
   private FileProfile profile() {
     if (profile == null) {
+      if (origin instanceof TextRows text) {
+        clean = CleanFile.ofCsv(text, header, options, blockBytes);
+      }
       try {
-        profile = FileProfile.of(origin, header, options, this::handleFault);
+        profile =
+            clean != null
+                ? clean.profile()
+                : FileProfile.of(origin, header, options, this::handleFault);
       } catch (IOException failure) {
         throw origin.toReadError(failure);
       }
@@ -369,9 +402,9 @@ public final class RowFile {
 
   /**
    * Copies the rows to a UTF-8 CSV file. Each row starts with its zero-based index and its line
-   * number; values are quoted, and NULL is an unquoted empty field.
+   * number; values may be quoted, and NULL is an unquoted empty field.
    *
-   * @return the length of the longest row, in characters
+   * @return an upper bound on the length of the longest row, in characters
    * @throws WeirException BAD_INPUT_FILE for the first unreadable row, unless such rows are skipped
    */
   public int copy(List<ColumnFormat> formats, Path to, RejectListener rejects) throws IOException {
@@ -380,6 +413,20 @@ public final class RowFile {
         throw new WeirException(ErrorCode.BAD_INPUT_FILE, note.message(), "Nothing was loaded.");
       }
     }
+    if (clean != null) {
+      BlockCopier copier = new BlockCopier(clean, names(), formats, options);
+      if (copier.tryCopy(to)) {
+        copiedRows = clean.profile().rowCount();
+        rowNotes = copier.losses();
+        return copier.longestRow();
+      }
+      clean = null;
+    }
+    return copySequentially(formats, to, rejects);
+  }
+
+  private int copySequentially(List<ColumnFormat> formats, Path to, RejectListener rejects)
+      throws IOException {
     RowConverter converter = new RowConverter(names(), formats, options);
     StringBuilder text = new StringBuilder();
     int longest = 0;
@@ -409,6 +456,11 @@ public final class RowFile {
     }
     rowNotes = converter.losses();
     return longest;
+  }
+
+  /** Returns whether the file has so far been profiled and copied in parallel blocks. */
+  public boolean isClean() {
+    return clean != null;
   }
 
   /** Returns the number of rows that {@link #copy} wrote. */

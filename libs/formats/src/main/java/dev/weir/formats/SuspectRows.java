@@ -84,6 +84,11 @@ final class SuspectRows {
     first = first == null ? last : first;
   }
 
+  /** Returns false once only rows with a {@link TotalsLabel} can change the result. */
+  boolean needsEveryRow() {
+    return count <= COMPARED_ROWS_MAX;
+  }
+
   private void accumulate(SampleRow row) {
     hasSparseRows |= row.nonEmptyCount() == 1;
     for (int i = 0; i < sums.length; i++) {

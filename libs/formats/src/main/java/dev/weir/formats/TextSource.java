@@ -63,10 +63,21 @@ record TextSource(Path file, Charset charset, boolean guessed) {
           "Nothing was loaded. Check that the file is not damaged and that its "
               + "extension matches its format.");
     }
-    byte[] invalidChunk = firstNotUtf8(file);
+    byte[] invalidChunk = isAscii(file) ? new byte[0] : firstNotUtf8(file);
     return invalidChunk.length == 0
         ? new TextSource(file, StandardCharsets.UTF_8, false)
         : new TextSource(file, CharsetDetector.guess(invalidChunk), true);
+  }
+
+  private static boolean isAscii(Path file) throws IOException {
+    byte[] buffer = new byte[1 << 16];
+    try (InputStream in = open(file)) {
+      int length = 0;
+      while (length >= 0 && ByteSearch.isAscii(buffer, length)) {
+        length = in.read(buffer);
+      }
+      return length < 0;
+    }
   }
 
   /** Returns the first chunk of the file that is invalid UTF-8, or an empty array. */

@@ -9,7 +9,7 @@ final class TotalsLabel {
   private static final int LENGTH_MAX = 60;
 
   /** Number of leading columns searched for the label. */
-  private static final int COLUMNS_MAX = 4;
+  static final int COLUMNS_MAX = 4;
 
   private static final Set<String> LABELS =
       Set.of(
@@ -25,19 +25,32 @@ final class TotalsLabel {
   static @Nullable String of(RowCursor row) {
     for (int i = 0; i < Math.min(COLUMNS_MAX, row.size()); i++) {
       String value = row.value(i).strip();
-      if (value.isEmpty() || value.length() > LENGTH_MAX || !Character.isLetter(value.charAt(0))) {
-        continue;
-      }
-      String label = value.toLowerCase(Locale.ROOT);
-      label = label.endsWith(":") ? label.substring(0, label.length() - 1).strip() : label;
+      String label = normalize(value);
       // "North Total" could be an ordinary name, so it counts as a subtotal only if the row has
       // empty cells.
-      boolean partial = label.startsWith("total ") || label.endsWith(" total");
-      if ((LABELS.contains(label) || (partial && hasEmptyCell(row))) && hasNumber(row)) {
+      if ((LABELS.contains(label) || (isPartial(label) && hasEmptyCell(row))) && hasNumber(row)) {
         return value;
       }
     }
     return null;
+  }
+
+  /** Returns whether a stripped value can be a label, depending on the rest of its row. */
+  static boolean isCandidate(String value) {
+    String label = normalize(value);
+    return LABELS.contains(label) || isPartial(label);
+  }
+
+  private static String normalize(String value) {
+    if (value.isEmpty() || value.length() > LENGTH_MAX || !Character.isLetter(value.charAt(0))) {
+      return "";
+    }
+    String label = value.toLowerCase(Locale.ROOT);
+    return label.endsWith(":") ? label.substring(0, label.length() - 1).strip() : label;
+  }
+
+  private static boolean isPartial(String label) {
+    return label.startsWith("total ") || label.endsWith(" total");
   }
 
   private static boolean hasEmptyCell(RowCursor row) {

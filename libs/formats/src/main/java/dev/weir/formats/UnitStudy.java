@@ -66,7 +66,7 @@ final class UnitStudy {
   void add(long line, String value) {
     // Skip plain numbers and null markers. Also stop once too many values have had no unit, so that
     // the regular expression runs on only the first few rows of an ordinary text column.
-    if (misfits > MISFITS_FEW + quantities / MISFITS_SHARE
+    if (isRuledOut()
         || isNumber(value)
         || ColumnProfile.NULL_MARKERS.contains(value.toLowerCase(Locale.ROOT))) {
       return;
@@ -83,8 +83,12 @@ final class UnitStudy {
    * the column, apart from plain numbers, have a unit.
    */
   @Nullable LocatedValue first() {
-    boolean few = misfits <= MISFITS_FEW + quantities / MISFITS_SHARE;
-    return few && quantities > misfits + (word == null ? 0 : 1) ? first : null;
+    return !isRuledOut() && quantities > misfits + (word == null ? 0 : 1) ? first : null;
+  }
+
+  /** Returns whether so many values had no unit that further values are ignored. */
+  boolean isRuledOut() {
+    return misfits > MISFITS_FEW + quantities / MISFITS_SHARE;
   }
 
   private boolean isQuantity(String value) {

@@ -1,0 +1,196 @@
+package dev.weir.engine.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.FileOption;
+import dev.weir.formats.RowFile;
+import dev.weir.formats.RowFile.FaultPolicy;
+import dev.weir.formats.TextOptions;
+import dev.weir.sql.SqlText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.StringJoiner;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares the parallel reader with the sequential reader, up to the values that DuckDB casts. */
+class CleanFileDifferentialTest {
+  private static final int SEQUENTIAL = 0;
+
+  @TempDir Path folder;
+  private Path file;
+  private Connection duckDb;
+
+  /** The types, rejected rows, rows, warnings and error of a load. */
+  private record Outcome(List<Object> observed, boolean clean) {}
+
+  @BeforeEach
+  void open() throws SQLException {
+    file = folder.resolve("input");
+    duckDb = DriverManager.getConnection("jdbc:duckdb:");
+  }
+
+  @AfterEach
+  void close() throws SQLException {
+    duckDb.close();
+  }
+
+  @Test
+  void shouldReadRandomFilesAlike() throws Exception {
+    compareSeeds(0, 240);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldReadManyRandomFilesAlike() throws Exception {
+    compareSeeds(240, 3_000);
+  }
+
+  @Test
+  void shouldWarnAboutRowsFarIntoTheFile() throws Exception {
+    String rows = "1,open,2.50\n".repeat(22_000);
+    Files.writeString(file, "id,state,price\n" + rows + "2,Total,1.005\n" + rows + "03,NULL,1\n");
+    Map<String, String> types = Map.of("id", "INTEGER", "price", "DECIMAL(9,2)");
+
+    Outcome parallel = read(false, Map.of(), types, 4_096);
+
+    assertThat(parallel.clean()).isTrue();
+    assertThat(parallel.observed()).isEqualTo(read(false, Map.of(), types, SEQUENTIAL).observed());
+    assertThat(parallel.observed().getLast().toString())
+        .contains(
+            "line 22002: 'Total'",
+            "line 22002, column price",
+            "line 44003, column id",
+            "line 44003, column state");
+  }
+
+  @Test
+  void shouldCheckAFileAgainThatChangedAfterProfiling() throws Exception {
+    RowFile rows = openNumbers();
+    assertThat(rows.inferType(0)).isEqualTo("BIGINT");
+    assertThat(rows.isClean()).isTrue();
+
+    Files.writeString(file, Files.readString(file).replaceFirst("123", "1.5"));
+
+    assertThatThrownBy(() -> reader(rows, new ArrayList<>()).relation(name -> null))
+        .hasMessageContaining("line 2, column id: '1.5' is not a valid BIGINT");
+  }
+
+  @Test
+  void shouldStopWhenInterrupted() throws Exception {
+    RowFile rows = openNumbers();
+    Thread.currentThread().interrupt();
+    try {
+      assertThatThrownBy(rows::hasRows).hasMessageContaining("the load was cancelled");
+    } finally {
+      assertThat(Thread.interrupted()).isTrue();
+    }
+  }
+
+  private RowFile openNumbers() throws IOException {
+    Files.writeString(file, "id\n" + "123\n".repeat(70_000));
+    return RowFile.open(
+        file, TextOptions.of(Map.of(), FileOption.Tool.REST), Set.of("id"), FaultPolicy.FAIL);
+  }
+
+  private void compareSeeds(int from, int to) throws Exception {
+    int cleanCount = 0;
+    for (int seed = from; seed < to; seed++) {
+      Random random = Random.from(new SplittableRandom(seed));
+      TestingLoadFile input = new TestingLoadFile(random);
+      boolean defective = seed % 4 > 0;
+      if (defective) {
+        input.addDefects();
+      }
+      input.writeTo(file);
+
+      Outcome sequential = read(input.isJson(), input.options(), input.types(), SEQUENTIAL);
+      Outcome parallel =
+          read(input.isJson(), input.options(), input.types(), random.nextInt(300, 900));
+
+      assertThat(parallel.observed())
+          .as("seed %d", seed)
+          .containsExactlyElementsOf(sequential.observed());
+      assertThat(sequential.clean()).isFalse();
+      assertThat(parallel.clean() || defective).as("seed %d is read in parallel", seed).isTrue();
+      cleanCount += parallel.clean() ? 1 : 0;
+    }
+    assertThat(100 * cleanCount / (to - from)).as("percentage read in parallel").isBetween(50, 90);
+  }
+
+  private Outcome read(
+      boolean json, Map<FileOption, String> specified, Map<String, String> types, int blockBytes)
+      throws Exception {
+    TextOptions options = TextOptions.of(specified, FileOption.Tool.REST);
+    FaultPolicy faults = options.rejectRows() ? FaultPolicy.SKIP : FaultPolicy.FAIL;
+    List<Object> observed = new ArrayList<>();
+    try {
+      RowFile rows =
+          json
+              ? RowFile.openJson(file, options, faults, false, blockBytes)
+              : RowFile.open(file, options, Set.of("id"), faults, blockBytes);
+      RowFileReader reader = reader(rows, observed);
+      StringJoiner values =
+          new StringJoiner(", ").add(reader.rowNumber()).add(reader.lineExpression());
+      for (Map.Entry<String, String> column : reader.columns()) {
+        int index = rows.names().indexOf(column.getKey());
+        observed.add(
+            Arrays.asList(
+                column,
+                rows.isNested(index),
+                rows.hasValues(index),
+                rows.explainText(index, "DATE", "other")));
+        values.add(
+            SqlText.name(column.getKey())
+                + "::"
+                + types.getOrDefault(column.getKey(), column.getValue()));
+      }
+      observed.addAll(
+          query("SELECT row(" + values + ")::VARCHAR FROM " + reader.relation(types::get)));
+      observed.add(List.of(reader.countRows(), reader.effectiveOptions(), reader.notes()));
+      return new Outcome(observed, rows.isClean());
+    } catch (WeirException failure) {
+      observed.add(failure.code() + failure.getMessage() + failure.hint());
+    } catch (SQLException failure) {
+      observed.add(failure.getMessage());
+    }
+    return new Outcome(observed, false);
+  }
+
+  private RowFileReader reader(RowFile rows, List<Object> rejects) {
+    return new RowFileReader(
+        rows,
+        Map::of,
+        folder.resolve("copy"),
+        (line, column, reason, row) -> rejects.add(List.of(line, column, reason, row)));
+  }
+
+  private List<String> query(String sql) throws SQLException {
+    List<String> rows = new ArrayList<>();
+    try (Statement statement = duckDb.createStatement();
+        ResultSet result = statement.executeQuery(sql)) {
+      while (result.next()) {
+        rows.add(result.getString(1));
+      }
+    }
+    return rows;
+  }
+}

@@ -1,0 +1,50 @@
+package dev.weir.formats;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Clean JSON: a sequence of objects or one array of objects, in the strict syntax of RFC 8259.
+ *
+ * @param rowPrefix the text at which a new row is expected to start
+ */
+record JsonBlockSyntax(boolean array, String rowPrefix) implements BlockSyntax {
+  private static final Pattern ARRAY = Pattern.compile("\\s*\\[\\s*(\\{\\s*\"[^\"]*\")");
+
+  /** An array may have no line breaks, so its rows are recognized by their first key. */
+  static JsonBlockSyntax of(String sample) {
+    Matcher array = ARRAY.matcher(sample);
+    return array.lookingAt()
+        ? new JsonBlockSyntax(true, array.group(1))
+        : new JsonBlockSyntax(false, "{");
+  }
+
+  @Override
+  public long firstLine() {
+    return 1;
+  }
+
+  @Override
+  public int findStart(byte[] bytes, int from, int to) {
+    return from;
+  }
+
+  @Override
+  public int findBoundary(byte[] bytes, int from, int to) {
+    byte[] prefix = rowPrefix.getBytes(StandardCharsets.UTF_8);
+    for (int at = to - prefix.length; at > from; at--) {
+      if ((array || bytes[at - 1] == '\n') && ByteSearch.startsWith(bytes, at, prefix)) {
+        return at;
+      }
+    }
+    return from;
+  }
+
+  @Override
+  public RowBlock parse(TextBlock text) throws IOException {
+    JsonBlockParser parser = new JsonBlockParser(text);
+    return array ? parser.parseArray() : parser.parseSequence();
+  }
+}
