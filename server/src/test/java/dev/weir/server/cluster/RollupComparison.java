@@ -12,17 +12,20 @@ import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.ResultColumn;
 import dev.weir.server.testing.TestingQueryRunner;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Runs each query on a compute node with rollups and on a node without, over the same tables. */
 final class RollupComparison implements AutoCloseable {
   private static final int SHOWN_LINES_MAX = 3;
+  private static final int IGNORED_BITS = 12;
 
   final TestingQueryRunner with;
   final TestingQueryRunner without;
@@ -105,16 +108,34 @@ final class RollupComparison implements AutoCloseable {
     static Result of(TestingQueryRunner runner, QueryRequest request, boolean ordered) {
       try {
         QueryHandle query = runner.run(request.withoutCache());
+        List<ResultColumn> columns = query.status().columns();
         Stream<String> rows =
             InternalJson.read(
                     JsonMappers.EXACT_DECIMALS, TestingQueryRunner.json(query), JsonNode.class)
                 .valueStream()
-                .map(JsonNode::toString);
-        Stream<String> columns = Stream.of(query.status().columns().toString());
-        return new Result(Stream.concat(columns, ordered ? rows : rows.sorted()).toList(), "");
+                .map(row -> render(row, columns));
+        return new Result(
+            Stream.concat(Stream.of(columns.toString()), ordered ? rows : rows.sorted()).toList(),
+            "");
       } catch (WeirException e) {
         return new Result(List.of(e.code().name()), String.valueOf(e.getMessage()));
       }
+    }
+
+    private static String render(JsonNode row, List<ResultColumn> columns) {
+      return IntStream.range(0, row.size())
+          .mapToObj(i -> render(row.get(i), columns.get(i).type()))
+          .toList()
+          .toString();
+    }
+
+    /** Rounds a double, because the last bit of an average depends on DuckDB's plan. */
+    private static String render(JsonNode value, String type) {
+      if (!type.equals("DOUBLE") || !value.isNumber()) {
+        return value.toString();
+      }
+      double step = Math.scalb(Math.ulp(value.asDouble()), IGNORED_BITS);
+      return Double.toString(Math.rint(value.asDouble() / step) * step);
     }
 
     String describeExcess(Result other) {
