@@ -79,6 +79,7 @@ final class SelectAnalysis {
     readRows();
     readGroups();
     readResults();
+    laterJoins.forEach(join -> terms.requireUnambiguous(join.right()));
     for (Term group : groups.values()) {
       Refusal.unless(
           !readsAliasPerRow || values.isExact(group),
@@ -122,6 +123,7 @@ final class SelectAnalysis {
     for (Expr item : select.items()) {
       String name = item.alias();
       if (!name.isEmpty()) {
+        Refusal.unless(!TermReader.isClockKeyword(name), "an alias hides the current time");
         aliases.put(RowScope.fold(name), item);
       } else if (item instanceof Expr.Column column) {
         name = column.path().getLast();
@@ -172,12 +174,21 @@ final class SelectAnalysis {
       Term term = terms.find(key);
       groupsAreTerms &= term != null;
       if (term != null && term.readsRows()) {
-        groups.put(term.sql(), term);
+        // DuckDB treats two spellings of an expression as different members of grouping sets.
+        Refusal.unless(
+            groups.put(term.sql(), term) == null || select.grouping() != Query.Grouping.SETS,
+            "grouping sets repeat an expression");
         replace(key, term, true);
       } else {
         visit(key, Position.GROUP_KEY);
       }
     }
+    // With only constants, GROUP BY ALL returns every input row.
+    Refusal.unless(
+        select.grouping() != Query.Grouping.ALL
+            || !groups.isEmpty()
+            || keys.size() < select.items().size(),
+        "GROUP BY ALL has neither a key nor an aggregate");
   }
 
   private Expr resolveGroup(Expr key) {
@@ -221,8 +232,11 @@ final class SelectAnalysis {
     boolean grouped = position == Position.RESULT || position == Position.RESULT_FILTER;
     if (node instanceof Query) {
       // An aggregate in a subquery belongs to this SELECT if it reads only this SELECT's columns.
+      boolean readsAlias = mayReadKeyAlias(node);
+      readsAliasPerRow |= readsAlias;
       Refusal.unless(
-          !grouped || laterJoins.isEmpty(), "a subquery may depend on the aggregated rows");
+          !grouped || (laterJoins.isEmpty() && !readsAlias),
+          "a subquery may depend on the aggregated rows");
       requireUncorrelated(node);
       return;
     } else if (grouped && node instanceof Expr.Call call && PartialAggregates.isAggregate(call)) {
@@ -325,6 +339,21 @@ final class SelectAnalysis {
       }
       Refusal.unless(independent, "a subquery may depend on the aggregated rows");
     }
+  }
+
+  private boolean mayReadKeyAlias(Node subquery) {
+    for (Expr.Column column : subquery.findAll(Expr.Column.class)) {
+      for (String name : column.path()) {
+        Expr item = aliases.get(RowScope.fold(name));
+        if (item != null
+            && !PartialAggregates.occurWithin(item)
+            && !isWithin(column, item)
+            && !isLocal(column)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Returns whether a column belongs to the FROM clause of the SELECT in which it occurs. */

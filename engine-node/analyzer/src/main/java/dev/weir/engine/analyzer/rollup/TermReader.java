@@ -2,8 +2,10 @@ package dev.weir.engine.analyzer.rollup;
 
 import dev.weir.engine.analyzer.refresh.RowExpressions;
 import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
+import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.sql.FilterLiterals;
 import dev.weir.sql.SqlText;
 import java.util.ArrayList;
@@ -67,6 +69,11 @@ final class TermReader {
     return CLOCK.contains(name);
   }
 
+  static boolean isClockKeyword(String name) {
+    String folded = RowScope.fold(name);
+    return isClock(folded) && folded.startsWith("current_");
+  }
+
   /** Returns whether a call yields one value per row, and the same for equal arguments. */
   static boolean isScalar(Expr.Call call) {
     return !call.window()
@@ -106,6 +113,37 @@ final class TermReader {
       }
     }
     throw unsupported(expression);
+  }
+
+  /**
+   * Refuses if a derived table declares a name that was read without a qualifier, because the
+   * rewrite would hide DuckDB's error.
+   */
+  void requireUnambiguous(FromItem joined) {
+    List<String> names = new ArrayList<>(joined.columnAliases());
+    Query query = joined instanceof FromItem.Subquery subquery ? subquery.query() : null;
+    if (joined instanceof FromItem.Table table && table.findCte() instanceof Query.Cte cte) {
+      names.addAll(cte.columnAliases().stream().skip(names.size()).toList());
+      query = cte.query();
+    }
+    if (query instanceof Query.Select select) {
+      for (Expr item : select.items().stream().skip(names.size()).toList()) {
+        names.add(
+            item.alias().isEmpty() && item instanceof Expr.Column column
+                ? column.path().getLast()
+                : item.alias());
+      }
+    }
+    terms.forEach(
+        (expression, term) -> {
+          if (term != null
+              && expression instanceof Expr.Column column
+              && column.path().size() == 1) {
+            Refusal.unless(
+                names.stream().noneMatch(name -> RowScope.isSame(name, column.path().getFirst())),
+                "a column name is ambiguous");
+          }
+        });
   }
 
   static Refusal unsupported(Expr expression) {
@@ -169,9 +207,7 @@ final class TermReader {
       return field.value();
     }
     String name = RowScope.fold(String.join(".", column.path()));
-    return isClock(name) && name.startsWith("current_")
-        ? Term.constant(Term.Kind.CALL, name, name).asVariable()
-        : null;
+    return isClockKeyword(name) ? Term.constant(Term.Kind.CALL, name, name).asVariable() : null;
   }
 
   private static @Nullable Term literal(Expr.Literal literal) {

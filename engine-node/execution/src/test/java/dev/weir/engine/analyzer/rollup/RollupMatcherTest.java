@@ -115,6 +115,41 @@ class RollupMatcherTest {
         .startsWith(grain == null ? "t0." : "\"date_trunc\"('" + grain);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          Asia/Kolkata | SELECT count(*) FROM sales WHERE ts BETWEEN '2024-03-05' AND TIMESTAMPTZ '2024-03-06 23:59:59.999999'
+          Asia/Kolkata | SELECT count(*) FROM sales WHERE tz >= TIMESTAMP '2024-03-05' AND tz <= '2024-03-06 23:59:59.999999'
+          Asia/Kathmandu | SELECT hour(tz), tz::DATE, count(*) FROM sales WHERE tz >= '2024-03-05' GROUP BY ALL
+          America/Havana | SELECT date_trunc('day', tz), count(*) FROM sales WHERE tz < '2024-03-13' GROUP BY 1
+          America/New_York | SELECT count(*) FROM sales WHERE ts::TIMESTAMPTZ >= '2024-03-10 03:00'
+          America/New_York | SELECT count(*) FROM sales WHERE tz::DATE = '2024-03-10'
+          Asia/Almaty | SELECT count(*) FROM sales WHERE tz >= '2024-03-01'
+          Etc/GMT+5 | SELECT count(*) FROM sales WHERE tz >= '2024-03-05T05:00:00Z'
+          Asia/Tokyo | SELECT (tz AT TIME ZONE 'UTC')::DATE, count(*) FROM sales GROUP BY 1
+          """)
+  void shouldReturnTheSameResultInATimeZone(String zone, String sql) {
+    database.useZone(zone);
+
+    assertThat(database.verify(sql).readsTables()).isFalse();
+  }
+
+  /** If this fails, DuckDB has one way to divide, and rollups can reproduce every average. */
+  @Test
+  void shouldRoundAveragesByPlanEvenWithoutRollups() {
+    String sql = "SELECT avg(price), avg(big) FROM sales GROUP BY day, shop %s ORDER BY day, shop";
+    List<String> together = database.query(sql.formatted("HAVING sum(price) IS NOT NULL"));
+    List<String> alone = database.query(sql.formatted("").replace(", avg(big)", ""));
+
+    assertThat(together.stream().map(row -> row.substring(0, row.indexOf('|'))).toList())
+        .hasSameSizeAs(alone)
+        .startsWith(alone.getFirst())
+        .isNotEqualTo(alone);
+  }
+
   @Test
   void shouldFailToBuildWhereAModelHasARepeatedKey() {
     RollupShape shape =

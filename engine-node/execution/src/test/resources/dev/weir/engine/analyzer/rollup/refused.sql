@@ -35,3 +35,34 @@ SELECT odd AS o, count(*) FROM sales WHERE o::VARCHAR = '-0.0' GROUP BY o -- flo
 SELECT count(*), list(DISTINCT qty) FROM sales -- list
 SELECT list_transform([1], lambda qty: qty), count(*) FROM sales GROUP BY qty -- may depend
 SELECT count(*) FROM sales UNION ALL SELECT count(*) FROM shops ORDER BY count(*) -- set operation
+SELECT qty + 1 AS shop, count(*) FROM sales GROUP BY qty + 1 ORDER BY -shop -- a column is neither grouped nor aggregated
+SELECT sum(qty) AS shop FROM sales GROUP BY shop % 3 HAVING shop % 3 = 1 -- a name is both a column and an alias
+SELECT shop + count(*) FROM sales GROUP BY ALL -- a column is neither grouped nor aggregated
+SELECT day AS "current_date", count(*) FROM sales WHERE ts < "current_date" + INTERVAL 0 DAY GROUP BY 1 -- hides the current time
+SELECT TIMESTAMP '2024-03-05 12:00' AS "current_date", count(*) FROM sales WHERE ts < "current_date" -- hides the current time
+SELECT odd AS o, count(*) FROM sales WHERE (SELECT o::VARCHAR) = '-0.0' GROUP BY o -- floating-point
+SELECT shop AS s, (SELECT sum(s)), count(*) FROM sales GROUP BY s -- may depend
+SELECT (SELECT sum(qty)), count(*) FROM sales -- a subquery may depend on the aggregated rows
+SELECT count(*) FROM sales JOIN (SELECT 1 AS shop) t ON shop = 1 -- ambiguous
+SELECT count(*) FROM sales f JOIN (SELECT 1 AS shop) t ON f.shop = t.shop WHERE shop = 1 -- ambiguous
+SELECT count(*) FROM sales, (SELECT qty AS v) WHERE v > 3 -- a subquery may depend on the aggregated rows
+SELECT count(*) FROM sales WHERE odd IN (SELECT 0) -- the type of odd cannot be a key in this position
+SELECT item, items.item, count(*) FROM sales LEFT JOIN items USING (item) GROUP BY 1, 2 -- two result columns have the same name
+SELECT count(*) FROM sales f, shops s LEFT JOIN items i ON i.id = s.id WHERE f.shop = s.id -- rollups support only inner and left joins of one table at a time
+SELECT count(*) FROM sales SEMI JOIN items USING (item) -- rollups support only inner and left joins of one table at a time
+SELECT count(*) FROM sales NATURAL JOIN items -- rollups support only inner and left joins of one table at a time
+SELECT count(*) FROM sales f ASOF JOIN items i ON f.item = i.item AND f.id >= i.id -- rollups support only inner and left joins of one table at a time
+SELECT count(*) FROM sales JOIN (FROM shops WHERE area > qty) s ON shop = s.id -- a subquery may depend on the aggregated rows
+SELECT count(*) FROM (sales JOIN items USING (item)) TABLESAMPLE 5 ROWS -- the aggregate reads a sample
+SELECT count(*) FROM (FROM sales) TABLESAMPLE 5 ROWS -- the aggregate reads a sample
+SELECT count(*) FROM (FROM sales USING SAMPLE 5) -- the aggregate does not read the rows of a table directly
+SELECT sum(qty) FROM sales t(qty) -- a column name is ambiguous
+SELECT shop AS a, shop AS b, count(*) FROM sales GROUP BY ROLLUP (a, b) -- repeat
+SELECT shop AS a, count(*) FROM sales GROUP BY CUBE (shop, sales.shop) -- repeat
+SELECT shop, count(*) FROM sales GROUP BY CUBE (1, shop) -- repeat
+SELECT trim(region) AS a, "trim"(region) AS b, count(*) FROM sales GROUP BY CUBE (a, b) -- repeat
+SELECT 1 FROM sales GROUP BY ALL -- neither a key
+SELECT max(qty + NULL), sum(qty + NULL), min(region || NULL), avg(qty + NULL) FROM sales -- rollups do not support min for the type of its argument
+SELECT count(DISTINCT (shop, item)), count(DISTINCT [odd]) FROM sales -- the type of odd cannot be a key in this position
+SELECT count(*) FROM sales WHERE qty AND NOT odd::BOOLEAN -- the type of odd cannot be a key in this position
+SELECT shop AS s, (SELECT sum(alias.s)) FROM sales GROUP BY s -- may depend
