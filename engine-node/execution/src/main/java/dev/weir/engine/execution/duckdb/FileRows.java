@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -48,6 +47,9 @@ public record FileRows(
 
   /** Name of the column that holds a row's zero-based position in its file. */
   public static final String POSITION = "weir_position";
+
+  /** Each run of one layout is a scan to plan. More runs are read in one scan with a mapping. */
+  private static final int LAYOUT_RUNS_MAX = 8;
 
   /** DuckDB's virtual columns for a file's index in a scan and a row's index in its file. */
   static final List<String> INDEX_COLUMNS = List.of("file_index", "file_row_number");
@@ -102,6 +104,8 @@ public record FileRows(
       List<NestedField> fromPartition,
       @Nullable FileLayout layout) {}
 
+  private record Scan(Kind kind, List<Source> files) {}
+
   /** Creates a generator that uses a mapping for all files that do not match the schema. */
   public FileRows(
       ResolvedTable table,
@@ -113,16 +117,17 @@ public record FileRows(
 
   /** Returns the FROM item for a non-empty list of files. */
   public String of(List<Source> files) {
-    Map<Kind, List<Source>> kinds = byKind(files);
-    FileLayout layout = kinds.keySet().iterator().next().layout();
-    if (kinds.keySet().equals(Set.of(new Kind(List.of(), false, List.of(), layout)))
+    List<Scan> scans = scansOf(files);
+    FileLayout layout = scans.getFirst().kind().layout();
+    if (scans.size() == 1
+        && scans.getFirst().kind().equals(new Kind(List.of(), false, List.of(), layout))
         && !withFile
         && columns.stream().noneMatch(field -> isRowLineage(field) || hasNanoseconds(field))
         && (layout == null || layout.matches(columns))) {
       return layout == null ? read(files, NestedField::name) : readUnmapped(files);
     }
-    return kinds.entrySet().stream()
-        .map(kind -> select(kind.getKey(), kind.getValue(), ""))
+    return scans.stream()
+        .map(scan -> select(scan.kind(), scan.files(), ""))
         .collect(Collectors.joining(" UNION ALL ", "(", ")"));
   }
 
@@ -135,20 +140,18 @@ public record FileRows(
   Keyed withKeys(List<Source> files, String column, long firstNumber, long rowsPerFile) {
     List<DataFile> numbered = new ArrayList<>();
     StringJoiner sql = new StringJoiner(" UNION ALL ", "(", ")");
-    byKind(files)
-        .forEach(
-            (kind, some) -> {
-              requireIndexColumns(kind.names());
-              String key =
-                  ", (weir_rows.file_index::BIGINT + %s) * %s + weir_rows.file_row_number AS %s"
-                      .formatted(firstNumber + numbered.size(), rowsPerFile, SqlText.name(column));
-              sql.add(select(kind, some, key));
-              some.forEach(file -> numbered.add(file.file()));
-            });
+    for (Scan scan : scansOf(files)) {
+      requireIndexColumns(scan.kind().names());
+      String key =
+          ", (weir_rows.file_index::BIGINT + %s) * %s + weir_rows.file_row_number AS %s"
+              .formatted(firstNumber + numbered.size(), rowsPerFile, SqlText.name(column));
+      sql.add(select(scan.kind(), scan.files(), key));
+      scan.files().forEach(file -> numbered.add(file.file()));
+    }
     return new Keyed(sql.toString(), numbered);
   }
 
-  private Map<Kind, List<Source>> byKind(List<Source> files) {
+  private List<Scan> scansOf(List<Source> files) {
     Map<Kind, List<Source>> kinds = new LinkedHashMap<>();
     for (Source file : files) {
       List<NestedField> fromPartition =
@@ -163,21 +166,30 @@ public record FileRows(
               key -> new ArrayList<>())
           .add(file);
     }
-    return splitByLayout(kinds);
+    List<Scan> scans = new ArrayList<>();
+    kinds.forEach((kind, some) -> scans.addAll(splitByLayout(kind, some)));
+    return scans;
   }
 
-  private Map<Kind, List<Source>> splitByLayout(Map<Kind, List<Source>> kinds) {
-    Map<Kind, List<Source>> split = new LinkedHashMap<>();
-    kinds.forEach(
-        (kind, files) -> {
-          boolean inspect = kind.names().isEmpty() && files.size() <= FileSchemaCache.FILES_MAX;
-          for (Source file : files) {
-            FileLayout layout = inspect ? layouts.apply(file) : null;
-            Kind exact = new Kind(kind.names(), kind.deletes(), kind.fromPartition(), layout);
-            split.computeIfAbsent(exact, key -> new ArrayList<>()).add(file);
-          }
-        });
-    return split;
+  /**
+   * Splits files into runs of one layout. Only adjacent files share a run, so that a schema change
+   * does not reorder the rows.
+   */
+  private List<Scan> splitByLayout(Kind kind, List<Source> files) {
+    List<Scan> mapped = List.of(new Scan(kind, files));
+    if (!kind.names().isEmpty() || files.size() > FileSchemaCache.FILES_MAX) {
+      return mapped;
+    }
+    List<Scan> runs = new ArrayList<>();
+    for (Source file : files) {
+      Kind exact =
+          new Kind(kind.names(), kind.deletes(), kind.fromPartition(), layouts.apply(file));
+      if (runs.isEmpty() || !runs.getLast().kind().equals(exact)) {
+        runs.add(new Scan(exact, new ArrayList<>()));
+      }
+      runs.getLast().files().add(file);
+    }
+    return runs.size() > LAYOUT_RUNS_MAX ? mapped : runs;
   }
 
   private String select(Kind kind, List<Source> files, String extraColumns) {

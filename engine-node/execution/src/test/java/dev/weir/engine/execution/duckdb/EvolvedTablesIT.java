@@ -179,6 +179,64 @@ class EvolvedTablesIT {
   }
 
   @Test
+  void shouldKeepTheOrderOfFilesWithAlternatingLayouts() {
+    warehouse.table("ordered", optional(1, "a", Types.LongType.get()));
+    List<String> names = List.of("a", "b", "a", "b");
+    for (int i = 0; i < 3; i++) {
+      warehouse.insert("ordered", "VALUES (" + i + "::BIGINT)");
+      load("ordered").updateSchema().renameColumn(names.get(i), names.get(i + 1)).commit();
+    }
+
+    // The manifests list the newest file first.
+    assertThat(engine.rows("SELECT * FROM ordered")).containsExactly("2", "1", "0");
+  }
+
+  @Test
+  void shouldIgnoreBoundsOfSwappedColumnsAndDeletedRows(@TempDir Path folder) {
+    Types.LongType bigint = Types.LongType.get();
+    warehouse.table(
+        "swapped",
+        optional(1, "a", bigint),
+        optional(2, "b", bigint),
+        optional(3, "s", Types.StringType.get()));
+    String rows =
+        "SELECT range AS b, if(range < 20, -range, NULL) AS a, repeat('é', 200) || range AS filename FROM range(%s, %s)";
+    List<DataFile> files = new ArrayList<>();
+    for (int first = 0; first < 30; first += 10) {
+      files.add(warehouse.insert("swapped", rows.formatted(first, first + 10)));
+    }
+    evolve("swapped", schema -> schema.renameColumn("a", "c").renameColumn("s", "filename"));
+    evolve("swapped", schema -> schema.renameColumn("b", "a"));
+    evolve("swapped", schema -> schema.renameColumn("c", "b"));
+    assertSwappedEquals(rows.formatted(0, 30));
+
+    TestingDeletes deletes = new TestingDeletes(warehouse, folder);
+    deletes.byPosition("swapped", files.get(0), List.of(0L, 1L, 2L, 3L, 4L, 5L, 6L, 7L, 9L));
+    deletes.byPosition("swapped", files.get(1), List.of(9L));
+    deletes.byPosition("swapped", files.get(2), List.of(8L, 9L));
+    assertSwappedEquals(rows.formatted(8, 28) + " WHERE range NOT IN (9, 19)");
+  }
+
+  private void assertSwappedEquals(String rows) {
+    for (String sql :
+        List.of(
+            "SELECT min(a), max(a), min(b), max(b), count(*) FROM swapped",
+            "SELECT min(filename), max(filename) FROM swapped",
+            "SELECT count(a), count(b) FROM swapped",
+            "SELECT count(*) FROM swapped WHERE b + 1 > 20",
+            "SELECT sum(b) FROM swapped WHERE a IS NULL OR filename LIKE '%é8'",
+            "SELECT sum(b) FROM swapped JOIN range(22, 40) ON b = range",
+            "SELECT a, count(*) FROM swapped GROUP BY a ORDER BY a",
+            "SELECT * FROM swapped ORDER BY b LIMIT 3",
+            "SELECT * FROM swapped ORDER BY b DESC LIMIT 3 OFFSET 11",
+            "SELECT a FROM swapped ORDER BY a NULLS FIRST LIMIT 10")) {
+      assertThat(engine.rows(sql))
+          .as(sql)
+          .isEqualTo(engine.rows("WITH swapped AS (" + rows + ") " + sql));
+    }
+  }
+
+  @Test
   void shouldFindNanAndNullsInLaterFiles() {
     warehouse.table("bounds", optional(1, "f", Types.FloatType.get()));
     for (String value : List.of("2", "'NaN'", "NULL", "3")) {
