@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -63,11 +64,17 @@ public final class DeleteBitmap {
     return bitmap;
   }
 
-  /** Keeps bitmaps readable despite eviction, until the result is run. Run it exactly once. */
+  /** Keeps bitmaps readable despite eviction, until the result is first run. */
   public static Runnable pin(Collection<DeleteBitmap> bitmaps) {
     List<DeleteBitmap> pinned = List.copyOf(bitmaps);
     pinned.forEach(bitmap -> bitmap.references.incrementAndGet());
-    return () -> pinned.forEach(DeleteBitmap::release);
+    // A second release would take the cache's reference and leave it with a dead handle.
+    AtomicBoolean released = new AtomicBoolean();
+    return () -> {
+      if (!released.getAndSet(true)) {
+        pinned.forEach(DeleteBitmap::release);
+      }
+    };
   }
 
   void release() {

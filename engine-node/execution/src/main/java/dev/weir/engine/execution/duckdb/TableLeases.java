@@ -116,10 +116,10 @@ final class TableLeases {
         streamer.leaseWithWindow(pinned, context.deadline(), context.peer());
     StreamingState state = StreamingState.open(context.queryId());
     Runnable unpin = DeleteBitmap.pin(bitmaps);
-    state.track(unpin, unpin::run);
     Map<RelationKey, StreamedTable> tables = new HashMap<>();
     StreamingLease lease = new StreamingLease(window, state, tables);
     try {
+      state.track(unpin, unpin);
       registerFunction();
       for (RelationKey key : streamed) {
         PlannedTable planned = plan.tables().get(key);
@@ -134,6 +134,8 @@ final class TableLeases {
       throw DuckErrors.plain(e);
     } catch (RuntimeException | LinkageError e) {
       lease.close();
+      // The state of a cancelled statement tracks nothing.
+      unpin.run();
       throw e;
     }
   }

@@ -97,6 +97,9 @@ class DeleteBitmapTest {
   void shouldOutliveEvictionWhilePinned() throws IOException {
     DeleteBitmap bitmap = open(List.of(5L));
     Runnable unpin = DeleteBitmap.pin(List.of(bitmap));
+    Runnable repeated = DeleteBitmap.pin(List.of(bitmap));
+    repeated.run();
+    repeated.run();
 
     bitmap.release();
     assertThat(positionsOf(DeleteBitmap.of(bitmap.handle()))).containsExactly(5L);
