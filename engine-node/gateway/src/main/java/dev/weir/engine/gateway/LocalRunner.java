@@ -152,7 +152,8 @@ public final class LocalRunner implements StatementRunner {
         RunProfile profile =
             ArrowExecution.run(session, task.context().request().parameters(), allocator, sink);
         watcher.completed(
-            RunTotals.of(profile, bytesRead.of(profile, session.plan()), session.bytesFetched()));
+            RunTotals.of(profile, bytesRead.of(profile, session.plan()), session.bytesFetched())
+                .plus(rollup.refreshProfiles()));
         rollup.complete(profile.estimateRowsDecoded(planned.rowsPlanned()));
         return null;
       } catch (WeirException e) {

@@ -1,6 +1,7 @@
 package dev.weir.engine.task;
 
 import dev.weir.engine.execution.duckdb.RunProfile;
+import java.util.List;
 
 /**
  * The resources used by one query execution.
@@ -14,5 +15,14 @@ public record RunTotals(long rowsRead, long bytesRead, long bytesFetched, long c
 
   public static RunTotals of(RunProfile profile, long bytesRead, long bytesFetched) {
     return new RunTotals(profile.rowsScanned(), bytesRead, bytesFetched, profile.cpuMicros());
+  }
+
+  /** Returns these totals plus those of auxiliary queries. */
+  public RunTotals plus(List<RunProfile> profiles) {
+    return new RunTotals(
+        rowsRead + profiles.stream().mapToLong(RunProfile::rowsScanned).sum(),
+        bytesRead + profiles.stream().mapToLong(RunProfile::bytesRead).sum(),
+        bytesFetched,
+        cpuMicros + profiles.stream().mapToLong(RunProfile::cpuMicros).sum());
   }
 }

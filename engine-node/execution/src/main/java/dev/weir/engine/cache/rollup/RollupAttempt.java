@@ -11,6 +11,7 @@ import dev.weir.engine.execution.duckdb.Cancellation;
 import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.RollupScans;
 import dev.weir.engine.execution.duckdb.RollupStatement;
+import dev.weir.engine.execution.duckdb.RunProfile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -97,6 +98,11 @@ public final class RollupAttempt implements AutoCloseable {
   /** Returns whether the last session reads a rollup. */
   public boolean isServed() {
     return !served.isEmpty();
+  }
+
+  /** Returns the profiles of the work that the statement did to refresh rollups. */
+  public List<RunProfile> refreshProfiles() {
+    return scans.profiles();
   }
 
   private Optional<RollupPlan.Rewritten> tryRewrite() {

@@ -6,6 +6,8 @@ import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.rollup.RollupShape;
+import dev.weir.engine.execution.memory.MemoryGuard;
+import dev.weir.engine.execution.memory.MemoryWatch;
 import dev.weir.engine.planner.FileRead;
 import dev.weir.engine.planner.HotScan;
 import dev.weir.engine.planner.PlannedTable;
@@ -29,6 +31,7 @@ import java.util.stream.Collectors;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.expressions.Expressions;
+import org.duckdb.ProfilerPrintFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +68,7 @@ public final class RollupScans {
   private final @Nullable ClusterDefinition cluster;
   private final Cancellation cancellation;
   private final Map<RelationKey, PlannedTable> snapshots = new HashMap<>();
+  private final List<RunProfile> profiles = new ArrayList<>();
   private long bytesFetched;
 
   RollupScans(
@@ -95,6 +99,11 @@ public final class RollupScans {
   /** Returns the bytes of data files that the scans have downloaded. */
   public long bytesFetched() {
     return bytesFetched;
+  }
+
+  /** Returns the profiles of the queries that have written a file. */
+  public List<RunProfile> profiles() {
+    return List.copyOf(profiles);
   }
 
   /**
@@ -249,17 +258,25 @@ public final class RollupScans {
   private long copy(DuckSession session, Path target) {
     return run(
         session,
-        (running, sql) ->
-            running.executeLargeUpdate(
-                "COPY (%s) TO %s (FORMAT parquet, ROW_GROUP_SIZE %s)"
-                    .formatted(sql, SqlText.string(target.toString()), ROW_GROUP_ROWS)));
+        (running, sql) -> {
+          long rows =
+              running.executeLargeUpdate(
+                  "COPY (%s) TO %s (FORMAT parquet, ROW_GROUP_SIZE %s)"
+                      .formatted(sql, SqlText.string(target.toString()), ROW_GROUP_ROWS));
+          profiles.add(
+              RunProfile.parse(
+                  session.connection().getProfilingInformation(ProfilerPrintFormat.JSON)));
+          return rows;
+        });
   }
 
   private <T> T run(DuckSession session, Execution<T> execution) {
-    try (session) {
+    try (session;
+        MemoryWatch memory = MemoryGuard.watch()) {
       try (Statement running = session.connection().createStatement()) {
         session.claim(cluster);
         cancellation.enterSession(session::cancel);
+        memory.permitInterrupt(session::cancel, () -> MemoryWatch.Output.NONE);
         return execution.run(running, session.sql());
       } catch (SQLException e) {
         throw session.failure(e);

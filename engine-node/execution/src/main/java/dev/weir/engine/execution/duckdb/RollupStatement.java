@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.iceberg.expressions.Expressions;
 import org.jspecify.annotations.Nullable;
 
@@ -124,10 +125,23 @@ public final class RollupStatement {
     return new RollupScans(services, own, statement, resolution, cluster, cancellation);
   }
 
-  /** Returns whether the statement reads the search path, which only a session with views has. */
+  /**
+   * Returns whether the statement, a view or a policy reads the search path, which only a session
+   * with views has.
+   */
   public boolean readsSearchPath() {
-    return Dialect.mentions(statement.sql(), "current_schema")
-        || Dialect.mentions(statement.sql(), "current_schemas");
+    Stream.Builder<String> texts = Stream.<String>builder().add(statement.sql());
+    resolution.views().forEach(view -> texts.add(view.definition().statement().sql()));
+    for (var relation : resolution.relations().values()) {
+      relation.policy().getRowFiltersList().forEach(texts);
+      relation.policy().getColumnMasksMap().values().forEach(texts);
+    }
+    return texts
+        .build()
+        .anyMatch(
+            sql ->
+                Dialect.mentions(sql, "current_schema")
+                    || Dialect.mentions(sql, "current_schemas"));
   }
 
   /** Opens a session without views or data files, for a rewrite that reads only rollups. */

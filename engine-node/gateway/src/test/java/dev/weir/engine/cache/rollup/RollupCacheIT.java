@@ -8,6 +8,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.engine.testing.TestingBucket;
+import dev.weir.engine.testing.TestingDeletes;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
@@ -254,6 +255,49 @@ class RollupCacheIT {
   }
 
   @Test
+  void shouldCountARefreshInTheStatisticsOfItsQuery() throws IOException {
+    start(2_000, caches -> caches);
+    node.build(TOTAL);
+    node.execute("INSERT INTO t (id) FROM range(2000, 3000)");
+
+    var stats = node.node().run(TestingEngine.uncached(TOTAL)).status().stats();
+
+    assertThat(stats.rollup().used()).isTrue();
+    assertThat(stats.rowsRead()).isBetween(1_000L, 1_999L);
+  }
+
+  @Test
+  void shouldGiveARowFilterTheSearchPath() throws IOException {
+    start(100, caches -> caches.withRollupRowsMin(0));
+    Policy filtered =
+        Policy.newBuilder()
+            .addPrivileges(Privilege.SELECT)
+            .addRowFilters("current_schema() = 'main'")
+            .setHash("path")
+            .build();
+    node.node().warehouse().meta().grant("ada", "default.t", filtered);
+
+    node.verify(TOTAL);
+
+    assertThat(node.metric("builds_total")).isZero();
+  }
+
+  @Test
+  void shouldSubtractEqualityDeletesOnceAndOnlyFromOlderRows() throws IOException {
+    start(2_000, caches -> caches.withRollupRowsMin(0));
+    TestingDeletes deletes = new TestingDeletes(node.node().warehouse(), root);
+    node.verifyServed(SUMS);
+
+    deletes.byValue("t", List.of(2), "VALUES (7)");
+    node.verifyServed(SUMS);
+    deletes.byValue("t", List.of(1), "VALUES (7::BIGINT), (8)");
+    node.execute("INSERT INTO t VALUES (7, 7, 0, NULL)");
+    node.verifyServed(SUMS);
+
+    assertThat(node.metric("refreshes_total")).isEqualTo(2);
+  }
+
+  @Test
   void shouldServeConcurrentQueriesWhileRowsAreUpdated() throws Exception {
     start(2_000, caches -> caches);
     node.build(TOTAL);
@@ -280,7 +324,6 @@ class RollupCacheIT {
 
   @Test
   void shouldKeepARollupDespiteManyOtherShapes() throws IOException {
-
     start(2_000, caches -> caches);
     node.build(SUMS);
 
