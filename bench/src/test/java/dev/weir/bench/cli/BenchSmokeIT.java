@@ -66,6 +66,15 @@ class BenchSmokeIT {
     assertResultsAreEqual(report, 1);
   }
 
+  @Test
+  void shouldCompareViewsWithDuckDbAndClickHouse() throws Exception {
+    BenchReport report = measure("views-update");
+
+    assertThat(targets(report)).containsExactly("≤ 1");
+    assertThat(report.lines()).filteredOn(line -> line.peer().startsWith("ClickHouse")).hasSize(2);
+    assertResultsAreEqual(report, 2);
+  }
+
   private static List<String> targets(BenchReport report) {
     return report.lines().stream()
         .map(BenchResult::target)
