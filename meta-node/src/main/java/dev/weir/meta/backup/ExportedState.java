@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** The state of a meta group in the form of {@link StateBackup}, held in memory. Immutable. */
@@ -146,6 +147,10 @@ public final class ExportedState {
               .build()
               .toByteString());
     }
+    // This entry rebinds the published cluster grants, even if it is empty, so it must follow the
+    // chunks with the users and roles.
+    ByteString settings = ByteString.copyFrom(StateKeys.warehouseSettings());
+    changed.put(settings, Objects.requireNonNullElse(changed.remove(settings), ByteString.EMPTY));
     return new ExportedState(changed);
   }
 

@@ -75,6 +75,7 @@ public final class StateBackup {
   public static void restore(MetaLog log, InputStream copy) throws IOException {
     Transaction.Builder next = Transaction.newBuilder();
     int bytes = 0;
+    WarehouseSettings settings = null;
     for (Mutation each = Mutation.parseDelimitedFrom(copy);
         each != null;
         each = Mutation.parseDelimitedFrom(copy)) {
@@ -83,7 +84,7 @@ public final class StateBackup {
         continue;
       }
       if (Arrays.equals(each.getKey().toByteArray(), StateKeys.warehouseSettings())) {
-        new SettingsStore(log).restore(WarehouseSettings.parseFrom(each.getPut()));
+        settings = WarehouseSettings.parseFrom(each.getPut());
         continue;
       }
       if (bytes + each.getSerializedSize() > TRANSACTION_BYTES && bytes > 0) {
@@ -95,6 +96,10 @@ public final class StateBackup {
       bytes += each.getSerializedSize();
     }
     write(log, next);
+    // Grants are bound to the restored users and roles, whose keys sort after the settings.
+    if (settings != null) {
+      new SettingsStore(log).restore(settings);
+    }
   }
 
   private static void write(MetaLog log, Transaction.Builder transaction) {

@@ -3,18 +3,23 @@ package dev.weir.meta.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Ids;
+import dev.weir.meta.backup.ExportedState;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.RaftNode;
 import dev.weir.meta.state.StateKeys;
+import dev.weir.meta.state.v1.Mutation;
+import dev.weir.meta.state.v1.PrincipalRecord;
 import dev.weir.meta.state.v1.TenantRecord;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +79,27 @@ class SettingsStoreIT {
       store.put(grantedTo("").toBuilder().setDefaultCluster("other").build());
       StateBackup.restore(raft, new ByteArrayInputStream(backup));
       assertThat(store.load()).isEqualTo(bound.toBuilder().setDefaultCluster("other").build());
+    }
+  }
+
+  @Test
+  void shouldBindAGrantThatTheBackupLacksToTheRestoredUser() throws IOException {
+    ByteString.Output backup = ByteString.newOutput();
+    Mutation.newBuilder()
+        .setKey(ByteString.copyFrom(StateKeys.principal("default", "ada")))
+        .setPut(PrincipalRecord.newBuilder().setGeneration(3).build().toByteString())
+        .build()
+        .writeDelimitedTo(backup);
+    ExportedState state = ExportedState.parse(backup.toByteString().newInput());
+    try (RaftNode raft = start()) {
+      SettingsStore store = new SettingsStore(raft);
+      store.put(grantedTo(""));
+
+      for (ByteString chunk : state.forImport(Map.of()).toChunks()) {
+        StateBackup.restore(raft, chunk.newInput());
+      }
+
+      assertThat(store.load()).isEqualTo(grantedTo(Ids.of("ada", 3)));
     }
   }
 
