@@ -58,7 +58,6 @@ public final class ExplainOutput {
         new PlanFormatter(tables, bytesRead, columns, usesNumbers)
             .write(PlanSimplifier.of(PlanNode.of(profile.plan())));
     addTables(lines, tables, plan);
-    addRollup(lines, plan);
 
     JsonNode query = profile.root().path("query");
     lines.add(
@@ -70,6 +69,7 @@ public final class ExplainOutput {
             query.path("total_row_groups_to_scan").asLong(),
             bytesRead.of(profile, plan),
             profile.cpuMicros() / MICROS_PER_MILLI));
+    addRollup(lines, plan);
     return lines;
   }
 
