@@ -6,6 +6,7 @@ import static dev.weir.server.testing.TestingQueryRunner.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.meta.v1.Grant;
+import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.RollupUse;
 import dev.weir.contracts.query.SqlDialect;
@@ -205,6 +206,17 @@ class RollupDifferentialIT {
     assertThat(rollup(query)).isNull();
     assertThat(json(nodes.with.run(query.withSql("EXPLAIN " + query.sql()))))
         .doesNotContain("Rollup");
+  }
+
+  @Test
+  void shouldNotReportTheRollupToAGuest() {
+    nodes.grant(Grant.newBuilder().setObject("default.orders"));
+    Caller guest = new Caller("default", "role/readers", "Guest", List.of("readers"), false);
+    QueryRequest query = request(guest, "SELECT g, sum(q) FROM orders GROUP BY g");
+
+    assertThat(nodes.compare(query, false)).isEqualTo(Outcome.ROLLUP);
+    assertThat(rollup(query)).isNull();
+    assertThat(rollup(query.withCaller(nodes.reader)).used()).isTrue();
   }
 
   private RollupUse rollup(QueryRequest request) {

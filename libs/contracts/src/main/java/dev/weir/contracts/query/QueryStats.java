@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param filesStreamed number of files read that were streamed because they do not fit in the
  *     node's file cache; null if there are none
  * @param rollup the rollup that was used, or why none was; null without an aggregate, on a result
- *     cache hit, and if a row filter applies
+ *     cache hit, for a guest, and if a row filter applies
  */
 public record QueryStats(
     boolean cacheHit,
@@ -83,6 +83,31 @@ public record QueryStats(
         List.of(),
         List.of(),
         null,
+        null);
+  }
+
+  /** Returns a copy without the rollup, whose detail names columns of the statement. */
+  public QueryStats withoutRollup() {
+    return new QueryStats(
+        cacheHit,
+        queuedMicros,
+        planMicros,
+        runMicros,
+        totalMicros,
+        cpuMicros,
+        rowsReturned,
+        bytesReturned,
+        rowsRead,
+        bytesRead,
+        bytesFetched,
+        rowsTotal,
+        filesRead,
+        filesTotal,
+        percent,
+        truncated,
+        tables,
+        stages,
+        filesStreamed,
         null);
   }
 
