@@ -148,6 +148,7 @@ final class EngineComponents implements AutoCloseable {
             caches,
             new HotDatabaseBuilder(duck, locator, scans),
             planner,
+            store,
             new HotTierMetrics(metrics));
     IcebergMetadataCache metadata = new IcebergMetadataCache(io, caches.metadataBytesMax());
     DuckSessions sessions =

@@ -12,6 +12,7 @@ import dev.weir.engine.execution.duckdb.IdleGate;
 import dev.weir.engine.planner.FilePlanner;
 import dev.weir.engine.planner.HotScan;
 import dev.weir.engine.planner.PlannedTable;
+import dev.weir.storage.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,8 +71,9 @@ public final class HotTier implements HotTables, AutoCloseable {
       EngineConfig.Caches sizes,
       HotDatabaseBuilder builder,
       FilePlanner planner,
+      ObjectStore store,
       HotTierMetrics metrics) {
-    this.files = new HotTierFiles(folder, build, sizes, index);
+    this.files = new HotTierFiles(folder, build, sizes, index, store);
     this.writer = new HotTierWriter(builder, planner, index, files, metrics);
     this.gate = builder.idleGate();
     this.scheduler = new HotTierScheduler(index, writer, gate, thread);
@@ -94,11 +96,13 @@ public final class HotTier implements HotTables, AutoCloseable {
       EngineConfig.Caches sizes,
       HotDatabaseBuilder builder,
       FilePlanner planner,
+      ObjectStore store,
       HotTierMetrics metrics) {
-    HotTier tier = new HotTier(folder, build, sizes, builder, planner, metrics);
+    HotTier tier = new HotTier(folder, build, sizes, builder, planner, store, metrics);
     metrics.watch(tier::bytes, tier::tables);
     tier.thread.execute(() -> tier.files.restore(builder));
     tier.thread.execute(tier.restored::countDown);
+    tier.thread.execute(tier.files::removePurged);
     tier.sweeper.start();
     return tier;
   }

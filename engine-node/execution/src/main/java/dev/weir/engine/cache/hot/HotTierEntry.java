@@ -27,6 +27,9 @@ final class HotTierEntry {
   long bytes;
   volatile long lastUsedMillis;
 
+  /** When the store was last checked for the file's source. Confined to the background thread. */
+  long lastCheckedMillis;
+
   HotTierEntry(HotDatabase database, long lastUsedMillis) {
     this.database = database;
     this.bytes = database.bytes();

@@ -3,9 +3,11 @@ package dev.weir.engine.cache.hot;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.files.FileTrees;
+import dev.weir.engine.execution.duckdb.HotContents;
 import dev.weir.engine.execution.duckdb.HotDatabaseBuilder;
 import dev.weir.engine.execution.duckdb.ScratchDirectory;
 import dev.weir.engine.execution.duckdb.SharedDisk;
+import dev.weir.storage.ObjectStore;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -29,10 +33,13 @@ final class HotTierFiles {
   /** A database file, or one of the logs that DuckDB writes beside it. */
   private static final Pattern NAME = Pattern.compile("(([1-9]\\d{0,17})\\.duckdb)(\\..+)?");
 
-  /** How long an unread file is retained. A node does not learn that a table was dropped. */
+  /** How long an unread file is retained. */
   private static final Duration RETENTION = Duration.ofDays(4);
 
   private static final Duration HISTORICAL_RETENTION = Duration.ofMinutes(5);
+
+  /** A node is not notified of a purge, so it checks the store for files unread this long. */
+  private static final Duration SOURCE_CHECK_INTERVAL = Duration.ofMinutes(30);
 
   /** A checkpoint blocks refreshes, so a file that keeps changing is left to DuckDB's log limit. */
   private static final Duration CHECKPOINT_DELAY = Duration.ofMinutes(1);
@@ -41,6 +48,7 @@ final class HotTierFiles {
   private final SharedDisk disk;
   private final long bytesMax;
   private final HotTierIndex index;
+  private final ObjectStore store;
   private final List<Long> found = new ArrayList<>();
   private long lastNumber;
 
@@ -50,10 +58,12 @@ final class HotTierFiles {
    *
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
-  HotTierFiles(Path folder, String build, EngineConfig.Caches sizes, HotTierIndex index) {
+  HotTierFiles(
+      Path folder, String build, EngineConfig.Caches sizes, HotTierIndex index, ObjectStore store) {
     this.directory = folder.toAbsolutePath().resolve(build);
     this.bytesMax = sizes.hotBytesMax();
     this.index = index;
+    this.store = store;
     try {
       for (Path other : FileTrees.list(Files.createDirectories(directory.getParent()))) {
         if (!other.equals(directory) || bytesMax <= 0) {
@@ -133,6 +143,37 @@ final class HotTierFiles {
       saveLastUse(entry);
     }
     enforceLimit(); // other processes may have filled the disk
+    removePurged();
+  }
+
+  /** Removes the unread files whose source data was deleted from the store. */
+  void removePurged() {
+    long now = System.currentTimeMillis();
+    try {
+      for (HotTierEntry entry : index.list()) {
+        long last = Math.max(entry.lastUsedMillis, entry.lastCheckedMillis);
+        if (now - last > SOURCE_CHECK_INTERVAL.toMillis()) {
+          entry.lastCheckedMillis = now;
+          if (isPurged(entry.contents())) {
+            index.retire(entry);
+          }
+        }
+      }
+    } catch (IOException | RuntimeException e) {
+      // In an outage, each further check would block the background thread as well.
+      LOG.debug("cannot check the data files of the hot tier", e);
+    }
+  }
+
+  /** Tests the largest data file, which compaction is least likely to have replaced. */
+  private boolean isPurged(HotContents contents) throws IOException {
+    Optional<String> largest =
+        contents.files().entrySet().stream()
+            .max(Map.Entry.comparingByValue(Comparator.comparingLong(HotContents.Copy::rows)))
+            .map(Map.Entry::getKey);
+    return !contents.header().foreign()
+        && largest.isPresent()
+        && store.head(store.keyOf(largest.get())).isEmpty();
   }
 
   private static boolean isExpired(HotTierEntry entry) {

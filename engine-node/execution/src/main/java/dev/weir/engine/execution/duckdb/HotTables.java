@@ -61,13 +61,19 @@ public interface HotTables {
             .mapToLong(key -> ScannedRows.of(read.get(key).schema(), tables.get(key)))
             .sum();
     Map<RelationKey, Lease> leases = new LinkedHashMap<>();
-    read.forEach(
-        (key, table) -> {
-          Lease lease = lease(table, tables.get(key), columns.getOrDefault(key, Set.of()), rows);
-          if (lease != null) {
-            leases.put(key, lease);
-          }
-        });
+    try {
+      read.forEach(
+          (key, table) -> {
+            Lease lease = lease(table, tables.get(key), columns.getOrDefault(key, Set.of()), rows);
+            if (lease != null) {
+              leases.put(key, lease);
+            }
+          });
+    } catch (RuntimeException e) {
+      // A leaked lease would block every later refresh and the eviction of its file.
+      leases.values().forEach(Lease::close);
+      throw e;
+    }
     return leases;
   }
 }

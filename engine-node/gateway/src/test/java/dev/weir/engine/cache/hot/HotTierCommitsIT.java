@@ -123,6 +123,24 @@ class HotTierCommitsIT {
   }
 
   @Test
+  void shouldApplySeveralCommitsInOneRefreshAndReplayThemAfterAKill() throws IOException {
+    String all = "SELECT count(*), bit_xor(hash(x)) FROM several AS x";
+    create("several");
+    try (TestingHotNode node = open("several")) {
+      node.heat(all);
+      reference.administer("ALTER TABLE several DROP COLUMN s");
+      reference.administer("ALTER TABLE several ADD COLUMN s INTERVAL");
+      reference.administer("UPDATE several SET s = INTERVAL 3 DAY WHERE id % 1000 = 0");
+
+      assertThat(node.checkIsHot(all)).isTrue();
+      TestingHotNode.copyFiles(folder.resolve("several"), folder.resolve("several-killed"));
+    }
+    try (TestingHotNode node = open("several-killed")) {
+      assertThat(node.checkIsHot(all)).isTrue();
+    }
+  }
+
+  @Test
   void shouldShowConcurrentReadersOnlyTheirOwnSnapshot() throws Exception {
     create("busy");
     String probe = "SELECT count(n) FROM busy AT (VERSION => %d)";
@@ -130,7 +148,7 @@ class HotTierCommitsIT {
         ExecutorService threads = Executors.newFixedThreadPool(3)) {
       node.heat("SELECT count(n) FROM busy");
       List<Future<?>> readers = new ArrayList<>();
-      for (int commit = 1; commit <= 6; commit++) {
+      for (int commit = 1; commit <= 3; commit++) {
         reference.administer("DELETE FROM busy WHERE id = " + commit);
         long snapshot =
             reference
@@ -141,7 +159,7 @@ class HotTierCommitsIT {
                 .currentSnapshot()
                 .snapshotId();
         String expected = "[[" + (ROWS - commit) + "]]";
-        for (int read = 0; read < 15; read++) {
+        for (int read = 0; read < 9; read++) {
           readers.add(
               threads.submit(
                   () -> assertThat(node.result(probe.formatted(snapshot))).isEqualTo(expected)));

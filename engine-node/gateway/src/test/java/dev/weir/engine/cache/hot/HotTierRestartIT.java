@@ -3,7 +3,9 @@ package dev.weir.engine.cache.hot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.files.FileTrees;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
+import dev.weir.storage.ObjectStore;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -11,8 +13,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.Table;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +44,7 @@ class HotTierRestartIT {
         "CREATE TABLE t AS SELECT (hash(range) >> 40)::INT AS n FROM range(200000)");
     try (TestingHotNode node = open(stopped)) {
       node.heat(SUM);
-      reference.administer("UPDATE t SET n = 1 WHERE n % 200 = 0");
+      reference.administer("UPDATE t SET n = 1 WHERE n > 16700000");
       node.heat(SUM);
       TestingHotNode.copyFiles(stopped, killed);
     }
@@ -57,6 +63,8 @@ class HotTierRestartIT {
   void shouldServeTheFirstQueryAfterARestart() {
     try (TestingHotNode node = open(stopped)) {
       assertThat(node.checkIsHot(SUM)).isTrue();
+      assertThat(node.checkIsHot("SELECT count(*), min(n), max(n) FROM t")).isTrue();
+      assertThat(node.checkIsHot("FROM t ORDER BY n DESC LIMIT 3")).isTrue();
       assertThat(node.metric("fills_total")).isZero();
     }
   }
@@ -80,8 +88,15 @@ class HotTierRestartIT {
     SMALLER_LIMIT
   }
 
+  @Tag("long")
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"EMPTY", "TRUNCATED", "UNREAD", "SMALLER_LIMIT"})
+  void shouldDiscardAFileAtStartup(Fault fault, @TempDir Path root) throws IOException {
+    shouldDiscardAnUnusableFile(fault, root);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"OVERWRITTEN", "OTHER_BUILD"})
   void shouldDiscardAnUnusableFile(Fault fault, @TempDir Path root) throws IOException {
     Path directory = TestingHotNode.copyFiles(killed, root);
     Path file = directory.resolve("1.duckdb");
@@ -128,17 +143,33 @@ class HotTierRestartIT {
   }
 
   @Test
-  void shouldNotServeATableThatTookOverTheName(@TempDir Path root) {
+  void shouldDeleteOnlyTheFileOfAPurgedTable(@TempDir Path root) throws Exception {
     String sum = "SELECT sum(n) FROM replaced";
     reference.administer("CREATE TABLE replaced AS FROM t");
+    Path directory = TestingHotNode.copyFiles(killed, root);
     try (TestingHotNode node = open(root)) {
       node.heat(sum);
+      // The testing meta service deletes no data files.
+      Table table =
+          reference.warehouse().meta().catalog().loadTable(TestingIcebergWarehouse.id("replaced"));
+      ObjectStore store = reference.warehouse().store();
+      for (DataFile file : table.currentSnapshot().addedDataFiles(table.io())) {
+        store.delete(List.of(store.keyOf(file.location())));
+      }
+      reference.administer("DROP TABLE replaced");
+      reference.administer("CREATE TABLE replaced AS SELECT -n AS n FROM t");
+      assertThat(node.checkIsHot(sum)).isFalse();
     }
-    reference.administer("DROP TABLE replaced");
-    reference.administer("CREATE TABLE replaced AS SELECT -n AS n FROM t");
+    Path purged = directory.resolve("2.duckdb");
+    FileTime unread = FileTime.from(Instant.now().minus(Duration.ofHours(1)));
+    Files.setLastModifiedTime(directory.resolve("1.duckdb"), unread);
+    Files.setLastModifiedTime(purged, unread);
 
     try (TestingHotNode node = open(root)) {
-      assertThat(node.checkIsHot(sum)).isFalse();
+      while (Files.exists(purged)) {
+        Thread.sleep(20);
+      }
+      assertThat(node.checkIsHot(SUM)).isTrue();
     }
   }
 
