@@ -13,16 +13,33 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 
 /**
  * Reads a file in blocks, processes them on several threads and delivers the results in file order.
- * A file of one block starts no thread.
+ * A file of one block starts no thread. Neither does a file that is read while another has the
+ * workers, so concurrent loads add one block each to the memory in use and never wait.
  */
 record BlockPipeline(Path file, BlockSyntax syntax, int blockBytes) {
   /** The single thread that reads the file cannot keep more threads busy. */
   private static final int THREADS_MAX = 8;
 
   private static final int PENDING_BLOCKS_PER_THREAD = 4;
+
+  /**
+   * A pending block can expand to about 4 MiB, so together they take a quarter of the heap at most.
+   */
+  private static final long HEAP_BYTES_PER_THREAD = 64L << 20;
+
+  private static final int THREADS =
+      Math.clamp(
+          Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_THREAD,
+          1,
+          Math.min(THREADS_MAX, Runtime.getRuntime().availableProcessors()));
+
+  /** The permit to start workers; static because the processors and the heap are process-wide. */
+  private static final Semaphore WORKERS = new Semaphore(1);
+
   private static final int PADDING_BYTES = 2 * Long.BYTES;
   private static final byte[] BYTE_ORDER_MARK = "\ufeff".getBytes(StandardCharsets.UTF_8);
 
@@ -42,18 +59,35 @@ record BlockPipeline(Path file, BlockSyntax syntax, int blockBytes) {
    * @throws WeirException CANCELLED if the thread is interrupted
    */
   <T> void run(Task<T> task, Sink<T> sink) throws IOException {
-    int threads = Math.min(THREADS_MAX, Runtime.getRuntime().availableProcessors());
-    Deque<Future<T>> pending = new ArrayDeque<>();
-    try (InputStream in = TextSource.open(file);
-        ExecutorService workers =
-            Executors.newFixedThreadPool(
-                threads, Thread.ofPlatform().daemon().name("file-reader-", 0).factory())) {
+    try (InputStream in = TextSource.open(file)) {
       Splitter splitter = new Splitter(in, syntax, blockBytes);
       TextBlock text = splitter.next();
       for (; !text.last(); text = splitter.next()) {
+        if (WORKERS.tryAcquire()) {
+          try {
+            runInParallel(text, splitter, task, sink);
+            return;
+          } finally {
+            WORKERS.release();
+          }
+        }
+        sink.accept(task.process(text));
+      }
+      sink.accept(task.process(text));
+    }
+  }
+
+  private static <T> void runInParallel(
+      TextBlock first, Splitter splitter, Task<T> task, Sink<T> sink) throws IOException {
+    Deque<Future<T>> pending = new ArrayDeque<>();
+    try (ExecutorService workers =
+        Executors.newFixedThreadPool(
+            THREADS, Thread.ofPlatform().daemon().name("file-reader-", 0).factory())) {
+      TextBlock text = first;
+      for (; !text.last(); text = splitter.next()) {
         TextBlock submitted = text;
         pending.add(workers.submit(() -> task.process(submitted)));
-        if (pending.size() == threads * PENDING_BLOCKS_PER_THREAD) {
+        if (pending.size() == THREADS * PENDING_BLOCKS_PER_THREAD) {
           sink.accept(await(pending.remove()));
         }
       }
@@ -67,10 +101,7 @@ record BlockPipeline(Path file, BlockSyntax syntax, int blockBytes) {
 
   private static <T> T await(Future<T> result) throws IOException {
     try {
-      // A completed future ignores the interrupt.
-      if (!Thread.currentThread().isInterrupted()) {
-        return result.get();
-      }
+      return result.get();
     } catch (InterruptedException cancelled) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException failure) {
@@ -98,6 +129,7 @@ record BlockPipeline(Path file, BlockSyntax syntax, int blockBytes) {
     }
 
     TextBlock next() throws IOException {
+      ReadFailures.checkCancelled();
       byte[] bytes = Arrays.copyOf(remainder, blockBytes + PADDING_BYTES);
       int length =
           remainder.length + in.readNBytes(bytes, remainder.length, blockBytes - remainder.length);

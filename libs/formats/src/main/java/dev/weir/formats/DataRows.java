@@ -55,6 +55,7 @@ final class DataRows implements Closeable {
 
   private boolean nextNonBlank() throws IOException {
     while (rows.next()) {
+      ReadFailures.checkCancelled();
       if (rows.isBlank() || rows.line() < header.firstLine() || isCodeFence()) {
         continue;
       }

@@ -35,11 +35,21 @@ record JsonBlockSyntax(boolean array, String rowPrefix) implements BlockSyntax {
   public int findBoundary(byte[] bytes, int from, int to) {
     byte[] prefix = rowPrefix.getBytes(StandardCharsets.UTF_8);
     for (int at = to - prefix.length; at > from; at--) {
-      if ((array || bytes[at - 1] == '\n') && ByteSearch.startsWith(bytes, at, prefix)) {
+      if (ByteSearch.startsWith(bytes, at, prefix)
+          && (array ? followsComma(bytes, from, at) : bytes[at - 1] == '\n')) {
         return at;
       }
     }
     return from;
+  }
+
+  /** Rules out the value of a key, which often has the same first key as the rows. */
+  private static boolean followsComma(byte[] bytes, int from, int position) {
+    int at = position - 1;
+    while (at > from && Character.isWhitespace(bytes[at])) {
+      at--;
+    }
+    return bytes[at] == ',';
   }
 
   @Override

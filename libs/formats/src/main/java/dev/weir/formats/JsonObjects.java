@@ -56,6 +56,7 @@ record JsonObjects(
     try (JsonParser parser = JSON.createParser(source.reader())) {
       try {
         for (; nextObject(parser); count++) {
+          ReadFailures.checkCancelled();
           readKeys(parser, all, conflicting);
         }
       } catch (JsonProcessingException failure) {

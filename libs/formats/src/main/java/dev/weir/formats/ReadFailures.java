@@ -14,6 +14,13 @@ final class ReadFailures {
 
   private ReadFailures() {}
 
+  /** Throws CANCELLED if the thread is interrupted, which file streams ignore. */
+  static void checkCancelled() {
+    if (Thread.currentThread().isInterrupted()) {
+      throw toWeirException(new ClosedByInterruptException(), null);
+    }
+  }
+
   /**
    * @param charset the character set being decoded; null if the failure occurred before decoding
    */

@@ -17,6 +17,7 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 record TextSource(Path file, Charset charset, boolean guessed) {
   private static final int SAMPLE_BYTES = 1 << 20;
+  private static final int SMALL_SAMPLE_LENGTH = 1 << 14;
   private static final char BYTE_ORDER_MARK = '\ufeff';
   private static final int GZIP = 0x1f8b;
   private static final int ZSTD = 0x28b52ffd;
@@ -74,6 +76,7 @@ record TextSource(Path file, Charset charset, boolean guessed) {
     try (InputStream in = open(file)) {
       int length = 0;
       while (length >= 0 && ByteSearch.isAscii(buffer, length)) {
+        ReadFailures.checkCancelled();
         length = in.read(buffer);
       }
       return length < 0;
@@ -85,6 +88,7 @@ record TextSource(Path file, Charset charset, boolean guessed) {
     try (InputStream in = open(file)) {
       byte[] chunk = in.readNBytes(SAMPLE_BYTES);
       while (chunk.length > 0) {
+        ReadFailures.checkCancelled();
         int end = CharsetDetector.completeUtf8Length(chunk);
         if (!CharsetDetector.canDecode(StandardCharsets.UTF_8, chunk, end)) {
           return chunk;
@@ -139,13 +143,16 @@ record TextSource(Path file, Charset charset, boolean guessed) {
 
   /** Returns the beginning of the text, ending at a line break if possible. */
   String sample() throws IOException {
-    char[] text = new char[SAMPLE_BYTES];
+    char[] text = new char[SMALL_SAMPLE_LENGTH];
     int length = 0;
     try (Reader reader = reader()) {
       for (int read = reader.read(text, 0, text.length);
           read > 0;
           read = reader.read(text, length, text.length - length)) {
         length += read;
+        if (length == SMALL_SAMPLE_LENGTH) {
+          text = Arrays.copyOf(text, SAMPLE_BYTES);
+        }
       }
     }
     String sample = new String(text, 0, length);

@@ -83,6 +83,40 @@ class CleanFileDifferentialTest {
   }
 
   @Test
+  void shouldReadRareValuesAlike() throws Exception {
+    for (String value :
+        List.of(
+            "{\"id\":2}",
+            "\"a\\u0000b\\/\\\\\"",
+            "\"\\ufeff\\uffff\\u2028\\u001f\"",
+            "[NaN,1e999,-0,]",
+            "[".repeat(499) + "]".repeat(499),
+            "9".repeat(39),
+            "-9223372036854775808",
+            "-0e-99",
+            "\"9999-12-31T23:59:59.999999-14:59\"",
+            "\"1000-01-01T00:00:00Z\"")) {
+      String row = "{\"id\":1,\"v\":" + value + "}";
+      Files.writeString(file, "[" + (row + ", ").repeat(8_000 / row.length()) + row + "]");
+      assertReadAlike(true, value);
+    }
+    for (String value : List.of(" ", "\ufeff", "a\\", "\"\"\"\"", "\"\1\"", "\"\r\r\n\"", "tRuE")) {
+      Files.writeString(file, "v,id,w\n" + (value + ",1," + value + "\r\n").repeat(500));
+      assertReadAlike(false, value);
+    }
+  }
+
+  private void assertReadAlike(boolean json, String value) throws Exception {
+    // Without an encoding, a file with many control characters is refused as binary.
+    Map<FileOption, String> options = Map.of(FileOption.ENCODING, "utf-8");
+    Outcome parallel = read(json, options, Map.of(), 1_500);
+    assertThat(parallel.observed())
+        .as(value)
+        .isEqualTo(read(json, options, Map.of(), SEQUENTIAL).observed());
+    assertThat(parallel.clean()).as("%s is read in parallel", value).isTrue();
+  }
+
+  @Test
   void shouldCheckAFileAgainThatChangedAfterProfiling() throws Exception {
     RowFile rows = openNumbers();
     assertThat(rows.inferType(0)).isEqualTo("BIGINT");
