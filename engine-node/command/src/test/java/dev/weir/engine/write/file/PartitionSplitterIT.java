@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.transforms.Transforms;
 import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
 import org.junit.jupiter.api.AfterEach;
@@ -121,6 +122,62 @@ class PartitionSplitterIT {
   }
 
   @Test
+  void shouldAgreeWithIcebergOnCombinedTransforms() throws Exception {
+    PartitionSpec spec =
+        PartitionSpec.builderFor(SCHEMA)
+            .bucket("the \"id\"", 3)
+            .truncate("filename", 1)
+            .alwaysNull("n")
+            .build();
+    var bucket = Transforms.<Long>bucket(3).bind(Types.LongType.get());
+
+    List<WrittenFile> files =
+        split(
+            "nullif(range // 3 - 20, 0), ['a', 'é'][range % 3 + 1] || range, range FROM range(120)",
+            spec, List.of(), LARGE);
+
+    assertThat(files).hasSize(12);
+    assertThat(TableWriter.rowsOf(files)).isEqualTo(120);
+    for (WrittenFile file : files) {
+      try (var statement = connection.createStatement();
+          var rows =
+              statement.executeQuery("FROM " + StoredFiles.writtenRelation(List.of(file.path())))) {
+        while (rows.next()) {
+          String name = rows.getString(2);
+          assertThat(value(file)).isEqualTo(bucket.apply((Long) rows.getObject(1)));
+          assertThat(file.partition().get(1)).isEqualTo(name == null ? null : name.substring(0, 1));
+        }
+      }
+    }
+  }
+
+  @Test
+  void shouldRetainSortOrderAcrossManyFiles() throws Exception {
+    run.execute(connection, "SET threads = 4");
+
+    List<WrittenFile> files =
+        split("range, md5(range::VARCHAR), range = 0 FROM range(40000)", "n", 1_000);
+
+    assertThat(TableWriter.rowsOf(files)).isEqualTo(40_000);
+    assertSorted(files);
+  }
+
+  @Test
+  void shouldFindADuplicateKeyInFilesThatLostTheirOrder() throws Exception {
+    List<Path> files =
+        split(
+                "range % 9999, md5(range::VARCHAR), range FROM range(10000)",
+                PartitionSpec.unpartitioned(), List.of(), 1_000)
+            .stream()
+            .map(WrittenFile::path)
+            .toList();
+
+    assertThat(KeyCheck.duplicateWithin(run, connection, files, List.of("the \"id\""))).isPresent();
+    assertThat(KeyCheck.duplicateWithin(run, connection, files, List.of("the \"id\"", "n")))
+        .isEmpty();
+  }
+
+  @Test
   void shouldSplitALargePartitionInSortOrder() throws Exception {
     List<WrittenFile> files =
         split("range, md5(range::VARCHAR), range % 100 = 0 FROM range(30000)", "n", 200_000);
@@ -153,15 +210,13 @@ class PartitionSplitterIT {
   }
 
   private List<WrittenFile> split(String select, String column, long fileBytes) throws Exception {
-    TableLayout layout =
-        new TableLayout(
-            SCHEMA,
-            PartitionSpec.builderFor(SCHEMA).identity(column).build(),
-            List.of(),
-            List.of(ID + " DESC NULLS LAST"),
-            fileBytes,
-            2_048,
-            "V2");
+    PartitionSpec spec = PartitionSpec.builderFor(SCHEMA).identity(column).build();
+    return split(select, spec, List.of(ID + " DESC NULLS LAST"), fileBytes);
+  }
+
+  private List<WrittenFile> split(
+      String select, PartitionSpec spec, List<String> orderBy, long fileBytes) throws Exception {
+    TableLayout layout = new TableLayout(SCHEMA, spec, List.of(), orderBy, fileBytes, 2_048, "V2");
     String rows =
         "SELECT a AS "
             + ID

@@ -26,10 +26,13 @@ import org.duckdb.DuckDBConnection;
 public final class DataFileWriter {
 
   /**
-   * Maximum number of files into which a write is split in sort order. For more files, DuckDB
-   * splits the output itself while writing, which loses the sort order.
+   * Maximum number of files into which an unpartitioned write is split in sort order. For more
+   * files, DuckDB splits the output itself while writing, which loses the sort order.
    */
   private static final int ORDERED_SPLITS_MAX = 64;
+
+  /** The directory of the files that DuckDB split itself. */
+  private static final String UNORDERED_FOLDER = "unordered";
 
   /**
    * DuckDB's virtual column for a row's position in its file. A real column with this name hides
@@ -43,7 +46,7 @@ public final class DataFileWriter {
    * @param connection runs the query and must be allowed to write to {@code folder}
    * @param source a query whose columns have the names and types of the layout's schema
    * @param folder an empty or nonexistent directory
-   * @return the files in row order; empty if there are no rows
+   * @return the files, in row order unless {@link #isUnordered}; empty if there are no rows
    */
   public static List<WrittenFile> write(
       CancellableSqlRunner run,
@@ -102,9 +105,9 @@ public final class DataFileWriter {
     String rows = "SELECT " + columns + " FROM read_parquet(" + SqlText.string(whole.file()) + ")";
     List<Statistics> files = new ArrayList<>();
     boolean hidden = layout.schema().caseInsensitiveFindField(ROW_NUMBER) != null;
-    if (parts > ORDERED_SPLITS_MAX || hidden) {
+    if (hidden || (parts > ORDERED_SPLITS_MAX && layout.partitioning().isUnpartitioned())) {
       String limit = ", FILE_SIZE_BYTES '" + layout.fileBytes() + "B', FILENAME_PATTERN 'part-{i}'";
-      files.addAll(copy(run, connection, rows, layout, folder.resolve("parts"), limit));
+      files.addAll(copy(run, connection, rows, layout, folder.resolve(UNORDERED_FOLDER), limit));
       files.sort(Comparator.comparingInt(file -> partNumber(Path.of(file.file()))));
     } else {
       long groups = Math.ceilDiv(whole.rows(), layout.rowGroupRows());
@@ -120,6 +123,11 @@ public final class DataFileWriter {
       throw SqlFailures.of(failure);
     }
     return files;
+  }
+
+  /** Returns whether a file of {@link #write} may have its row groups out of order. */
+  static boolean isUnordered(Path file) {
+    return file.endsWith(Path.of(UNORDERED_FOLDER).resolve(file.getFileName()));
   }
 
   private static String between(long first, long rows) {

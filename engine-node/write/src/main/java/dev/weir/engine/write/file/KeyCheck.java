@@ -53,17 +53,21 @@ public final class KeyCheck {
 
   /**
    * Finds a duplicate key in sorted files. Equal keys are adjacent, so one streaming pass over the
-   * key columns is enough.
+   * key columns is enough. The keys are sorted again only if splitting the files lost their order.
    */
   public static Optional<DuplicateKey> duplicateWithin(
       CancellableSqlRunner run, DuckDBConnection connection, List<Path> files, List<String> key)
       throws SQLException, InterruptedException {
+    String order =
+        files.stream().anyMatch(DataFileWriter::isUnordered)
+            ? "ORDER BY " + SqlText.names(key)
+            : "";
     String columns =
         IntStream.range(0, key.size())
             .mapToObj(
                 i -> {
                   String name = SqlText.name(key.get(i));
-                  return name + " AS k" + i + ", lag(" + name + ") OVER () AS p" + i;
+                  return name + " AS k" + i + ", lag(" + name + ") OVER (" + order + ") AS p" + i;
                 })
             .collect(Collectors.joining(", "));
     String same =
