@@ -5,11 +5,11 @@ import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
-import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.sql.FilterLiterals;
 import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,34 +116,25 @@ final class TermReader {
   }
 
   /**
-   * Refuses if a derived table declares a name that was read without a qualifier, because the
+   * Refuses if a derived table may have a name that was read without a qualifier, because the
    * rewrite would hide DuckDB's error.
    */
   void requireUnambiguous(FromItem joined) {
-    List<String> names = new ArrayList<>(joined.columnAliases());
-    Query query = joined instanceof FromItem.Subquery subquery ? subquery.query() : null;
-    if (joined instanceof FromItem.Table table && table.findCte() instanceof Query.Cte cte) {
-      names.addAll(cte.columnAliases().stream().skip(names.size()).toList());
-      query = cte.query();
-    }
-    if (query instanceof Query.Select select) {
-      for (Expr item : select.items().stream().skip(names.size()).toList()) {
-        names.add(
-            item.alias().isEmpty() && item instanceof Expr.Column column
-                ? column.path().getLast()
-                : item.alias());
-      }
-    }
+    Set<String> unqualified = new HashSet<>();
     terms.forEach(
         (expression, term) -> {
           if (term != null
               && expression instanceof Expr.Column column
               && column.path().size() == 1) {
-            Refusal.unless(
-                names.stream().noneMatch(name -> RowScope.isSame(name, column.path().getFirst())),
-                "a column name is ambiguous");
+            unqualified.add(RowScope.fold(column.path().getFirst()));
           }
         });
+    Refusal.unless(
+        unqualified.isEmpty()
+            || DerivedColumns.list(joined).stream()
+                .map(RowScope::fold)
+                .noneMatch(unqualified::contains),
+        "a column name is ambiguous");
   }
 
   static Refusal unsupported(Expr expression) {

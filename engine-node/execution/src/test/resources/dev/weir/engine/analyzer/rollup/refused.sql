@@ -66,3 +66,7 @@ SELECT max(qty + NULL), sum(qty + NULL), min(region || NULL), avg(qty + NULL) FR
 SELECT count(DISTINCT (shop, item)), count(DISTINCT [odd]) FROM sales -- the type of odd cannot be a key in this position
 SELECT count(*) FROM sales WHERE qty AND NOT odd::BOOLEAN -- the type of odd cannot be a key in this position
 SELECT shop AS s, (SELECT sum(alias.s)) FROM sales GROUP BY s -- may depend
+SELECT count(*) FROM sales JOIN (SELECT * FROM (SELECT 1 AS shop)) t ON shop = 1 -- ambiguous
+SELECT count(*) FROM sales JOIN (SELECT * FROM items LIMIT 1) t ON item = 1 -- ambiguous
+SELECT count(*) FROM sales JOIN (SELECT 1 AS shop UNION SELECT 2) t ON shop = 1 -- ambiguous
+SELECT count(*) FROM sales JOIN (SELECT 1 AS v UNION BY NAME SELECT 2 AS shop) t ON shop = 1 -- ambiguous

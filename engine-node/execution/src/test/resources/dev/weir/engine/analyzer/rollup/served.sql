@@ -144,3 +144,4 @@ SELECT count(*) + 1 AS N FROM sales WHERE qty = 2
 SELECT count(*) + 1.0 AS N FROM sales WHERE qty = 2
 SELECT count(*) + 1.00 AS N FROM sales WHERE qty = 2
 SELECT count(*) + '1' AS N FROM sales WHERE qty = 2
+SELECT count(*) FROM sales JOIN (SELECT * FROM (VALUES (1)) o(v) UNION SELECT 2 AS shop) t ON shop = v
