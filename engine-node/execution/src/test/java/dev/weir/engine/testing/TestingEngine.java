@@ -69,6 +69,16 @@ public final class TestingEngine implements AutoCloseable {
   }
 
   private TestingEngine(Path root, TestingIcebergWarehouse warehouse, boolean streams) {
+    this(root, warehouse, streams, Long.MAX_VALUE);
+  }
+
+  /** Creates an engine in which each load of a delete bitmap evicts all others. */
+  public static TestingEngine evictingDeletes(Path root, TestingIcebergWarehouse warehouse) {
+    return new TestingEngine(root, warehouse, false, 0);
+  }
+
+  private TestingEngine(
+      Path root, TestingIcebergWarehouse warehouse, boolean streams, long deleteBytesMax) {
     this.warehouse = warehouse;
     EngineConfig plain = EngineConfig.defaults(root.resolve("engine"), 2, 512L << 20);
     EngineConfig config =
@@ -92,7 +102,7 @@ public final class TestingEngine implements AutoCloseable {
         new ParquetScans(
             duck,
             places,
-            DeletedRows.open(duck, places, warehouse.io(), config.deletesFolder()),
+            DeletedRows.open(duck, places, warehouse.io(), config.deletesFolder(), deleteBytesMax),
             1_000);
     hot = new TestingHotTables(root, new HotDatabaseBuilder(duck, places, scans));
     StatementParser parser = new StatementParser(duck, FunctionPolicy.standard());

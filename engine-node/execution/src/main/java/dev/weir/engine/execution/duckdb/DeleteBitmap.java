@@ -5,12 +5,12 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.files.UncheckedIo;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -66,15 +66,43 @@ public final class DeleteBitmap {
 
   /** Keeps bitmaps readable despite eviction, until the result is first run. */
   public static Runnable pin(Collection<DeleteBitmap> bitmaps) {
-    List<DeleteBitmap> pinned = List.copyOf(bitmaps);
-    pinned.forEach(bitmap -> bitmap.references.incrementAndGet());
-    // A second release would take the cache's reference and leave it with a dead handle.
-    AtomicBoolean released = new AtomicBoolean();
-    return () -> {
-      if (!released.getAndSet(true)) {
-        pinned.forEach(DeleteBitmap::release);
+    Pins pins = new Pins();
+    bitmaps.forEach(pins::add);
+    return pins::close;
+  }
+
+  /** References that keep bitmaps readable despite eviction. Closing is idempotent. Thread-safe. */
+  public static final class Pins implements AutoCloseable {
+    private final Deque<DeleteBitmap> pinned = new ArrayDeque<>();
+
+    /** Pins and returns a bitmap. Must precede the next load, which may evict the bitmap. */
+    public synchronized DeleteBitmap add(DeleteBitmap bitmap) {
+      // A scan reports a bitmap that is already closed.
+      if (bitmap.tryRetain()) {
+        pinned.add(bitmap);
       }
-    };
+      return bitmap;
+    }
+
+    synchronized boolean isEmpty() {
+      return pinned.isEmpty();
+    }
+
+    @Override
+    public synchronized void close() {
+      while (!pinned.isEmpty()) {
+        pinned.remove().release();
+      }
+    }
+  }
+
+  /** Adds a reference, unless the last reference has been released. */
+  boolean tryRetain() {
+    return references.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+  }
+
+  long bytes() {
+    return file.bytes();
   }
 
   void release() {

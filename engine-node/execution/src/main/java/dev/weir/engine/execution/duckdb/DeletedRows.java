@@ -77,9 +77,9 @@ public final class DeletedRows {
     private long size;
     private boolean evicted;
 
-    Positions(BitmapFile file) {
-      bitmap = DeleteBitmap.open(file);
-      size = Math.max(ENTRY_BYTES_MIN, file.bytes());
+    Positions(DeleteBitmap bitmap) {
+      this.bitmap = bitmap;
+      size = Math.max(ENTRY_BYTES_MIN, bitmap.bytes());
       bytes.addAndGet(size);
     }
 
@@ -112,9 +112,17 @@ public final class DeletedRows {
   private final Path directory;
   private final Cache<String, Positions> cache;
   private final AtomicLong bytes = new AtomicLong();
+  private final long bytesMax;
+
+  /** Includes evicted bitmaps, so that a statement's SQL gets the handles that it has pinned. */
+  private final Cache<String, DeleteBitmap> loaded =
+      Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
+
   private boolean registered;
 
-  private DeletedRows(DuckEngine engine, DataFileLocator locator, FileIO io, Path directory) {
+  private DeletedRows(
+      DuckEngine engine, DataFileLocator locator, FileIO io, Path directory, long bytesMax) {
+    this.bytesMax = bytesMax;
     this.engine = engine;
     this.locator = locator;
     this.io = io;
@@ -137,8 +145,14 @@ public final class DeletedRows {
    */
   public static DeletedRows open(
       DuckEngine engine, DataFileLocator locator, FileIO io, Path directory) {
+    return open(engine, locator, io, directory, BYTES_MAX);
+  }
+
+  /** Creates an instance whose unpinned files take about {@code bytesMax} at most. */
+  public static DeletedRows open(
+      DuckEngine engine, DataFileLocator locator, FileIO io, Path directory, long bytesMax) {
     ScratchDirectory.open(directory);
-    return new DeletedRows(engine, locator, io, directory.toAbsolutePath());
+    return new DeletedRows(engine, locator, io, directory.toAbsolutePath(), bytesMax);
   }
 
   /**
@@ -171,7 +185,17 @@ public final class DeletedRows {
     if (cached != null && cached.bitmap.isDamaged()) {
       cache.asMap().remove(key, cached);
     }
-    return cache.get(key, missing -> materialize(table, file, deletes));
+    return cache.get(
+        key,
+        missing -> {
+          DeleteBitmap pinned = loaded.getIfPresent(key);
+          if (pinned != null && !pinned.isDamaged() && pinned.tryRetain()) {
+            return new Positions(pinned);
+          }
+          Positions created = materialize(table, file, deletes);
+          loaded.put(key, created.bitmap);
+          return created;
+        });
   }
 
   /** Registers the function on first use, so that a node without deletes does not load it. */
@@ -192,7 +216,7 @@ public final class DeletedRows {
    */
   private void evictLeastRecentlyUsed() {
     boolean evicted = true;
-    while (evicted && bytes.get() > BYTES_MAX) {
+    while (evicted && bytes.get() > bytesMax) {
       Set<String> oldest = cache.policy().expireAfterAccess().orElseThrow().oldest(1).keySet();
       cache.invalidateAll(oldest);
       evicted = !oldest.isEmpty();
@@ -378,7 +402,8 @@ public final class DeletedRows {
       readPositions(String.join(" UNION ALL ", queries), delete);
     }
     return new Positions(
-        BitmapFile.write(directory.resolve(UUID.randomUUID() + ".bitmap"), all::forEach));
+        DeleteBitmap.open(
+            BitmapFile.write(directory.resolve(UUID.randomUUID() + ".bitmap"), all::forEach)));
   }
 
   private void readPositions(String query, LongConsumer action) throws SQLException {

@@ -175,8 +175,12 @@ public final class HotDatabaseBuilder {
     Set<Integer> ids = source.columnIds();
     List<FileRead> reads = changes.added().stream().map(each -> new FileRead(each, ids)).toList();
     // Before the lease: waiting for delete files while holding it could deadlock.
-    Map<String, DeleteBitmap> deleted = loadDeletes(source, changes);
-    Runnable unpin = DeleteBitmap.pin(deleted.values());
+    Map<String, DeleteBitmap> deleted;
+    Runnable unpin;
+    try (DeleteBitmap.Pins loading = new DeleteBitmap.Pins()) {
+      deleted = loadDeletes(source, changes, loading);
+      unpin = DeleteBitmap.pin(deleted.values());
+    }
     try (DataFileLocator.Lease lease = locator.lease(reads, write.fetchDeadline())) {
       List<FileRows.Source> added =
           scans.sources(lease, source.table(), source.planned(), changes.added());
@@ -188,13 +192,14 @@ public final class HotDatabaseBuilder {
     }
   }
 
-  private Map<String, DeleteBitmap> loadDeletes(Source source, HotContents.Changes changes) {
+  private Map<String, DeleteBitmap> loadDeletes(
+      Source source, HotContents.Changes changes, DeleteBitmap.Pins pins) {
     Map<String, DeleteBitmap> deleted = new HashMap<>();
     for (DataFile file :
         Stream.concat(changes.added().stream(), changes.changed().stream()).toList()) {
       List<DeleteFile> deletes = source.planned().deletesOf(file);
       if (!deletes.isEmpty()) {
-        deleted.put(file.location(), scans.deleteBitmap(source.table(), file, deletes));
+        deleted.put(file.location(), pins.add(scans.deleteBitmap(source.table(), file, deletes)));
       }
     }
     return deleted;

@@ -42,18 +42,6 @@ public final class ParquetScans {
   }
 
   /**
-   * Materializes the deleted rows of a table's files. Must be called before the files are leased:
-   * waiting for more files while holding a lease could deadlock.
-   */
-  void materializeDeletes(ResolvedTable table, PlannedTable planned) {
-    for (DataFile file : planned.files()) {
-      if (!planned.deletesOf(file).isEmpty()) {
-        DeleteBitmap ignored = deleteBitmap(table, file, planned.deletesOf(file));
-      }
-    }
-  }
-
-  /**
    * Returns the FROM item that scans the given data files.
    *
    * @param lease the lease on the files

@@ -107,7 +107,6 @@ final class SessionFactory {
     DataFileLocator.Lease files = null;
     DuckSession session = null;
     try {
-      plan.forEachCold(scans::materializeDeletes);
       // Lease the files before creating the views, because DuckDB reads the files when it binds a
       // view.
       files = leases.lease(plan, reads, context);
@@ -159,7 +158,6 @@ final class SessionFactory {
       StatementPlan plan,
       List<FileRead> reads,
       Function<ViewSetSql, String> query) {
-    plan.forEachCold(scans::materializeDeletes);
     DataFileLocator.Lease files = leases.lease(plan, reads, context);
     DuckSession session = null;
     try {

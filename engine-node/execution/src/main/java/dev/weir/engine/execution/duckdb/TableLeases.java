@@ -7,7 +7,6 @@ import dev.weir.engine.planner.PlannedTable;
 import dev.weir.engine.planner.StatementPlan;
 import dev.weir.engine.session.QueryContext;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,19 +38,30 @@ final class TableLeases {
    * @throws dev.weir.contracts.error.WeirException as for {@link DataFileLocator#lease}
    */
   DataFileLocator.Lease lease(StatementPlan plan, List<FileRead> reads, QueryContext context) {
-    List<DeleteBitmap> bitmaps = new ArrayList<>();
-    plan.forEachCold((table, planned) -> bitmaps.addAll(deletedRows(table, planned).values()));
+    DeleteBitmap.Pins pins = new DeleteBitmap.Pins();
+    try {
+      // Before the lease: waiting for delete files while holding it could deadlock.
+      plan.forEachCold((table, planned) -> pinDeletes(table, planned, pins));
+      return leaseFiles(plan, reads, pins, context);
+    } catch (RuntimeException | Error e) {
+      pins.close();
+      throw e;
+    }
+  }
+
+  private DataFileLocator.Lease leaseFiles(
+      StatementPlan plan, List<FileRead> reads, DeleteBitmap.Pins pins, QueryContext context) {
     if (locator instanceof FileStreamer streamer && streamer.mayExceedCapacity(reads)) {
       Map<RelationKey, List<FileRead>> tables = byTable(plan, reads);
       Set<RelationKey> streamed = streamer.selectStreamed(tables, context.deadline());
       if (!streamed.isEmpty()) {
         tables.keySet().removeAll(streamed);
         List<FileRead> pinned = tables.values().stream().flatMap(List::stream).toList();
-        return stream(streamer, plan, streamed, pinned, bitmaps, context);
+        return stream(streamer, plan, streamed, pinned, pins, context);
       }
     }
     DataFileLocator.Lease files = locator.lease(reads, context.deadline(), context.peer());
-    return bitmaps.isEmpty() ? files : new LeaseWithBitmaps(files, DeleteBitmap.pin(bitmaps));
+    return pins.isEmpty() ? files : new LeaseWithBitmaps(files, pins::close);
   }
 
   private record LeaseWithBitmaps(DataFileLocator.Lease files, Runnable unpin)
@@ -106,20 +116,19 @@ final class TableLeases {
       StatementPlan plan,
       Set<RelationKey> streamed,
       List<FileRead> pinned,
-      List<DeleteBitmap> bitmaps,
+      DeleteBitmap.Pins pins,
       QueryContext context) {
     Map<RelationKey, Map<String, DeleteBitmap>> deletedRows = new HashMap<>();
     for (RelationKey key : streamed) {
-      deletedRows.put(key, deletedRows(table(plan, key), plan.tables().get(key)));
+      deletedRows.put(key, pinDeletes(table(plan, key), plan.tables().get(key), pins));
     }
     FileStreamer.Window window =
         streamer.leaseWithWindow(pinned, context.deadline(), context.peer());
     StreamingState state = StreamingState.open(context.queryId());
-    Runnable unpin = DeleteBitmap.pin(bitmaps);
     Map<RelationKey, StreamedTable> tables = new HashMap<>();
     StreamingLease lease = new StreamingLease(window, state, tables);
     try {
-      state.track(unpin, unpin);
+      state.track(pins, pins::close);
       registerFunction();
       for (RelationKey key : streamed) {
         PlannedTable planned = plan.tables().get(key);
@@ -134,8 +143,6 @@ final class TableLeases {
       throw DuckErrors.plain(e);
     } catch (RuntimeException | LinkageError e) {
       lease.close();
-      // The state of a cancelled statement tracks nothing.
-      unpin.run();
       throw e;
     }
   }
@@ -144,12 +151,14 @@ final class TableLeases {
     return (ResolvedTable) plan.resolution().relations().get(key);
   }
 
-  private Map<String, DeleteBitmap> deletedRows(ResolvedTable table, PlannedTable planned) {
+  private Map<String, DeleteBitmap> pinDeletes(
+      ResolvedTable table, PlannedTable planned, DeleteBitmap.Pins pins) {
     ParquetScans.requireParquet(table, planned.files());
     Map<String, DeleteBitmap> bitmaps = new HashMap<>();
     for (DataFile file : planned.files()) {
       if (!planned.deletesOf(file).isEmpty()) {
-        bitmaps.put(file.location(), scans.deleteBitmap(table, file, planned.deletesOf(file)));
+        bitmaps.put(
+            file.location(), pins.add(scans.deleteBitmap(table, file, planned.deletesOf(file))));
       }
     }
     return bitmaps;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.testing.TestingDeletes;
+import dev.weir.engine.testing.TestingEngine;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +19,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +96,24 @@ class DeleteBitmapTest {
     assertThatThrownBy(() -> positionsOf(bitmap)).isInstanceOf(WeirException.class);
     assertThat(bitmap.isDamaged()).isTrue();
     bitmap.release();
+  }
+
+  @Test
+  void shouldRunAStatementWhoseBitmapsExceedTheCache() throws IOException {
+    TestingIcebergWarehouse warehouse = new TestingIcebergWarehouse(folder);
+    try (TestingEngine engine = TestingEngine.evictingDeletes(folder, warehouse)) {
+      warehouse.table("t", Types.NestedField.required(1, "id", Types.LongType.get()));
+      TestingDeletes deletes = new TestingDeletes(warehouse, folder);
+      for (int i = 0; i < 3; i++) {
+        deletes.byPosition("t", warehouse.insert("t", "VALUES (10::BIGINT), (1)"), List.of(0L));
+      }
+
+      assertThat(engine.rows("SELECT sum(id) FROM t")).containsExactly("3");
+      assertThat(engine.rows("SELECT sum(id) FROM t")).containsExactly("3");
+      try (Stream<Path> files = Files.walk(folder)) {
+        assertThat(files.filter(file -> file.toString().endsWith(".bitmap"))).hasSize(1);
+      }
+    }
   }
 
   @Test

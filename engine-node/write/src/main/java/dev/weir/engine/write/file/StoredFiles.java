@@ -151,11 +151,23 @@ public final class StoredFiles {
   /** Makes columns of the files readable. The caller must close the result. */
   StoredRows open(WriteScope scope, List<LiveFile> files, List<Types.NestedField> columns)
       throws IOException {
+    // The result takes its own pins.
+    try (DeleteBitmap.Pins pins = new DeleteBitmap.Pins()) {
+      return open(scope, files, columns, pins);
+    }
+  }
+
+  private StoredRows open(
+      WriteScope scope,
+      List<LiveFile> files,
+      List<Types.NestedField> columns,
+      DeleteBitmap.Pins pins)
+      throws IOException {
     // Resolve the deletes first: they need cache space too, and waiting for it under a lease could
     // deadlock.
     List<@Nullable DeleteBitmap> deleted = new ArrayList<>();
     for (LiveFile file : files) {
-      deleted.add(file.deletes().isEmpty() ? null : deleteBitmap(scope.table(), file));
+      deleted.add(file.deletes().isEmpty() ? null : pins.add(deleteBitmap(scope.table(), file)));
     }
     SessionOpener.LocalFiles local =
         localFiles(scope, files.stream().map(LiveFile::file).toList(), columns);
