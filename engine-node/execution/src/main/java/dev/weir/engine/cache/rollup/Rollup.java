@@ -1,6 +1,5 @@
 package dev.weir.engine.cache.rollup;
 
-import dev.weir.contracts.hash.Sha256;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.rollup.RollupShape;
 import dev.weir.engine.planner.PlannedTable;
@@ -9,20 +8,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** A rollup that exists or may be built, with the account of its misses. Thread-safe. */
 final class Rollup {
-  /** A build costs about as much as this many scans of the table. */
-  static final int BUILD_SCANS = 2;
-
-  /** Multiplies the price of the next build after one that failed or was hardly used. */
-  private static final int BACKOFF = 8;
-
-  private static final int PRICE_SCANS_MAX = 4_096;
-
+  private final BuildBackoff backoff;
   private final RollupKey key;
   private final String name;
   private final Map<RelationKey, Set<Integer>> columns;
@@ -30,19 +23,22 @@ final class Rollup {
   private final Lock updating = new ReentrantLock();
   private volatile @Nullable RollupContents contents;
   private @Nullable Refusal failure;
-  private int priceScans = BUILD_SCANS;
-  private double missedScans;
   private double missShare = 1;
   private Duration missTime = Duration.ZERO;
-  private long hits;
 
   /**
    * @param columns field IDs of the columns that a build reads
    * @param filteredKeys the keys to sort by
    */
-  Rollup(RollupKey key, Map<RelationKey, Set<Integer>> columns, Collection<String> filteredKeys) {
+  Rollup(
+      RollupKey key,
+      Map<RelationKey, Set<Integer>> columns,
+      Collection<String> filteredKeys,
+      BuildBackoff backoff) {
+    this.backoff = backoff;
     this.key = key;
-    this.name = Sha256.hex(key.toString(), 4);
+    // Users see the name, and a digest of the key would confirm guesses of others' literals.
+    this.name = UUID.randomUUID().toString().substring(0, 8);
     this.columns = columns;
     this.filteredKeys = List.copyOf(filteredKeys);
   }
@@ -97,11 +93,8 @@ final class Rollup {
     contents = next;
   }
 
-  synchronized void recordHit() {
-    missedScans = 0;
-    if (++hits >= BUILD_SCANS) {
-      priceScans = BUILD_SCANS;
-    }
+  void recordHit() {
+    backoff.recordHit();
   }
 
   /**
@@ -112,31 +105,21 @@ final class Rollup {
   synchronized boolean recordMiss(double share, Duration time) {
     missShare = share;
     missTime = time;
-    missedScans += share;
-    return Math.round(missedScans) >= priceScans;
+    return backoff.recordMiss(share);
   }
 
-  /**
-   * Raises the price until hits lower it, so that a rollup that every commit outdates is rarely
-   * rebuilt.
-   */
-  synchronized void recordBuild() {
-    missedScans = 0;
-    hits = 0;
-    priceScans = Math.min(PRICE_SCANS_MAX, priceScans * BACKOFF);
+  void recordBuild() {
+    backoff.recordBuild();
   }
 
   synchronized void recordFailure(Refusal reason) {
     failure = reason;
-    missedScans = 0;
-    if (reason == Refusal.TOO_MANY_GROUPS || reason == Refusal.TYPE) {
-      priceScans = PRICE_SCANS_MAX;
-    }
+    backoff.recordFailure(reason);
   }
 
   /** Returns why the rollup was discarded; null if it was not, or has been built since. */
   synchronized @Nullable Refusal failure() {
-    return failure;
+    return failure == null && contents == null ? backoff.shapeFailure() : failure;
   }
 
   /** Estimates the rows that a query scans without the rollup. */

@@ -175,10 +175,7 @@ public final class RollupAttempt implements AutoCloseable {
     Rollup own = null;
     for (RollupShape shape : match.shapes()) {
       RollupKey key = new RollupKey(shape, inputs);
-      own =
-          Objects.requireNonNullElseGet(
-              store.find(key),
-              () -> store.track(new Rollup(key, statement.columns(), match.filterKeys())));
+      own = Objects.requireNonNullElseGet(store.find(key), () -> track(key, match));
       if (own.failure() == null && !built.contains(own) && serve(match, own)) {
         return;
       }
@@ -188,6 +185,11 @@ public final class RollupAttempt implements AutoCloseable {
     }
     missed.add(own);
     use = maintenance.explainMiss(own).toUse();
+  }
+
+  private Rollup track(RollupKey key, RollupMatch match) {
+    BuildBackoff backoff = store.backoffOf(RollupKey.withoutSnapshots(key.shape(), statement));
+    return store.track(new Rollup(key, statement.columns(), match.filterKeys(), backoff));
   }
 
   private boolean serve(RollupMatch match, Rollup rollup) {

@@ -71,8 +71,8 @@ record RollupChanges(
                     Math.min(file.getKey().recordCount(), file.getValue().size() * ROW_GROUP_ROWS))
             .sum();
     // A search reads fewer values than a scan, and the rollups of a table share it.
-    return aggregated * Rollup.BUILD_SCANS + searched / 2
-        <= Math.max(missRows, CHEAP_ROWS * Rollup.BUILD_SCANS);
+    return aggregated * BuildBackoff.BUILD_SCANS + searched / 2
+        <= Math.max(missRows, CHEAP_ROWS * BuildBackoff.BUILD_SCANS);
   }
 
   private static final class Comparison {

@@ -22,6 +22,15 @@ record RollupKey(RollupShape shape, String inputs) {
    * all other tables.
    */
   static String inputsOf(RollupShape shape, RollupStatement statement) {
+    return digest(shape, statement, true);
+  }
+
+  /** Returns a key that no change of any table's rows affects. */
+  static RollupKey withoutSnapshots(RollupShape shape, RollupStatement statement) {
+    return new RollupKey(shape, digest(shape, statement, false));
+  }
+
+  private static String digest(RollupShape shape, RollupStatement statement, boolean snapshots) {
     List<RelationKey> joined = shape.relations();
     Set<String> relations = new TreeSet<>();
     statement
@@ -31,8 +40,9 @@ record RollupKey(RollupShape shape, String inputs) {
             (key, relation) -> {
               if (key.isPolicySource() || joined.contains(key)) {
                 String version =
-                    key.equals(shape.fact())
-                        ? layoutOf((ResolvedTable) relation)
+                    relation instanceof ResolvedTable table
+                            && (!snapshots || key.equals(shape.fact()))
+                        ? layoutOf(table)
                         : relation.version();
                 // The hash covers the values of current_user and of the user's attributes.
                 relations.add(key + "=" + version + "#" + relation.policy().getHash());

@@ -1,5 +1,7 @@
 package dev.weir.engine.cache.rollup;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.engine.execution.duckdb.ScratchDirectory;
 import dev.weir.engine.execution.duckdb.SharedDisk;
 import java.io.IOException;
@@ -36,6 +38,10 @@ final class RollupStore {
   private final AtomicLong bytes = new AtomicLong();
   private final SequencedMap<RollupKey, Rollup> built = new LinkedHashMap<>(16, 0.75f, true);
   private final SequencedMap<RollupKey, Rollup> candidates = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** An entry lasts for as long as a rollup or a candidate refers to it. */
+  private final Cache<RollupKey, BuildBackoff> backoffs =
+      Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
   /** Deletes the files of an earlier process, which may be incomplete. */
   RollupStore(Path directory, long bytesMax, double diskFreeShare) {
@@ -82,6 +88,11 @@ final class RollupStore {
       candidates.pollFirstEntry();
     }
     return rollup;
+  }
+
+  /** Returns the backoff for a key from {@link RollupKey#withoutSnapshots}. */
+  BuildBackoff backoffOf(RollupKey key) {
+    return backoffs.get(key, missing -> new BuildBackoff());
   }
 
   synchronized void recordHit(Rollup rollup) {

@@ -18,7 +18,9 @@ class RollupStoreTest {
 
     for (int i = 0; i < 10_000; i++) {
       RollupShape shape = new RollupShape(List.of(), 0, List.of("v + " + i), List.of("count(*)"));
-      Rollup rollup = store.track(new Rollup(new RollupKey(shape, ""), Map.of(), List.of()));
+      Rollup rollup =
+          store.track(
+              new Rollup(new RollupKey(shape, ""), Map.of(), List.of(), new BuildBackoff()));
       all.add(rollup);
       if (i % 10 == 0) {
         store.publish(

@@ -255,6 +255,30 @@ class RollupCacheIT {
   }
 
   @Test
+  void shouldBackOffWhileCommitsToAJoinedTableOutdateEachBuild() throws IOException {
+    start(2_000, caches -> caches);
+    node.execute("CREATE TABLE d AS SELECT range::INT AS id FROM range(50)");
+
+    for (int commit = 0; commit < 3; commit++) {
+      node.execute("INSERT INTO d VALUES (-1)");
+      node.build("SELECT sum(v) FROM t JOIN d ON t.k = d.id");
+    }
+
+    assertThat(node.metric("builds_total")).isEqualTo(1);
+  }
+
+  @Test
+  void shouldRunTheStatementUnchangedIfTheRewriteDoesNotBind() throws IOException {
+    start(100, caches -> caches.withRollupRowsMin(0));
+
+    node.verifyServed("SELECT x, count(*) FROM (SELECT k AS x FROM t) GROUP BY 1 ORDER BY 1");
+    assertThat(
+            node.verify(
+                "SELECT unnamed_subquery.x, count(*) FROM (SELECT k AS x FROM t) GROUP BY 1 ORDER BY 1"))
+        .isEqualTo(Refusal.REWRITE_FAILED.toUse());
+  }
+
+  @Test
   void shouldCountARefreshInTheStatisticsOfItsQuery() throws IOException {
     start(2_000, caches -> caches);
     node.build(TOTAL);

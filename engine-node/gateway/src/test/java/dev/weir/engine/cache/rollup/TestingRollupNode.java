@@ -68,7 +68,7 @@ final class TestingRollupNode implements AutoCloseable {
 
   /** Runs a query often enough to pay for its rollup, and waits for the build. */
   void build(String sql) {
-    for (int i = 0; i < Rollup.BUILD_SCANS; i++) {
+    for (int i = 0; i < BuildBackoff.BUILD_SCANS; i++) {
       assertThat(verify(sql).used()).isFalse();
     }
     awaitIdle();
