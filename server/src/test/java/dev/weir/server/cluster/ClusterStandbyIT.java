@@ -31,9 +31,17 @@ class ClusterStandbyIT {
       throws Exception {
     try (TestingCluster cluster = new TestingCluster(root)) {
       // The heap never shrinks below its initial size, which in a pod is 1/64 of the memory limit.
+      // Rollups are disabled, because a background build would change the cache counters.
       Process process =
           cluster.process(
-              "a", Map.of(PodEnvironment.STANDBY_AFTER, "3s", "JAVA_TOOL_OPTIONS", "-Xms32m"));
+              "a",
+              Map.of(
+                  PodEnvironment.STANDBY_AFTER,
+                  "3s",
+                  "JAVA_TOOL_OPTIONS",
+                  "-Xms32m",
+                  "WEIR_ROLLUP_BYTES",
+                  "0"));
       try {
         // Given
         cluster.run(

@@ -53,12 +53,17 @@ final class RollupComparison implements AutoCloseable {
         warehouse.startGateway(
             config -> config.withCaches(config.caches().withRollupBytesMax(0).withHotBytesMax(0)));
     without.run("CREATE USER reader");
+    without.run("CREATE USER second");
   }
 
   /** Replaces the reader's grants. */
   void grant(Grant.Builder... grants) {
     Role.Builder role =
-        Role.newBuilder().setTenant("default").setName("readers").addMembers("reader");
+        Role.newBuilder()
+            .setTenant("default")
+            .setName("readers")
+            .addMembers("reader")
+            .addMembers("second");
     Stream.of(grants).forEach(grant -> role.addGrants(grant.addPrivileges(Privilege.SELECT)));
     var unused = warehouse.meta().putRole(role.build());
   }

@@ -209,6 +209,42 @@ class RollupDifferentialIT {
   }
 
   @Test
+  void shouldGiveEachUserOfOneRowFilterTheirOwnTotal() {
+    nodes.without.run(
+        "CREATE TABLE owned AS FROM (VALUES ('reader', 1), ('second', 20)) v(name, n)");
+    nodes.grant(Grant.newBuilder().setObject("default.owned").setRowFilter("name = current_user"));
+    QueryRequest first = request(nodes.reader, "SELECT sum(n)::INT FROM owned").withoutCache();
+    QueryRequest second =
+        first.withCaller(new Caller("default", "second", "Second", List.of("readers"), false));
+
+    assertServed(first, "[[1]]");
+    assertServed(second, "[[20]]");
+    assertServed(first, "[[1]]");
+  }
+
+  @Test
+  void shouldKeepTheRowsOfAnOpenTransactionPrivate() {
+    nodes.with.run("CREATE TABLE staged AS SELECT 1 AS n");
+    QueryRequest outside = request("SELECT sum(n)::INT FROM staged").withoutCache();
+    assertServed(outside, "[[1]]");
+    Caller session = outside.caller().withSession("staging");
+    String begun = json(nodes.with.run(request(session, "BEGIN")));
+    Caller writer = session.withTransaction(begun.split("\"", -1)[1]);
+
+    nodes.with.run(request(writer, "INSERT INTO staged VALUES (20)"));
+
+    assertThat(json(nodes.with.run(outside.withCaller(writer)))).isEqualTo("[[21]]");
+    assertServed(outside, "[[1]]");
+    nodes.with.run(request(writer, "ROLLBACK"));
+    assertServed(outside, "[[1]]");
+  }
+
+  private void assertServed(QueryRequest query, String rows) {
+    assertThat(nodes.compare(query, false)).isEqualTo(Outcome.ROLLUP);
+    assertThat(json(nodes.with.run(query))).isEqualTo(rows);
+  }
+
+  @Test
   void shouldNotReportTheRollupToAGuest() {
     nodes.grant(Grant.newBuilder().setObject("default.orders"));
     Caller guest = new Caller("default", "role/readers", "Guest", List.of("readers"), false);
