@@ -32,7 +32,6 @@ final class WholeBill {
     String token =
         admin.call("POST", "/api/v1/tokens", "{\"user\": \"thrifty\"}").path("token").asText();
     try (AcceptanceRestClient member = AcceptanceRestClient.at(suite.target.web(), token)) {
-      member.sql(QUERY);
       Eventually.holds(
           () ->
               assertThatThrownBy(() -> member.sql(QUERY)).hasMessageContaining("BUDGET_EXCEEDED"));
