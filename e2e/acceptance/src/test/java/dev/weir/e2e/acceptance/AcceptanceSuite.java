@@ -366,6 +366,7 @@ abstract class AcceptanceSuite implements ContentSteps, ExistingDataSteps, TeamS
   @Test
   @Order(139)
   void shouldCommitEightConcurrentWritersBesideCompaction() throws Exception {
+    skipOnPodsUnlessLong("it is a load test");
     ConcurrentWrites.run(admin);
   }
 
@@ -623,6 +624,7 @@ abstract class AcceptanceSuite implements ContentSteps, ExistingDataSteps, TeamS
   @Test
   @Order(245)
   void shouldAnswerAQuestionThroughMcp() throws Exception {
+    skipOnPodsUnlessLong("it reconfigures the Warehouse twice");
     McpQuestions.verify(this);
   }
 
