@@ -88,6 +88,8 @@ describe('dashboard', () => {
     const details = page.getByRole('complementary', { name: /Details of/ });
     await details.getByText('from request to render').waitFor();
     assert.match(await details.innerText(), /Run[\s\S]*ms[\s\S]*snapshot \d{10,}/);
+    // Rollups are built in the background, so either outcome is valid here.
+    assert.match(await details.innerText(), /Rollup\s+(Used|None, because) \S/);
     await screenshot(page, 'dashboard-details-light');
   });
 

@@ -8,6 +8,12 @@ interface ContentSteps {
   AcceptanceSuite suite();
 
   @Test
+  @Order(162)
+  default void shouldServeARepeatedAggregateFromARollup() throws Exception {
+    Rollups.serveAcrossCommits(suite().admin);
+  }
+
+  @Test
   @Order(140)
   default void shouldCountTheRowsOfATruncatedChart() throws Exception {
     TruncatedCharts.verify(suite().admin);

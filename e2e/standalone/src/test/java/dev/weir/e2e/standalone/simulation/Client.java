@@ -35,7 +35,7 @@ record Client(
   }
 
   /** Runs a statement with further request fields, such as its session. */
-  Response run(String sql, Map<String, String> fields, boolean fetchRows) {
+  Response run(String sql, Map<String, ?> fields, boolean fetchRows) {
     ObjectNode request = TestingApi.JSON.valueToTree(fields);
     Response response = awaitQuery(exchange("POST", "queries", request.put("sql", sql).toString()));
     if (response.ok() && fetchRows) {
@@ -43,7 +43,7 @@ record Client(
       response = exchange("GET", "queries/" + response.text("/id") + "/rows", "");
       ((ObjectNode) response.body()).set("stats", stats);
     }
-    return inspect((fields.isEmpty() ? "" : "(in transaction) ") + sql, response);
+    return inspect((fields.isEmpty() ? "" : fields + " ") + sql, response);
   }
 
   /** Returns the final status of a submitted statement or upload. */

@@ -50,6 +50,7 @@ record Operation(String name, int weight, BiConsumer<World, Choices> action) {
     families.put("dialects", DialectOperations.ALL);
     families.put("types", TypeOperations.ALL);
     families.put("foreign", ForeignOperations.ALL);
+    families.put("rollups", RollupOperations.ALL);
     return families;
   }
 
