@@ -69,11 +69,10 @@ final class RollupUpdate implements AutoCloseable {
    * @throws RollupException if they cannot be stored, or if a sample predicts too many groups
    */
   RollupColumns inspect() {
-    long rows = groupsMax / SAMPLES_PER_LIMIT;
     List<DataFile> files = new ArrayList<>();
     long available = 0;
     for (DataFile file : largestFirst(snapshot.files())) {
-      if (available < rows) {
+      if (available < groupsMax) {
         files.add(file);
         available += file.recordCount();
       }
@@ -85,13 +84,23 @@ final class RollupUpdate implements AutoCloseable {
             scans.list(
                 sample,
                 tables -> "SELECT column_type FROM (DESCRIBE " + shape.partialsSql(tables) + ")"));
-    if (groupsMax > SMALL_GROUPS && !shape.keys().isEmpty()) {
-      long half = countGroups(sample, rows / 2);
-      if (half > rows / 2 / ROWS_PER_GROUP_MIN && countGroups(sample, rows) > half * GROWTH_MAX) {
-        throw new RollupException(Refusal.TOO_MANY_GROUPS);
-      }
+    if (groupsMax > SMALL_GROUPS
+        && !shape.keys().isEmpty()
+        && predictsTooManyGroups(sample, groupsMax / SAMPLES_PER_LIMIT)) {
+      throw new RollupException(Refusal.TOO_MANY_GROUPS);
     }
     return columns;
+  }
+
+  private boolean predictsTooManyGroups(RollupScans.Input sample, long rows) {
+    long half = countGroups(sample, rows / 2);
+    if (half <= rows / 2 / ROWS_PER_GROUP_MIN) {
+      return false;
+    }
+    long groups = countGroups(sample, rows);
+    // In rows that are ordered by time, a key such as the weekday repeats only in a larger sample.
+    return groups > half * GROWTH_MAX
+        && (groups > rows / 2 || rows == groupsMax || predictsTooManyGroups(sample, groupsMax));
   }
 
   private long countGroups(RollupScans.Input sample, long rows) {

@@ -157,6 +157,16 @@ class RollupCacheIT {
   }
 
   @Test
+  void shouldBuildARollupWhoseKeyRepeatsOnlyAfterTheFirstSample() throws IOException {
+    start(150_000, caches -> caches);
+    String sql = "SELECT v % 4000 - v % 4, count(*) FROM t GROUP BY 1 ORDER BY 1 LIMIT 3";
+
+    node.build(sql);
+
+    node.verifyServed(sql);
+  }
+
+  @Test
   void shouldDiscardADamagedRollupAndBuildItAgain() throws IOException {
     start(2_000, caches -> caches);
     node.build(SUMS);
