@@ -188,7 +188,11 @@ public final class RollupScans {
     }
     FileRows rows =
         new FileRows(
-            table, table.schema().columns(), true, services.scans().rowsOf(table).matchesSchema());
+            table,
+            table.schema().columns(),
+            true,
+            some -> false,
+            services.scans().rowsOf(table).layouts());
     try (DataFileLocator.Lease lease =
         services.locator().lease(reads, context.deadline(), context.peer())) {
       bytesFetched += lease.bytesFetched();
