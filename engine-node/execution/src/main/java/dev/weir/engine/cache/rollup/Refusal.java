@@ -10,7 +10,7 @@ enum Refusal {
   POLICY("a policy is not deterministic"),
   RARE("the query has not run often enough"),
   BUILDING("the rollup is being built"),
-  CHANGED("too much of the table has changed since the rollup was built"),
+  CHANGED("too many data files were changed or compacted since the rollup was built"),
   TOO_MANY_GROUPS("the grouped and filtered columns have too many values"),
   TOO_LONG("the keys and aggregates are too long"),
   TYPE("a rollup cannot store the type of a key or aggregate"),
