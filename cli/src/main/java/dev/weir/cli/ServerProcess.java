@@ -13,11 +13,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** The standalone server process, which the CLI starts, monitors and stops. */
 final class ServerProcess {
+  /** A normal exit, and those after SIGHUP, SIGINT and SIGTERM. */
+  private static final Set<Integer> GRACEFUL_STATUSES = Set.of(0, 129, 130, 143);
+
   private static final int STOP_SECONDS_MAX = 30;
   private static final long POLL_MILLIS = 25;
 
@@ -120,7 +124,12 @@ final class ServerProcess {
   int awaitExit() throws InterruptedException {
     Thread canceller = new Thread(this::stop);
     Runtime.getRuntime().addShutdownHook(canceller);
-    return process.waitFor();
+    int status = process.waitFor();
+    if (!GRACEFUL_STATUSES.contains(status)) {
+      System.err.println(
+          "The server ended unexpectedly with exit status " + status + "; see the server log.");
+    }
+    return status;
   }
 
   /** Requests a graceful shutdown and waits for it. */
