@@ -6,6 +6,8 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.write.TestingStatements;
 import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.concurrent.Semaphore;
 import org.duckdb.DuckDBConnection;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,6 +28,30 @@ class CancellableSqlRunnerTest {
     try (var duck = (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:")) {
       assertThatThrownBy(() -> runner.execute(duck, "SELECT sum(range) FROM range(1000000000000)"))
           .isSameAs(full);
+    }
+  }
+
+  /** The driver closes a statement that fails before it throws the error. */
+  @Test
+  void shouldReportTheErrorOfAStatementThatIsPolledAfterItHasClosed() throws Exception {
+    var polls = new Semaphore(0);
+    var failure = new SQLException("Conversion Error");
+    var runner =
+        new CancellableSqlRunner(
+            TestingStatements.context(TestingStatements.ADMIN, ""),
+            (_, _, _) -> {},
+            polls::release);
+    CancellableSqlRunner.Reader<Void> failing =
+        rows -> {
+          rows.getStatement().close();
+          polls.drainPermits();
+          // The first poll may have begun before the statement was closed.
+          polls.acquireUninterruptibly(2);
+          throw failure;
+        };
+
+    try (var duck = (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:")) {
+      assertThatThrownBy(() -> runner.query(duck, "SELECT 1", failing)).isSameAs(failure);
     }
   }
 }

@@ -194,12 +194,16 @@ public final class CancellableSqlRunner {
     }
   }
 
-  private void report(Statement statement) throws SQLException {
-    if (statement instanceof DuckDBPreparedStatement running) {
-      QueryProgress now = running.getQueryProgress();
-      if (now != null && now.getRowsProcessed() >= 0) {
-        progress.report(now.getRowsProcessed(), 0, now.getPercentage());
-      }
+  private void report(Statement statement) {
+    QueryProgress now;
+    try {
+      now = statement.unwrap(DuckDBPreparedStatement.class).getQueryProgress();
+    } catch (SQLException closed) {
+      // The driver closes a statement that fails. Its own error follows.
+      return;
+    }
+    if (now != null && now.getRowsProcessed() >= 0) {
+      progress.report(now.getRowsProcessed(), 0, now.getPercentage());
     }
   }
 
