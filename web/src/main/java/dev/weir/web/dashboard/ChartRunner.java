@@ -46,7 +46,11 @@ final class ChartRunner {
     }
     Long totalRows = stats.truncated() ? RowCounter.count(gateway, query) : null;
     return RowsEncoder.encode(
-        result, Math.toIntExact(query.rowsMax()), totalRows, remarks(chart, result.status()));
+        result,
+        Math.toIntExact(query.rowsMax()),
+        totalRows,
+        remarks(chart, result.status()),
+        query.caller().hasGuestName());
   }
 
   private static ChartRemarks remarks(PreparedChart chart, QueryStatus status) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import dev.weir.content.dashboard.ChartRemarks;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.hash.Sha256;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.QueryHandle;
@@ -19,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +36,14 @@ public final class RowsEncoder {
   private static final ObjectWriter STATS = MAPPER.writerFor(QueryStats.class);
   private static final ObjectWriter FRESHNESS = MAPPER.writerFor(Freshness.class);
 
+  /** Prevents a guest from confirming a guessed table name. */
+  private static final String ALIAS_SALT = UUID.randomUUID().toString();
+
   private RowsEncoder() {}
 
   /** Encodes rows whose total was not counted. */
   public static EncodedRows encode(QueryHandle handle, int rowsMax) {
-    return encode(handle, rowsMax, null, ChartRemarks.NONE);
+    return encode(handle, rowsMax, null, ChartRemarks.NONE, false);
   }
 
   /**
@@ -48,10 +53,15 @@ public final class RowsEncoder {
    * @param rowsMax the query's row limit
    * @param totalRows total row count of a truncated result; null if complete or not counted
    * @param remarks what the chart shows beside its rows
+   * @param guest whether to hide the names of the tables
    * @throws WeirException RESULT_TOO_LARGE, or QUERY_NOT_FOUND if the result has expired
    */
   public static EncodedRows encode(
-      QueryHandle handle, int rowsMax, @Nullable Long totalRows, ChartRemarks remarks) {
+      QueryHandle handle,
+      int rowsMax,
+      @Nullable Long totalRows,
+      ChartRemarks remarks,
+      boolean guest) {
     QueryStatus status = handle.status();
     QueryStats stats = status.stats();
     LimitedBytes out = new LimitedBytes(RESPONSE_BYTES_MAX);
@@ -68,7 +78,7 @@ public final class RowsEncoder {
       json.writeFieldName("totalRows");
       json.writeRawValue(String.valueOf(totalRows));
       json.writeFieldName("stats");
-      STATS.writeValue(json, stats);
+      STATS.writeValue(json, guest ? hideTableNames(stats) : stats);
       json.writeStringField("queryId", handle.id());
       json.writeFieldName("freshness");
       FRESHNESS.writeValue(json, freshness(status));
@@ -90,6 +100,22 @@ public final class RowsEncoder {
       throw new UncheckedIOException(e);
     }
     return new EncodedRows(out.toByteArray(), stats.cacheHit());
+  }
+
+  /**
+   * Uses aliases, with which a page can still detect that charts show different snapshots of a
+   * table.
+   */
+  private static QueryStats hideTableNames(QueryStats stats) {
+    return stats.withTables(
+        stats.tables().stream()
+            .map(
+                table ->
+                    new PinnedTable(
+                        Sha256.hex(table.name() + ALIAS_SALT),
+                        table.snapshotId(),
+                        table.committedEpochMillis()))
+            .toList());
   }
 
   private static void writeUnlessEmpty(JsonGenerator json, String field, List<String> values)

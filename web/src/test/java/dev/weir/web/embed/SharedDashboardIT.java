@@ -13,6 +13,7 @@ import dev.weir.web.api.sharing.GuestRequest;
 import dev.weir.web.dashboard.DashboardService;
 import dev.weir.web.testing.TestingDashboards;
 import dev.weir.web.testing.TestingWebWarehouse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
@@ -99,6 +100,8 @@ class SharedDashboardIT {
     assertThat(dashboards().read(guest, "on-time").resource().toString())
         .contains("On time")
         .doesNotContain("SELECT");
+    assertThat(chart(guest)).contains("\"snapshotId\":\"8\"").doesNotContain("default.");
+    assertThat(chart(bob)).contains("default.airports");
     assertThat(guests().authenticate(token, "POST", PATH + "/charts/total/data")).isEqualTo(guest);
     for (String other : List.of("s", "/on-time-2", "/versions", "/charts/total/preview")) {
       assertThatThrownBy(() -> guests().authenticate(token, "GET", PATH + other))
@@ -145,6 +148,12 @@ class SharedDashboardIT {
   private DashboardResponse put(Caller caller, String json) {
     String slug = json.contains("\"of-bob\"") ? "of-bob" : "on-time";
     return dashboards().put(caller, slug, json, OptionalLong.empty());
+  }
+
+  private String chart(Caller caller) {
+    return new String(
+        node.content().dashboards().charts().read(caller, "on-time", "total", null).json(),
+        StandardCharsets.UTF_8);
   }
 
   private DashboardService dashboards() {

@@ -88,6 +88,14 @@ public record QueryStats(
 
   /** Returns a copy without the rollup, whose detail names columns of the statement. */
   public QueryStats withoutRollup() {
+    return with(tables, null);
+  }
+
+  public QueryStats withTables(List<PinnedTable> replacement) {
+    return with(replacement, rollup);
+  }
+
+  private QueryStats with(List<PinnedTable> newTables, @Nullable RollupUse newRollup) {
     return new QueryStats(
         cacheHit,
         queuedMicros,
@@ -105,10 +113,10 @@ public record QueryStats(
         filesTotal,
         percent,
         truncated,
-        tables,
+        newTables,
         stages,
         filesStreamed,
-        null);
+        newRollup);
   }
 
   /**
