@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,15 +32,23 @@ final class BuildQueue implements AutoCloseable {
   private final Set<Rollup> pending = new HashSet<>();
   private volatile boolean closed;
 
-  /** Schedules a task, unless the rollup already has one or the queue is full. */
+  /**
+   * Schedules a task, unless the rollup already has one or the queue is full.
+   *
+   * @param abandoned polled while the task runs; true interrupts the task
+   */
   synchronized void submit(
-      Rollup rollup, RollupStatement statement, Duration timeout, Consumer<RollupScans> task) {
+      Rollup rollup,
+      RollupStatement statement,
+      Duration timeout,
+      BooleanSupplier abandoned,
+      Consumer<RollupScans> task) {
     if (closed || pending.size() >= WAITING_MAX || !pending.add(rollup)) {
       return;
     }
     thread.execute(
         () -> {
-          Deadline deadline = new Deadline(Instant.now().plus(timeout));
+          Deadline deadline = new Deadline(Instant.now().plus(timeout), abandoned);
           try (PeriodicTask ignored =
               PeriodicTask.every("rollup-deadline", INTERRUPT_INTERVAL, deadline::enforce)
                   .start()) {
@@ -64,14 +73,16 @@ final class BuildQueue implements AutoCloseable {
 
   private final class Deadline implements Cancellation {
     private final Instant end;
+    private final BooleanSupplier abandoned;
     private volatile Runnable session = () -> {};
 
-    Deadline(Instant end) {
+    Deadline(Instant end, BooleanSupplier abandoned) {
       this.end = end;
+      this.abandoned = abandoned;
     }
 
     private boolean isOver() {
-      return closed || Instant.now().isAfter(end);
+      return closed || Instant.now().isAfter(end) || abandoned.getAsBoolean();
     }
 
     void enforce() {

@@ -8,6 +8,7 @@ import dev.weir.engine.planner.PlannedTable;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -112,10 +113,11 @@ final class RollupMaintenance {
         statement,
         TIMEOUT_MIN.plus(scanTime.multipliedBy(TIMEOUT_SCANS)),
         scans -> {
-          try {
-            Objects.requireNonNull(update(rollup, scans, true)).release();
-          } finally {
+          RollupContents stored = rollup.peek();
+          if (stored == null || !stored.total().matches(scans.snapshot(rollup.shape().fact()))) {
+            // This resets the hits, so it must precede the first query that reads the result.
             rollup.recordBuild();
+            Objects.requireNonNull(update(rollup, scans, true)).release();
           }
         });
   }
@@ -139,16 +141,23 @@ final class RollupMaintenance {
 
   private void schedule(
       Rollup rollup, RollupStatement statement, Duration timeout, Consumer<RollupScans> task) {
+    AtomicBoolean oversized = new AtomicBoolean();
     queue.submit(
         rollup,
         statement,
         timeout,
+        () -> {
+          if (store.isWritingOversizedFile(rollup)) {
+            oversized.set(true);
+          }
+          return oversized.get();
+        },
         scans -> {
           rollup.updating().lock();
           try {
             task.accept(scans);
           } catch (RuntimeException e) {
-            discard(rollup, e);
+            discard(rollup, oversized.get() ? new RollupException(Refusal.NO_SPACE) : e);
           } finally {
             rollup.updating().unlock();
           }

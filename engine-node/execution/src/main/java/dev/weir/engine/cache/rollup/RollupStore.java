@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,7 @@ final class RollupStore {
   private final SharedDisk disk;
   private final long bytesMax;
   private final AtomicLong bytes = new AtomicLong();
+  private final Map<Rollup, Path> writing = new ConcurrentHashMap<>();
   private final SequencedMap<RollupKey, Rollup> built = new LinkedHashMap<>(16, 0.75f, true);
   private final SequencedMap<RollupKey, Rollup> candidates = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -135,12 +138,14 @@ final class RollupStore {
   RollupFile write(Rollup owner, ToLongFunction<Path> writer) {
     Path path = directory.resolve(UUID.randomUUID() + ".parquet");
     RollupFile file = null;
+    writing.put(owner, path);
     try {
       Files.createDirectories(directory);
       file = new RollupFile(path, writer.applyAsLong(path), bytes);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {
+      writing.remove(owner);
       if (file == null) {
         RollupFile.delete(path);
       }
@@ -151,6 +156,15 @@ final class RollupStore {
       throw new RollupException(Refusal.NO_SPACE);
     }
     return file;
+  }
+
+  /**
+   * Returns whether a rollup's incomplete file is already too large for {@link #write} to accept.
+   */
+  boolean isWritingOversizedFile(Rollup owner) {
+    Path path = writing.get(owner);
+    long written = path == null ? 0 : path.toFile().length();
+    return written > disk.limit(bytes() + written, bytesMax);
   }
 
   private synchronized boolean shrink(long limit, Rollup spared) {

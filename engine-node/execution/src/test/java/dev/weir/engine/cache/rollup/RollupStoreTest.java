@@ -1,16 +1,41 @@
 package dev.weir.engine.cache.rollup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.engine.analyzer.rollup.RollupShape;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RollupStoreTest {
+  @Test
+  void shouldDetectAnOversizedFileWhileItIsWritten(@TempDir Path directory) {
+    RollupStore store = new RollupStore(directory, 100, 0);
+    RollupShape shape = new RollupShape(List.of(), 0, List.of(), List.of("count(*)"));
+    Rollup rollup = new Rollup(new RollupKey(shape, ""), Map.of(), List.of(), new BuildBackoff());
+    List<Boolean> oversized = new ArrayList<>();
+    ToLongFunction<Path> writer =
+        path -> {
+          for (int size : List.of(100, 101)) {
+            assertThatCode(() -> Files.write(path, new byte[size])).doesNotThrowAnyException();
+            oversized.add(store.isWritingOversizedFile(rollup));
+          }
+          return 1;
+        };
+
+    assertThatThrownBy(() -> store.write(rollup, writer)).isInstanceOf(RollupException.class);
+
+    assertThat(oversized).containsExactly(false, true);
+    assertThat(directory).isEmptyDirectory();
+  }
+
   @Test
   void shouldBoundTenThousandShapesWithoutEvictingARollupInUse(@TempDir Path directory) {
     RollupStore store = new RollupStore(directory, 1 << 20, 0);

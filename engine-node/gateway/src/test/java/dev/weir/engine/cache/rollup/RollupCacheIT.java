@@ -222,6 +222,18 @@ class RollupCacheIT {
   }
 
   @Test
+  @Tag("long")
+  void shouldAbandonABuildThatOutgrowsTheCache() throws IOException {
+    start(2_000_000, caches -> caches.withRollupBytesMax(10_000));
+    String sql = "SELECT sha256((v // 12)::VARCHAR), count(*) FROM t GROUP BY 1 ORDER BY 1 LIMIT 1";
+
+    node.build(sql);
+
+    assertThat(node.verify(sql)).isEqualTo(Refusal.NO_SPACE.toUse());
+    assertThat(node.files()).isEmpty();
+  }
+
+  @Test
   void shouldRunTheStatementUnchangedIfTheBuildOrTheRewriteFails() throws IOException {
     start(2_000, caches -> caches.withRollupRowsMin(0));
 
