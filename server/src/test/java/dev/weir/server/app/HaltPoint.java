@@ -18,6 +18,8 @@ enum HaltPoint {
   BEFORE_COMMIT,
   /** Meta has committed, but the writer has not received the response. */
   AFTER_COMMIT,
+  /** A rollup build is about to read a data file. */
+  WHILE_BUILDING_ROLLUP,
   /** The process keeps running until it is killed. */
   NEVER;
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.server.testing.TestingQueryRunner;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -133,6 +135,33 @@ class KillIT {
       assertThat(rows / KilledProcess.BATCH_ROWS).isBetween(acknowledged, acknowledged + 1);
       assertNoLeftoverFiles(node);
       node.run("INSERT INTO t SELECT max(id) + 1, 0, 'on' FROM t");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void shouldDiscardAnIncompleteRollupAndBuildItAgain() throws Exception {
+    // Given
+    Path data = folder.resolve("data");
+    Process process = start(HaltPoint.WHILE_BUILDING_ROLLUP, KilledWrite.COPY, folder);
+    try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
+      awaitLine(output, HaltPoint.REACHED + HaltPoint.WHILE_BUILDING_ROLLUP);
+    } finally {
+      process.destroyForcibly();
+    }
+    assertThat(process.waitFor()).isEqualTo(SIGKILL_EXIT);
+    assertThat(TestingLocal.rollupFiles(data)).hasSize(1);
+
+    // When
+    try (TestingLocal node = new TestingLocal(data)) {
+      // Then
+      assertThat(TestingLocal.rollupFiles(data)).isEmpty();
+      assertNoLeftoverFiles(node);
+      QueryHandle query;
+      do {
+        query = node.run(KilledProcess.AGGREGATE);
+        assertThat(TestingQueryRunner.json(query)).isEqualTo("[[0,1650000],[1,1650000]]");
+      } while (!query.status().stats().rollup().used());
     }
   }
 

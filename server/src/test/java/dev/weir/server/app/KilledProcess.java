@@ -1,10 +1,13 @@
 package dev.weir.server.app;
 
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.server.testing.TestingQueryRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.iceberg.events.CreateSnapshotEvent;
 import org.apache.iceberg.events.Listeners;
@@ -13,6 +16,9 @@ import org.apache.iceberg.events.Listeners;
 public final class KilledProcess {
   static final String COMMITTED = "committed ";
   static final int BATCH_ROWS = 20_000;
+  static final QueryRequest AGGREGATE =
+      TestingQueryRunner.request("SELECT k, sum(v)::INTEGER FROM t GROUP BY k ORDER BY k")
+          .withoutCache();
 
   private KilledProcess() {}
 
@@ -25,6 +31,9 @@ public final class KilledProcess {
   public static void main(String[] arguments) throws Exception {
     Path root = Path.of(arguments[0]);
     HaltPoint point = HaltPoint.valueOf(arguments[1]);
+    if (point == HaltPoint.WHILE_BUILDING_ROLLUP) {
+      haltInRollupBuild(root);
+    }
     AtomicReference<HaltPoint> halt = new AtomicReference<>(HaltPoint.NEVER);
     TestingLocal node =
         new TestingLocal(root, inner -> new ObservedStore(inner, here -> reach(here, halt.get())));
@@ -52,6 +61,24 @@ public final class KilledProcess {
     if (here == halt || halt == HaltPoint.WHILE_STAGING) {
       halt.halt();
     }
+  }
+
+  /** Halts a build that has aggregated one of the two data files. */
+  private static void haltInRollupBuild(Path root) throws IOException {
+    Consumer<HaltPoint> observer =
+        here -> {
+          if (here == HaltPoint.WHILE_BUILDING_ROLLUP
+              && !TestingLocal.rollupFiles(root).isEmpty()) {
+            here.halt();
+          }
+        };
+    TestingLocal node = new TestingLocal(root, inner -> new ObservedStore(inner, observer));
+    node.run("CREATE TABLE t AS SELECT range::INTEGER % 2 AS k, 1 AS v FROM range(300000)");
+    node.run("INSERT INTO t SELECT k, 10 FROM t");
+    while (!node.run(AGGREGATE).status().stats().rollup().used()) {
+      Thread.yield();
+    }
+    System.exit(1);
   }
 
   private static void insertForever(TestingLocal node) {

@@ -127,6 +127,9 @@ final class ObservedStore implements ObjectStore {
 
   @Override
   public Optional<Path> localPath(String key) {
+    if (Thread.currentThread().getName().equals("rollups")) {
+      observer.accept(HaltPoint.WHILE_BUILDING_ROLLUP);
+    }
     return inner.localPath(key);
   }
 

@@ -10,6 +10,7 @@ import dev.weir.storage.ObjectStore;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -139,6 +140,17 @@ final class TestingLocal implements TestingQueryRunner, AutoCloseable {
   /** Returns the spill files of queries and writes. */
   List<Path> spilled() throws IOException {
     return filesBelow(folder.scratch().resolve("spill"));
+  }
+
+  /** Returns the rollup files in a data directory. */
+  static List<Path> rollupFiles(Path root) {
+    try {
+      return filesBelow(root).stream()
+          .filter(file -> file.getParent().endsWith("rollups"))
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static List<Path> filesBelow(Path root) throws IOException {
