@@ -88,7 +88,7 @@ public interface SessionOpener {
    * Finds the rows of a data file that delete files have removed.
    *
    * @param deletes the delete files that apply to the data file; not empty
-   * @return the path of a local Parquet file with the row numbers, which remains valid for hours
+   * @return the path of a local Parquet file with the row numbers, which a later call may evict
    * @throws dev.weir.contracts.error.WeirException STATEMENT_NOT_SUPPORTED, CORRUPT_DATA_FILE,
    *     DISK_FULL, UNAVAILABLE
    */

@@ -157,6 +157,7 @@ public final class DeletedRows {
 
   /**
    * Returns the path of the file that lists a data file's deleted rows, creating it if necessary.
+   * The next load may evict the file, so the caller must link or copy it first.
    *
    * @param deletes the delete files that apply to the data file; not empty
    * @throws WeirException STATEMENT_NOT_SUPPORTED, CORRUPT_DATA_FILE, DISK_FULL, UNAVAILABLE,

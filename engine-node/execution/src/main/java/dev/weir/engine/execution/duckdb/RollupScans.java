@@ -152,9 +152,17 @@ public final class RollupScans {
     if (current.isEmpty()) {
       return Optional.empty();
     }
-    DeleteBitmap after = services.scans().deleteBitmap(table(key), file, current);
-    DeleteBitmap before =
-        earlier.isEmpty() ? null : services.scans().deleteBitmap(table(key), file, earlier);
+    try (DeleteBitmap.Pins pins = new DeleteBitmap.Pins()) {
+      ParquetScans scans = services.scans();
+      DeleteBitmap after = pins.add(scans.deleteBitmap(table(key), file, current));
+      DeleteBitmap before =
+          earlier.isEmpty() ? null : pins.add(scans.deleteBitmap(table(key), file, earlier));
+      return listAdded(before, after, limit);
+    }
+  }
+
+  private static Optional<List<Long>> listAdded(
+      @Nullable DeleteBitmap before, DeleteBitmap after, long limit) {
     long added = after.count() - (before == null ? 0 : before.count());
     if (added > limit) {
       return Optional.empty();

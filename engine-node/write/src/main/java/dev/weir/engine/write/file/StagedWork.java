@@ -47,7 +47,7 @@ public final class StagedWork implements AutoCloseable {
     }
   }
 
-  /** Returns a second path with the content of a staged file, which survives moving that file. */
+  /** Returns a second path with the content of a file, which survives moving or deleting it. */
   Path retain(Path file) {
     Path link = newPath("retained");
     try {

@@ -194,9 +194,13 @@ public final class StoredFiles {
     return DeleteBitmap.of(sessions.deleteBitmap(resolved(table), file.file(), file.deletes()));
   }
 
-  /** Returns the path of a local file that lists the positions of a data file's deleted rows. */
-  String deletedRows(Table table, LiveFile file) {
-    return sessions.deletedRows(resolved(table), file.file(), file.deletes());
+  /**
+   * Returns the path of a staged file that lists the positions of a data file's deleted rows. It
+   * outlives the cached list, which the write's next list may evict.
+   */
+  String deletedRows(Table table, LiveFile file, StagedWork work) {
+    Path cached = Path.of(sessions.deletedRows(resolved(table), file.file(), file.deletes()));
+    return work.retain(cached).toString();
   }
 
   SessionOpener sessions() {

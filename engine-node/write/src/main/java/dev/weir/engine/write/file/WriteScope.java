@@ -98,6 +98,7 @@ public record WriteScope(
     return file.deletes().isEmpty()
         ? "SELECT 0::BIGINT WHERE false"
         : "SELECT %s FROM read_parquet(%s)"
-            .formatted(DeletedRows.ROW, SqlText.string(writer.stored().deletedRows(table, file)));
+            .formatted(
+                DeletedRows.ROW, SqlText.string(writer.stored().deletedRows(table, file, work)));
   }
 }
