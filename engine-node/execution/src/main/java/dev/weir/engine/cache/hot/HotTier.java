@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -43,7 +44,7 @@ public final class HotTier implements HotTables, AutoCloseable {
   /** How long a statement's refresh waits for new data files. */
   private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(5);
 
-  /** Limits a statement's refresh, which cancelling the statement does not stop. */
+  /** Limits the estimated cost of a statement's refresh, for which other statements wait. */
   private static final Duration REFRESH_BUDGET_MAX = Duration.ofSeconds(2);
 
   /** How long after startup statements wait for the files of the previous process. */
@@ -162,7 +163,8 @@ public final class HotTier implements HotTables, AutoCloseable {
           && writer.refresh(table, columns, budget, new HotWrite(FETCH_TIMEOUT))) {
         scheduler.reset(table, columns);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException | CancellationException e) {
+      // The file is unchanged, and the next statement refreshes it.
       Thread.currentThread().interrupt();
     } catch (IOException | RuntimeException e) {
       if (e instanceof WeirException failure && failure.code() == ErrorCode.CANCELLED) {

@@ -35,8 +35,11 @@ final class HotTierCosts {
   /** CPU nanoseconds that a statement may spend on a refresh, per row that it scans. */
   static final double ROW_REFRESH_BUDGET = 50;
 
-  /** CPU nanoseconds needed to test one stored row for deletion, or to give it a new column. */
-  static final double ROW_VISITED = 5;
+  /** CPU nanoseconds needed to test one stored row for deletion, once the JVM is warm. */
+  static final double ROW_VISITED = 20;
+
+  /** CPU nanoseconds needed to give one stored row a new column. */
+  private static final double ROW_EXTENDED = 5;
 
   /** CPU nanoseconds needed to start deleting rows of one data file. */
   private static final double FILE_CHANGED = 500_000;
@@ -112,13 +115,12 @@ final class HotTierCosts {
     double row =
         source.columns().stream().mapToDouble(field -> costs.get(field.fieldId()).fill()).sum();
     long visited =
-        changes.changed().stream().mapToLong(DataFile::recordCount).sum()
-            + changes.rowsRemoved()
-            + changes.addedColumns().size() * source.planned().rowsTotal();
+        changes.changed().stream().mapToLong(DataFile::recordCount).sum() + changes.rowsRemoved();
     return TABLE_REFRESH
         + changes.rowsAdded() * (row + ROW_KEY_FILL)
         + changes.changed().size() * FILE_CHANGED
-        + visited * ROW_VISITED;
+        + visited * ROW_VISITED
+        + changes.addedColumns().size() * source.planned().rowsTotal() * ROW_EXTENDED;
   }
 
   private static boolean isText(Type type) {

@@ -1,5 +1,6 @@
 package dev.weir.engine.execution.duckdb;
 
+import dev.weir.contracts.task.PeriodicTask;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -9,12 +10,17 @@ import java.util.concurrent.CancellationException;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
-/** A cancellable write to a hot tier file. Only {@link #cancel} may be called by other threads. */
+/**
+ * A write to a hot tier file, which an interrupt of its thread cancels. Only {@link #cancel} may be
+ * called by other threads.
+ */
 public final class HotWrite {
   /** The statements of a transaction. */
   interface Body {
     HotContents run() throws SQLException, IOException;
   }
+
+  private static final Duration CANCEL_POLL_INTERVAL = Duration.ofMillis(50);
 
   private final Duration fetchTimeout;
   private @Nullable DuckDBConnection running;
@@ -46,7 +52,7 @@ public final class HotWrite {
     try (ResourceBudget.Claim claim = engine.budget().claim(null)) {
       DuckEngine.execute(connection, "BEGIN");
       HotContents contents;
-      try {
+      try (PeriodicTask watcher = watch(Thread.currentThread())) {
         setRunning(connection);
         contents = body.run();
       } finally {
@@ -59,6 +65,22 @@ public final class HotWrite {
       // Closing the connection rolls the transaction back.
       engine.release(connection, committed);
     }
+  }
+
+  /**
+   * DuckDB ignores the interrupt of a thread, and loses a cancellation that arrives just before a
+   * statement starts.
+   */
+  private PeriodicTask watch(Thread writer) {
+    return PeriodicTask.every(
+            "hot-write-cancel",
+            CANCEL_POLL_INTERVAL,
+            () -> {
+              if (cancelled || writer.isInterrupted()) {
+                cancel();
+              }
+            })
+        .start();
   }
 
   /** Runs a statement of the transaction and returns the number of rows that it changed. */
