@@ -3,8 +3,8 @@ package dev.weir.server.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.testing.TestingWait;
 import dev.weir.queue.NewJob;
-import dev.weir.queue.TestingWait;
 import dev.weir.queue.redis.TestingRedis;
 import java.nio.file.Files;
 import java.nio.file.Path;

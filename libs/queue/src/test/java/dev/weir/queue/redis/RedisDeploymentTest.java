@@ -1,6 +1,6 @@
 package dev.weir.queue.redis;
 
-import static dev.weir.queue.TestingWait.until;
+import static dev.weir.contracts.testing.TestingWait.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.DatabaseConfig;

@@ -238,7 +238,7 @@ class DeletedRowsIT {
     try (SqlSession session =
             engine.sessions().open(TestingEngine.context(TestingEngine.request(sql)), sql);
         Statement statement = session.connection().createStatement();
-        Stream<Path> files = Files.walk(folder)) {
+        Stream<Path> files = Files.list(folder.resolve("engine/files/deleted"))) {
       for (Path file : files.filter(each -> each.toString().endsWith(".bitmap")).toList()) {
         Files.write(file, new byte[0]);
       }

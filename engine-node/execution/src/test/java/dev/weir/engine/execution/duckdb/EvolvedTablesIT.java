@@ -189,6 +189,14 @@ class EvolvedTablesIT {
 
     // The manifests list the newest file first.
     assertThat(engine.rows("SELECT * FROM ordered")).containsExactly("2", "1", "0");
+
+    // Nine layouts exceed the limit on scans.
+    for (int i = 3; i < 9; i++) {
+      load("ordered").updateSchema().renameColumn(i == 3 ? "b" : "c" + (i - 1), "c" + i).commit();
+      warehouse.insert("ordered", "VALUES (" + i + "::BIGINT)");
+    }
+    assertThat(engine.rows("SELECT * FROM ordered"))
+        .containsExactly("8", "7", "6", "5", "4", "3", "2", "1", "0");
   }
 
   @Test

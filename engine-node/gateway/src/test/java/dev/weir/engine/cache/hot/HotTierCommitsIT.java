@@ -2,6 +2,7 @@ package dev.weir.engine.cache.hot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.testing.TestingWait;
 import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
 import java.io.IOException;
@@ -174,7 +175,7 @@ class HotTierCommitsIT {
   }
 
   @Test
-  void shouldLoadTheTablesOfALargeStatementInIdleTime() throws InterruptedException {
+  void shouldLoadTheTablesOfALargeStatementInIdleTime() {
     create("facts");
     reference.administer("CREATE TABLE joined AS SELECT 's1' AS s");
     reference.administer("CREATE TABLE alone AS SELECT 's1' AS s");
@@ -187,9 +188,9 @@ class HotTierCommitsIT {
         node.heat("SELECT sum(n) FROM facts");
       }
 
-      while (node.metric("fills_total") < 3 || node.metric("tables") < 2) {
-        Thread.sleep(20);
-      }
+      TestingWait.until(
+          "both tables are loaded",
+          () -> node.metric("fills_total") >= 3 && node.metric("tables") >= 2);
 
       assertThat(node.checkIsHot(join)).isTrue();
       assertThat(node.checkIsHot("SELECT s FROM alone")).isFalse();

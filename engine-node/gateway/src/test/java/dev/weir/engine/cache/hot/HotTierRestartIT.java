@@ -3,6 +3,7 @@ package dev.weir.engine.cache.hot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.files.FileTrees;
+import dev.weir.contracts.testing.TestingWait;
 import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
 import dev.weir.storage.ObjectStore;
@@ -166,9 +167,7 @@ class HotTierRestartIT {
     Files.setLastModifiedTime(purged, unread);
 
     try (TestingHotNode node = open(root)) {
-      while (Files.exists(purged)) {
-        Thread.sleep(20);
-      }
+      TestingWait.until("the purged table's file is deleted", () -> Files.notExists(purged));
       assertThat(node.checkIsHot(SUM)).isTrue();
     }
   }

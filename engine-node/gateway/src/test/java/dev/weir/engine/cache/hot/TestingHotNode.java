@@ -14,6 +14,8 @@ import java.nio.file.Path;
 final class TestingHotNode implements AutoCloseable {
   static final long BYTES_MAX = 1L << 30;
 
+  private static final int READS_MAX = 10_000;
+
   private final TestingNode reference;
   private final TestingNode node;
 
@@ -51,6 +53,11 @@ final class TestingHotNode implements AutoCloseable {
   /** Checks a query's rows against the reference, and returns whether it read no data file. */
   boolean checkIsHot(String sql) {
     var query = node.run(TestingEngine.uncached(sql));
+    // Statements bypass the hot tier if reopening its files takes long, as on a loaded machine.
+    for (int read = 0; metric("hits_total") + metric("misses_total") == 0; read++) {
+      assertThat(read).as("reads during startup").isLessThan(READS_MAX);
+      query = node.run(TestingEngine.uncached(sql));
+    }
     assertThat(TestingNode.json(query))
         .as(sql)
         .isEqualTo(TestingNode.json(reference.run(TestingEngine.uncached(sql))));
@@ -60,7 +67,7 @@ final class TestingHotNode implements AutoCloseable {
   /** Loads the columns of a query on one table. EXPLAIN counts as a read. */
   void heat(String sql) {
     for (int read = 0; !result("EXPLAIN " + sql).contains(", hot"); read++) {
-      assertThat(read).as("reads of " + sql).isLessThan(10_000);
+      assertThat(read).as("reads of " + sql).isLessThan(READS_MAX);
     }
   }
 

@@ -1,4 +1,4 @@
-package dev.weir.queue;
+package dev.weir.contracts.testing;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
