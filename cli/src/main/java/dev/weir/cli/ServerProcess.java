@@ -122,14 +122,27 @@ final class ServerProcess {
 
   /** Waits for the server to exit, and stops it on Ctrl-C. */
   int awaitExit() throws InterruptedException {
-    Thread canceller = new Thread(this::stop);
+    Thread canceller =
+        new Thread(
+            () -> {
+              if (!hasCrashed()) {
+                stop();
+              }
+            });
     Runtime.getRuntime().addShutdownHook(canceller);
     int status = process.waitFor();
-    if (!GRACEFUL_STATUSES.contains(status)) {
+    if (hasCrashed()) {
       System.err.println(
-          "The server ended unexpectedly with exit status " + status + "; see the server log.");
+          "The server ended unexpectedly with exit status "
+              + status
+              + "; see "
+              + folder.logs().resolve("weir.log"));
     }
     return status;
+  }
+
+  private boolean hasCrashed() {
+    return !process.isAlive() && !GRACEFUL_STATUSES.contains(process.exitValue());
   }
 
   /** Requests a graceful shutdown and waits for it. */
