@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class UrlConnectionTransport implements HttpTransport {
   private static final int CHUNK_BYTES = 1 << 16;
+  private static final int FILE_BUFFER_BYTES = 1 << 18;
 
   @Override
   public Response send(
@@ -49,8 +50,13 @@ final class UrlConnectionTransport implements HttpTransport {
       }
       case RequestBody.File file -> {
         connection.setFixedLengthStreamingMode(Files.size(file.path()));
-        try (OutputStream out = connection.getOutputStream()) {
-          Files.copy(file.path(), out);
+        try (InputStream in = Files.newInputStream(file.path());
+            OutputStream out = connection.getOutputStream()) {
+          // Files.copy makes two system calls for every 16 KiB.
+          byte[] buffer = new byte[FILE_BUFFER_BYTES];
+          for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+            out.write(buffer, 0, read);
+          }
         }
       }
       case RequestBody.Tar tar -> {
