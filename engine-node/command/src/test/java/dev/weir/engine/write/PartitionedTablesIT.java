@@ -66,6 +66,36 @@ class PartitionedTablesIT {
     return List.copyOf(partitions);
   }
 
+  @Test
+  void shouldDeclareNoSortOrderForFilesThatLostIt() throws Exception {
+    db.run("CREATE TABLE many_files (id BIGINT PRIMARY KEY, digest VARCHAR)");
+    db.table("many_files")
+        .updateProperties()
+        .set("write.target-file-size-bytes", "1000")
+        .set("weir.row-group-rows", "2048")
+        .commit();
+
+    db.run("INSERT INTO many_files SELECT range, md5(range::VARCHAR) FROM range(10000)");
+    assertThat(files("many_files")).extracting(task -> task.file().sortOrderId()).containsOnly(0);
+
+    db.run("INSERT INTO many_files VALUES (-1, '')");
+    assertThat(files("many_files"))
+        .extracting(task -> task.file().sortOrderId())
+        .containsOnlyOnce(1);
+  }
+
+  @Test
+  void shouldCheckKeysUnderTheSortOrderOfAnotherEngine() throws Exception {
+    db.run("CREATE TABLE resorted (id BIGINT PRIMARY KEY, n INTEGER)");
+    db.table("resorted").replaceSortOrder().asc("n").asc(Expressions.bucket("id", 4)).commit();
+
+    WeirExceptionAssert.by(() -> db.run("INSERT INTO resorted VALUES (1, 1), (2, 2), (1, 3)"))
+        .has(ErrorCode.PRIMARY_KEY_DUPLICATE);
+
+    db.run("INSERT INTO resorted VALUES (1, 1), (2, 1)");
+    assertThat(files("resorted")).extracting(task -> task.file().sortOrderId()).containsExactly(0);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',

@@ -164,14 +164,12 @@ class PartitionSplitterIT {
 
   @Test
   void shouldFindADuplicateKeyInFilesThatLostTheirOrder() throws Exception {
-    List<Path> files =
+    List<WrittenFile> files =
         split(
-                "range % 9999, md5(range::VARCHAR), range FROM range(10000)",
-                PartitionSpec.unpartitioned(), List.of(), 1_000)
-            .stream()
-            .map(WrittenFile::path)
-            .toList();
+            "range % 9999, md5(range::VARCHAR), range FROM range(10000)",
+            PartitionSpec.unpartitioned(), List.of(ID), 1_000);
 
+    assertThat(files).allMatch(file -> file.orderBy().isEmpty() && file.rows() > 0);
     assertThat(KeyCheck.duplicateWithin(run, connection, files, List.of("the \"id\""))).isPresent();
     assertThat(KeyCheck.duplicateWithin(run, connection, files, List.of("the \"id\"", "n")))
         .isEmpty();

@@ -73,7 +73,10 @@ final class StagedChanges {
     }
     // Sorting by the old key makes duplicates adjacent.
     List<String> order =
-        IntStream.range(0, layout.keyColumns().size()).mapToObj(RowLocator::keyName).toList();
+        IntStream.range(0, layout.keyColumns().size())
+            .mapToObj(RowLocator::keyName)
+            .map(SqlText::name)
+            .toList();
     return new TableLayout(
         new Schema(fields),
         PartitionSpec.unpartitioned(),
@@ -114,7 +117,7 @@ final class StagedChanges {
     }
     List<String> names = identity.stream().map(Types.NestedField::name).toList();
     return scope
-        .sql(connection -> KeyCheck.duplicateWithin(scope.run(), connection, paths(), names))
+        .sql(connection -> KeyCheck.duplicateWithin(scope.run(), connection, files, names))
         .map(key -> new DuplicateKey(layout.keyColumns(), key.values()));
   }
 

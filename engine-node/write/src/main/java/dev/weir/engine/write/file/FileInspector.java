@@ -47,6 +47,7 @@ record FileInspector(CancellableSqlRunner run, DuckDBConnection connection, Tabl
                     file.bytes(),
                     Map.copyOf(fields.get(file.file())),
                     List.copyOf(offsets.getOrDefault(file.file(), List.of())),
+                    DataFileWriter.isUnordered(Path.of(file.file())) ? List.of() : layout.orderBy(),
                     layout.partitioning(),
                     null))
         .toList();

@@ -1,6 +1,7 @@
 package dev.weir.engine.write.file;
 
 import dev.weir.engine.write.table.SqlFailures;
+import dev.weir.engine.write.table.TableLayout;
 import dev.weir.storage.ObjectKeys;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
@@ -79,7 +80,10 @@ public final class FilePublisher {
   private DataFile publish(Table table, WrittenFile file, String location, MetricsConfig metrics)
       throws IOException {
     move(file.path(), location);
-    SortOrder order = table.sortOrder();
+    SortOrder order =
+        TableLayout.satisfiesSortOrder(file.orderBy(), table)
+            ? table.sortOrder()
+            : SortOrder.unsorted();
     DataFiles.Builder data = DataFiles.builder(file.partitioning());
     if (file.partition() != null) {
       data.withPartition(file.partition());

@@ -4,7 +4,6 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
-import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -52,16 +51,19 @@ public final class KeyCheck {
   }
 
   /**
-   * Finds a duplicate key in sorted files. Equal keys are adjacent, so one streaming pass over the
-   * key columns is enough. The keys are sorted again only if splitting the files lost their order.
+   * Finds a duplicate key in the files of one write. If they are sorted by the key, equal keys are
+   * adjacent and one streaming pass is enough. Otherwise, the keys are sorted first.
    */
   public static Optional<DuplicateKey> duplicateWithin(
-      CancellableSqlRunner run, DuckDBConnection connection, List<Path> files, List<String> key)
+      CancellableSqlRunner run,
+      DuckDBConnection connection,
+      List<WrittenFile> files,
+      List<String> key)
       throws SQLException, InterruptedException {
     String order =
-        files.stream().anyMatch(DataFileWriter::isUnordered)
-            ? "ORDER BY " + SqlText.names(key)
-            : "";
+        files.stream().allMatch(file -> startsWithKey(file.orderBy(), key))
+            ? ""
+            : "ORDER BY " + SqlText.names(key);
     String columns =
         IntStream.range(0, key.size())
             .mapToObj(
@@ -78,7 +80,7 @@ public final class KeyCheck {
         IntStream.range(0, key.size()).mapToObj(i -> "k" + i).collect(Collectors.joining(", "));
     String paths =
         files.stream()
-            .map(file -> SqlText.string(file.toString()))
+            .map(file -> SqlText.string(file.path().toString()))
             .collect(Collectors.joining(", "));
     return first(
         run,
@@ -93,6 +95,12 @@ public final class KeyCheck {
             + same
             + " LIMIT 1",
         key);
+  }
+
+  private static boolean startsWithKey(List<String> orderBy, List<String> key) {
+    return orderBy.size() >= key.size()
+        && IntStream.range(0, key.size())
+            .allMatch(i -> (orderBy.get(i) + " ").startsWith(SqlText.name(key.get(i)) + " "));
   }
 
   /** Returns the first key that the query yields, if any. */

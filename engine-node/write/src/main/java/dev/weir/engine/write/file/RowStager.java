@@ -102,8 +102,7 @@ public record RowStager(TableWriter writer) {
     }
     try (WriteEnginePool.Lease lease = writer.engine().lease()) {
       DuckDBConnection connection = lease.connection();
-      List<Path> paths = files.stream().map(WrittenFile::path).toList();
-      KeyCheck.duplicateWithin(run, connection, paths, layout.keyColumns())
+      KeyCheck.duplicateWithin(run, connection, files, layout.keyColumns())
           .ifPresent(
               key -> {
                 throw KeyCheck.duplicate(key, false);

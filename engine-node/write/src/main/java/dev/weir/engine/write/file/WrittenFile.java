@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the file size
  * @param fields exact statistics by field ID; a nested column has them only if it violates NOT NULL
  * @param rowGroupOffsets the start offset of each row group, ascending
+ * @param orderBy the ORDER BY terms that its rows follow; empty if they are in no known order
  * @param partitioning the table's partition spec when the file was written
  * @param partition the partition of all its rows; null if not yet determined or if the table is
  *     unpartitioned
@@ -25,10 +26,12 @@ public record WrittenFile(
     long bytes,
     Map<Integer, FieldStatistics> fields,
     List<Long> rowGroupOffsets,
+    List<String> orderBy,
     PartitionSpec partitioning,
     @Nullable PartitionData partition) {
 
   WrittenFile withPartition(PartitionData partition) {
-    return new WrittenFile(path, rows, bytes, fields, rowGroupOffsets, partitioning, partition);
+    return new WrittenFile(
+        path, rows, bytes, fields, rowGroupOffsets, orderBy, partitioning, partition);
   }
 }

@@ -33,7 +33,8 @@ import org.apache.iceberg.util.PropertyUtil;
  * @param schema the table's current schema
  * @param partitioning the partition spec; each file holds rows of one partition
  * @param keyColumns the primary key columns in order; empty for a table without a key
- * @param orderBy the ORDER BY terms of every file, key first; empty for no sorting
+ * @param orderBy the ORDER BY terms of every file; empty for no sorting. The key comes first,
+ *     unless another engine has set the sort order.
  * @param fileBytes the target file size
  * @param rowGroupRows the number of rows per row group
  * @param pageVersion the Parquet data page version, {@code V1} or {@code V2}
@@ -150,6 +151,15 @@ public record TableLayout(
       }
     }
     return List.copyOf(columns);
+  }
+
+  /**
+   * Returns whether rows sorted by these terms have the table's sort order. Weir sorts by no
+   * transform, which another engine can declare.
+   */
+  public static boolean satisfiesSortOrder(List<String> terms, Table table) {
+    return table.sortOrder().fields().stream().allMatch(field -> field.transform().isIdentity())
+        && terms.equals(orderBy(table.schema(), table.sortOrder()));
   }
 
   private static List<String> orderBy(Schema schema, SortOrder order) {
