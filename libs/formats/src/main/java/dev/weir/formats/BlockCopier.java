@@ -63,6 +63,10 @@ final class BlockCopier {
     }
   }
 
+  boolean convertsValues() {
+    return Arrays.asList(modes).contains(Mode.CONVERT);
+  }
+
   List<FileNote> losses() {
     return List.copyOf(losses.values());
   }
@@ -78,7 +82,7 @@ final class BlockCopier {
             && text.last() == (text.index() == file.blocks().size() - 1),
         "the file has changed");
     CsvBuffer out = new CsvBuffer(text.end() + text.end() / 4);
-    if (block.csvLines() && !Arrays.asList(modes).contains(Mode.CONVERT)) {
+    if (block.csvLines() && !convertsValues()) {
       copyLines(text, block, out);
       return new Copied(out, Map.of());
     }

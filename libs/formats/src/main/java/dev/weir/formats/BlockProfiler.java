@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the {@link FileProfile} of a clean file. Blocks are parsed and summarized in parallel.
@@ -19,6 +20,7 @@ final class BlockProfiler {
   private final BlockPipeline pipeline;
   private final TextOptions options;
   private final boolean typed;
+  private final @Nullable SpeculativeCopy copy;
   private final SuspectRows suspects;
   private final NullText nullText = new NullText();
   private final Map<String, ColumnProfile> profiles = new LinkedHashMap<>();
@@ -28,7 +30,11 @@ final class BlockProfiler {
   private long rowCount;
   private long line;
 
-  private record Summarized(RowBlock rows, Map<String, ValueSummary> columns, long checksum) {
+  private record Summarized(
+      RowBlock rows,
+      Map<String, ValueSummary> columns,
+      long checksum,
+      SpeculativeCopy.@Nullable Encoded encoded) {
     boolean hasAny(int traits) {
       return columns.values().stream().anyMatch(column -> column.hasAny(traits));
     }
@@ -37,11 +43,18 @@ final class BlockProfiler {
   /**
    * @param typed see {@link RowOrigin#isTyped}
    * @param width the number of columns of an untyped file
+   * @param copy receives every block; null for no copy
    */
-  BlockProfiler(BlockPipeline pipeline, TextOptions options, boolean typed, int width) {
+  BlockProfiler(
+      BlockPipeline pipeline,
+      TextOptions options,
+      boolean typed,
+      int width,
+      @Nullable SpeculativeCopy copy) {
     this.pipeline = pipeline;
     this.options = options;
     this.typed = typed;
+    this.copy = copy;
     this.suspects = new SuspectRows(options, width);
     this.line = pipeline.syntax().firstLine();
   }
@@ -80,7 +93,10 @@ final class BlockProfiler {
           new ValueClassifier(rows.bytes(), options.missing(), findsTotals)
               .summarize(rows.column(name)));
     }
-    return new Summarized(rows, columns, checksum);
+    Summarized block = new Summarized(rows, columns, checksum, null);
+    return copy == null || block.hasAny(SpeculativeCopy.CONVERTED_TRAITS)
+        ? block
+        : new Summarized(rows, columns, checksum, copy.encode(rows));
   }
 
   private void add(Summarized block) throws IOException {
@@ -98,6 +114,9 @@ final class BlockProfiler {
       addNullText(block);
     }
     blocks.add(new CleanFile.Block(rowCount, line, block.checksum(), rows.hasCsvLines()));
+    if (copy != null) {
+      copy.append(rows, block.encoded(), blocks.getLast());
+    }
     rowCount += rows.rowCount();
     line += rows.lineCount();
   }

@@ -40,14 +40,15 @@ record CleanFile(
       BlockSyntax syntax =
           new CsvBlockSyntax(text.delimiter().charAt(0), header.names(), rows.row().line());
       BlockPipeline pipeline = new BlockPipeline(text.source().file(), syntax, blockBytes);
-      return new BlockProfiler(pipeline, options, false, header.names().size()).run();
+      return new BlockProfiler(pipeline, options, false, header.names().size(), null).run();
     } catch (IOException notClean) {
       return null;
     }
   }
 
   /** Profiles JSON and collects its keys. Returns null if it is not clean. */
-  static @Nullable CleanFile ofJson(TextSource source, TextOptions options, int blockBytes) {
+  static @Nullable CleanFile ofJson(
+      TextSource source, TextOptions options, int blockBytes, @Nullable SpeculativeCopy copy) {
     boolean comma = options.decimal() != null && options.decimal() == ',';
     if (!supports(source, options, blockBytes) || comma || options.skipAfterHeader() > 0) {
       return null;
@@ -55,7 +56,7 @@ record CleanFile(
     try {
       BlockPipeline pipeline =
           new BlockPipeline(source.file(), JsonBlockSyntax.of(source.sample()), blockBytes);
-      return new BlockProfiler(pipeline, options, true, 0).run();
+      return new BlockProfiler(pipeline, options, true, 0, copy).run();
     } catch (IOException notClean) {
       return null;
     }

@@ -56,6 +56,16 @@ final class CsvBuffer {
     } while (at <= to);
   }
 
+  /** Adds the values between two {@link #length} positions of another buffer. */
+  void addValues(CsvBuffer source, int from, int to) throws NotCleanException {
+    reserve(to - from);
+    append(source.bytes, from, to);
+  }
+
+  int length() {
+    return length;
+  }
+
   void add(@Nullable String value) throws NotCleanException {
     if (value == null) {
       addNull();

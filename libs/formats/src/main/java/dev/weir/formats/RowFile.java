@@ -46,6 +46,7 @@ public final class RowFile {
   private final FaultPolicy faults;
   private int blockBytes;
   private @Nullable CleanFile clean;
+  private @Nullable SpeculativeCopy speculativeCopy;
   private @Nullable FileProfile profile;
   private List<RowFile> siblings = List.of();
   private List<FileNote> formatNotes = List.of();
@@ -119,18 +120,25 @@ public final class RowFile {
    * Opens a JSON file and collects its keys. See {@link #open}.
    *
    * @param partial whether the file is only a prefix, which may end inside an object
+   * @param copy the path that {@link #copy} will get, which may be written now; null for a preview
    */
   public static RowFile openJson(
-      Path file, TextOptions options, FaultPolicy faults, boolean partial) {
-    return openJson(file, options, faults, partial, BLOCK_BYTES);
+      Path file, TextOptions options, FaultPolicy faults, boolean partial, @Nullable Path copy) {
+    return openJson(file, options, faults, partial, copy, BLOCK_BYTES);
   }
 
   /** Like the other overload, with the size of the blocks; 0 reads every file sequentially. */
   public static RowFile openJson(
-      Path file, TextOptions options, FaultPolicy faults, boolean partial, int blockBytes) {
+      Path file,
+      TextOptions options,
+      FaultPolicy faults,
+      boolean partial,
+      @Nullable Path copy,
+      int blockBytes) {
     try {
       TextSource source = TextSource.of(file, options.encoding());
-      CleanFile clean = partial ? null : CleanFile.ofJson(source, options, blockBytes);
+      SpeculativeCopy speculative = copy == null ? null : new SpeculativeCopy(copy);
+      CleanFile clean = partial ? null : CleanFile.ofJson(source, options, blockBytes, speculative);
       JsonObjects objects =
           clean == null
               ? JsonObjects.of(source, options, partial)
@@ -138,6 +146,7 @@ public final class RowFile {
       RowFile rows =
           new RowFile(objects, options, new FileHeader(0, 0, objects.names(), List.of()), faults);
       rows.clean = clean;
+      rows.speculativeCopy = speculative;
       return rows;
     } catch (IOException failure) {
       throw ReadFailures.toWeirException(failure, null);
@@ -415,6 +424,12 @@ public final class RowFile {
     }
     if (clean != null) {
       BlockCopier copier = new BlockCopier(clean, names(), formats, options);
+      if (speculativeCopy != null && speculativeCopy.isComplete(to) && !copier.convertsValues()) {
+        copiedRows = clean.profile().rowCount();
+        rowNotes = List.of();
+        return speculativeCopy.longestRow();
+      }
+      speculativeCopy = null;
       if (copier.tryCopy(to)) {
         copiedRows = clean.profile().rowCount();
         rowNotes = copier.losses();

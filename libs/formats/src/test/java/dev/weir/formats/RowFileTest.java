@@ -341,7 +341,7 @@ class RowFileTest {
     FilePrefix.copy(sent, folder.resolve("part"), '}');
 
     RowFile file =
-        RowFile.openJson(folder.resolve("part"), options(), RowFile.FaultPolicy.REPORT, true);
+        RowFile.openJson(folder.resolve("part"), options(), RowFile.FaultPolicy.REPORT, true, null);
 
     assertThat(file.preview(Collections.nCopies(1, null), 10))
         .containsExactly(List.of("1"), List.of("2"));
@@ -394,7 +394,7 @@ class RowFileTest {
 
   private List<String> readJson(String text) throws IOException {
     Path file = Files.writeString(folder.resolve("file.json"), text);
-    return read(RowFile.openJson(file, options(), RowFile.FaultPolicy.FAIL, false));
+    return read(RowFile.openJson(file, options(), RowFile.FaultPolicy.FAIL, false, null));
   }
 
   private static TextOptions options(String... options) {

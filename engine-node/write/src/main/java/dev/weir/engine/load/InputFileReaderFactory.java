@@ -85,13 +85,15 @@ record InputFileReaderFactory(
       }
     }
     TextOptions text = TextOptions.of(options.text(), options.tool());
+    Path copy = work.newPath("rows");
+    boolean preview = faults == RowFile.FaultPolicy.REPORT;
     RowFile rows =
         switch (format) {
-          case JSON -> RowFile.openJson(file, text, faults, partial);
+          case JSON -> RowFile.openJson(file, text, faults, partial, preview ? null : copy);
           case XLSX -> RowFile.openWorkbook(file, text, known, faults);
           default -> RowFile.open(file, text, known, faults);
         };
-    return new RowFileReader(rows, () -> nestedTypes(rows), work.newPath("rows"), rejects);
+    return new RowFileReader(rows, () -> nestedTypes(rows), copy, rejects);
   }
 
   /** Lets DuckDB infer the types of the columns that contain JSON arrays and objects. */

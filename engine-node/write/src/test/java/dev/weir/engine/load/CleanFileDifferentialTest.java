@@ -129,6 +129,30 @@ class CleanFileDifferentialTest {
   }
 
   @Test
+  void shouldParseUniformJsonOnlyOnce() throws Exception {
+    Files.writeString(file, "{\"id\":1,\"v\":\"a,b\"}\n\n".repeat(500));
+    TextOptions options = TextOptions.of(Map.of(), FileOption.Tool.REST);
+    RowFile rows =
+        RowFile.openJson(file, options, FaultPolicy.FAIL, false, folder.resolve("copy"), 1_500);
+
+    Files.delete(file);
+
+    String relation = reader(rows, new ArrayList<>()).relation(name -> null);
+    assertThat(query("SELECT concat_ws('|', *COLUMNS(*)) FROM " + relation))
+        .hasSize(500)
+        .endsWith("499|999|1|a,b");
+  }
+
+  @Test
+  void shouldReadJsonAlikeWhoseKeysChangeInALaterBlock() throws Exception {
+    for (String late :
+        List.of("{\"v\":2,\"id\":1}", "{\"v\":2}", "{\"id\":1,\"v\":2,\"w\":3}", "{}")) {
+      Files.writeString(file, "{\"id\":1,\"v\":2}\n".repeat(300) + (late + "\n").repeat(1_200));
+      assertReadAlike(true, late);
+    }
+  }
+
+  @Test
   void shouldStopWhenInterrupted() throws Exception {
     RowFile rows = openNumbers();
     Thread.currentThread().interrupt();
@@ -179,7 +203,7 @@ class CleanFileDifferentialTest {
     try {
       RowFile rows =
           json
-              ? RowFile.openJson(file, options, faults, false, blockBytes)
+              ? RowFile.openJson(file, options, faults, false, folder.resolve("copy"), blockBytes)
               : RowFile.open(file, options, Set.of("id"), faults, blockBytes);
       RowFileReader reader = reader(rows, observed);
       StringJoiner values =
