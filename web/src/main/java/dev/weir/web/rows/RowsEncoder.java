@@ -20,7 +20,6 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,9 +34,6 @@ public final class RowsEncoder {
   private static final ObjectWriter COLUMNS = MAPPER.writerFor(ResultColumn[].class);
   private static final ObjectWriter STATS = MAPPER.writerFor(QueryStats.class);
   private static final ObjectWriter FRESHNESS = MAPPER.writerFor(Freshness.class);
-
-  /** Prevents a guest from confirming a guessed table name. */
-  private static final String ALIAS_SALT = UUID.randomUUID().toString();
 
   private RowsEncoder() {}
 
@@ -103,8 +99,8 @@ public final class RowsEncoder {
   }
 
   /**
-   * Uses aliases, with which a page can still detect that charts show different snapshots of a
-   * table.
+   * Uses hashes, which are equal on all web replicas, so that a page can still detect that charts
+   * show different snapshots of a table.
    */
   private static QueryStats hideTableNames(QueryStats stats) {
     return stats.withTables(
@@ -112,9 +108,7 @@ public final class RowsEncoder {
             .map(
                 table ->
                     new PinnedTable(
-                        Sha256.hex(table.name() + ALIAS_SALT),
-                        table.snapshotId(),
-                        table.committedEpochMillis()))
+                        Sha256.hex(table.name()), table.snapshotId(), table.committedEpochMillis()))
             .toList());
   }
 
