@@ -7,10 +7,12 @@ import dev.weir.bench.BenchResult;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Smoke-tests the benchmarks at a tiny scale, ignoring timings. */
@@ -73,6 +75,23 @@ class BenchSmokeIT {
     assertThat(targets(report)).containsExactly("≤ 1");
     assertThat(report.lines()).filteredOn(line -> line.peer().startsWith("ClickHouse")).hasSize(2);
     assertResultsAreEqual(report, 2);
+  }
+
+  @Test
+  void shouldRunViewsForTheirTargetsOnly() throws Exception {
+    BenchReport report = measure("views-model,views-flights", "--targets-only");
+
+    assertThat(targets(report)).containsExactly("≤ 0.25", "≤ 0.5");
+    assertResultsAreEqual(report, 2);
+  }
+
+  @Test
+  void shouldProfileViewsThatNoRollupServes(@TempDir Path profiles) throws Exception {
+    BenchReport report = measure("views-unserved", "--profile=" + profiles);
+
+    assertThat(targets(report)).containsExactly("≤ 1.03");
+    assertResultsAreEqual(report, 2);
+    assertThat(profiles.resolve("views-unserved.jfr")).isNotEmptyFile();
   }
 
   private static List<String> targets(BenchReport report) {
