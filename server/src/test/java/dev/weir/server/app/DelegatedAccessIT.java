@@ -157,6 +157,23 @@ class DelegatedAccessIT {
   }
 
   @Test
+  void shouldNotNameAMissingColumnOrTableToAGuest() {
+    TestingAccess access = setUp("unnamed");
+    String charts =
+        "\"charts\": [{\"name\": \"c\", \"type\": \"Table\", \"sql\": \"SELECT person FROM #\"}]";
+    String path = access.put(access.admin, "Dashboard", "#", EDITORS + charts);
+    TestingApi guest = access.guest(access.admin, path);
+    String data = path + "/charts/c/data";
+
+    access.sql("ALTER TABLE # RENAME COLUMN person TO persons");
+    assertThat(guest.post(data, "{}").body()).contains("COLUMN_NOT_FOUND").doesNotContain("person");
+
+    access.sql("DROP TABLE #");
+    assertThat(guest.post(data, "{}").body()).contains("TABLE_NOT_FOUND").doesNotContain("unnamed");
+    assertThat(access.admin.post(data, "{}").body()).contains("unnamed");
+  }
+
+  @Test
   void shouldKeepAGrantWithItsTable() {
     TestingAccess access = setUp("followed");
 
