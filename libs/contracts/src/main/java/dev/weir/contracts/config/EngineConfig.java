@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param spillFolder directory for query data that does not fit in memory; wiped at startup
  * @param resultFolder directory for results that do not fit in memory; wiped at startup
  * @param cacheFolder directory for data files cached from a remote object store, and for the hot
- *     tier, which is wiped at startup
+ *     tier and rollups
  * @param secretsFolder directory with the credentials of external databases, in the layout of
  *     {@link SecretFolder}
  * @param sqlEngine resource limits of the SQL engine
