@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The acceptance steps that load several files at once. */
+/** The acceptance steps that load files with the CLI. */
 final class FileLoads {
   private FileLoads() {}
 
@@ -28,6 +28,15 @@ final class FileLoads {
 
     assertThat(output).contains("2 files: 3 rows");
     assertThat(suite.admin.sql("SELECT sum(kg) FROM weeks")).hasToString("[[32.5]]");
+
+    Path lines =
+        Files.writeString(
+            suite.folder.resolve("week3.jsonl"),
+            "{\"id\":4,\"kg\":0.25}\n{\"kg\":null,\"id\":5}\n");
+    suite.cli("load", "weeks", lines.toString());
+
+    assertThat(suite.admin.sql("SELECT id, kg FROM weeks WHERE id > 3 ORDER BY id"))
+        .hasToString("[[4,0.25],[5,null]]");
     suite.cli("sql", "DROP TABLE weeks");
   }
 
