@@ -177,13 +177,13 @@ describe('console', () => {
     await page.keyboard.type(' ');
     await page.keyboard.type('-- more');
     await page.getByText('edited since run').waitFor();
-    await page.getByRole('button', { name: 'History' }).click();
+    await page.getByRole('button', { name: 'History', exact: true }).click();
     await page.getByRole('dialog').getByText('SELECT 42 AS answer').first().waitFor();
   });
 
   test('explains a statement', async () => {
     const page = await open(at('SELECT count(*) FROM flights WHERE delay > 100'));
-    await page.getByRole('button', { name: 'Explain' }).click();
+    await page.getByRole('button', { name: 'Explain', exact: true }).click();
     await page.locator('.plan, .ag-cell').first().waitFor();
     await screenshot(page, 'console-explain-light');
   });

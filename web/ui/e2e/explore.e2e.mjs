@@ -244,7 +244,7 @@ describe('exploring', () => {
     await page.getByRole('option', { name: /amount/ }).waitFor();
     await page.keyboard.press('Tab');
     await page.keyboard.type('>=$least');
-    await page.getByRole('button', { name: 'Format' }).click();
+    await page.getByRole('button', { name: 'Format', exact: true }).click();
     await page.locator('.cm-line').getByText('amount >= $least').waitFor();
     await page.getByTestId('validity').getByText('Valid SELECT').waitFor();
     await page.getByRole('button', { name: /^Run Ctrl/ }).click();
