@@ -98,7 +98,7 @@ public final class ContentPipeline {
   /** Warns of the content that applying a resource would break. */
   public List<String> listWarnings(WeirResource<?, ?> resource, Warehouse warehouse) {
     return !warehouse.getSpec().hibernates() && WarehouseAvailability.isServing(warehouse)
-        ? appliers(warehouse).listWarnings(resource)
+        ? appliers(warehouse).listWarnings(resource, /* admission= */ true)
         : List.of();
   }
 

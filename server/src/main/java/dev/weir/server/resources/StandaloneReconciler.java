@@ -115,7 +115,7 @@ public final class StandaloneReconciler implements ResourceReconciler {
 
   @Override
   public List<String> listWarnings(WeirResource<?, ?> resource) {
-    return appliers.listWarnings(resource);
+    return appliers.listWarnings(resource, /* admission= */ false);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.weir.web.lineage;
 
 import dev.weir.content.dependency.DependencyFinder;
+import dev.weir.content.dependency.DependencyWarnings;
 import dev.weir.content.dependency.Dependent;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -9,7 +10,6 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.Removal;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.web.catalog.TableService;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * Drops tables and columns unless that breaks content. SQL statements only warn of it. Thread-safe.
  */
 public final class RemovalService {
-  private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(20);
 
   private final TableService tables;
   private final DependencyFinder dependents;
@@ -45,7 +44,7 @@ public final class RemovalService {
           new Removal(
               List.of(target.table()),
               target.column() == null ? Map.of() : Map.of(target.column(), Removal.DROPPED));
-      List<Dependent> users = dependents.list(caller, removal, SEARCH_TIMEOUT);
+      List<Dependent> users = dependents.list(caller, removal, DependencyWarnings.EDIT_TIMEOUT);
       if (users.isEmpty() && target.column() == null) {
         // Content that is broken already can be repaired only while its table exists.
         users = dependents.listReaders(caller.tenant(), target.table());

@@ -18,6 +18,7 @@ import dev.weir.database.content.StoredContent;
 import dev.weir.web.api.model.ModelWarnings;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.content.ContentStore;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -54,8 +55,12 @@ public final class ModelChanges {
    * @param visible selects the content to name; the remainder is counted
    */
   public List<String> listWarnings(
-      Caller caller, String slug, String json, Predicate<ContentSummary> visible) {
-    ModelWarnings effect = predict(caller, slug, json, null, visible);
+      Caller caller,
+      String slug,
+      String json,
+      Predicate<ContentSummary> visible,
+      Duration timeout) {
+    ModelWarnings effect = predict(caller, slug, json, null, visible, timeout);
     return Stream.concat(effect.warnings().stream(), effect.caveats().stream()).toList();
   }
 
@@ -65,7 +70,8 @@ public final class ModelChanges {
       String slug,
       String json,
       @Nullable String renames,
-      Predicate<ContentSummary> visible) {
+      Predicate<ContentSummary> visible,
+      Duration timeout) {
     Slug name = Slug.parse(slug);
     store.checkReader(caller, name);
     QuerySource next = QuerySource.ofModel(slug, store.parse(name, json).getSpec(), List.of());
@@ -75,7 +81,7 @@ public final class ModelChanges {
       return new ModelWarnings(List.of(), List.of(), listCaveats(next));
     }
     ModelChange change = planChange(caller, stored, next, renames);
-    List<String> warnings = listBreakage(caller, change, visible);
+    List<String> warnings = listBreakage(caller, change, visible, timeout);
     List<Dependent> updated =
         change.updates().stream()
             .filter(update -> update.obstacle() == null)
@@ -90,17 +96,16 @@ public final class ModelChanges {
   }
 
   /** Warns of the content that a change breaks. The change must not be stored yet. */
-  List<String> listBreakage(Caller caller, ModelChange change, Predicate<ContentSummary> visible) {
+  List<String> listBreakage(
+      Caller caller, ModelChange change, Predicate<ContentSummary> visible, Duration timeout) {
     return DependencyWarnings.list(
         () -> {
           // The search has more privileges than the caller, so it must not reveal other tables.
           ModelChecks checks = new ModelChecks(gateway, catalog, caller, change.after());
-          return checks.run(false).isEmpty()
-              ? dependents.list(change, DependencyWarnings.RESOURCE_TIMEOUT)
-              : List.of();
+          return checks.run(false).isEmpty() ? dependents.list(change, timeout) : List.of();
         },
         visible,
-        DependencyWarnings.RESOURCE_TIMEOUT);
+        timeout);
   }
 
   static List<String> listCaveats(QuerySource model) {

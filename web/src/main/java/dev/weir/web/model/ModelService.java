@@ -137,7 +137,9 @@ public final class ModelService {
         QuerySource next = QuerySource.ofModel(slug, store.parse(name, json).getSpec(), List.of());
         ModelChange change = changes.planChange(caller, old, next, renames);
         if (old.summary().mayEdit(caller)) {
-          warnings.addAll(changes.listBreakage(caller, change, user -> user.mayRead(caller)));
+          warnings.addAll(
+              changes.listBreakage(
+                  caller, change, user -> user.mayRead(caller), DependencyWarnings.EDIT_TIMEOUT));
         }
         // Unless the search failed, it has named the dashboards that have an obstacle.
         boolean failed = warnings.contains(RemovalWarnings.UNDETERMINED);

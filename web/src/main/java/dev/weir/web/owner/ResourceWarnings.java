@@ -25,6 +25,7 @@ import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.chart.QueryChecks;
 import dev.weir.web.model.ModelService;
 import dev.weir.web.role.ModelExposure;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,13 +46,15 @@ public record ResourceWarnings(
    *
    * @param object the name of the resource's object
    * @param json the resource
+   * @param timeout limits the search for dependent content
    */
-  public List<String> list(Caller caller, ManagedKind kind, String object, String json) {
+  public List<String> list(
+      Caller caller, ManagedKind kind, String object, String json, Duration timeout) {
     return switch (kind) {
       case MODEL ->
           models
               .changes()
-              .listWarnings(caller, object, json, content -> isVisible(caller, content));
+              .listWarnings(caller, object, json, content -> isVisible(caller, content), timeout);
       case ROLE ->
           exposure.listWarnings(
               caller, ResourceParser.parseOne(WarehouseRole.class, "request", json).getSpec());
@@ -64,13 +67,10 @@ public record ResourceWarnings(
             : DependencyWarnings.list(
                 () ->
                     findRemoval(caller, object, dynamic)
-                        .map(
-                            removal ->
-                                dependents.list(
-                                    caller, removal, DependencyWarnings.RESOURCE_TIMEOUT))
+                        .map(removal -> dependents.list(caller, removal, timeout))
                         .orElse(List.of()),
                 content -> isVisible(caller, content),
-                DependencyWarnings.RESOURCE_TIMEOUT);
+                timeout);
       }
       default -> List.of();
     };

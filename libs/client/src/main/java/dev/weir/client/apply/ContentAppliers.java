@@ -130,8 +130,10 @@ public final class ContentAppliers {
    * Warns of the content that applying a changed Table or Model would break, and of the base tables
    * that a WarehouseRole leaves open. Writes nothing, and returns no warnings if the warehouse is
    * unreachable or runs an earlier release.
+   *
+   * @param admission whether the result must arrive within the admission webhook's timeout
    */
-  public List<String> listWarnings(WeirResource<?, ?> resource) {
+  public List<String> listWarnings(WeirResource<?, ?> resource, boolean admission) {
     if (!(resource instanceof Model
         || resource instanceof WarehouseRole
         || (resource instanceof Table table && table.getSpec().dynamic() != null))) {
@@ -141,7 +143,7 @@ public final class ContentAppliers {
     desired.remove("status");
     try {
       return clientOf(resource)
-          .post(Claim.path(resource, "warnings"), desired)
+          .post(Claim.path(resource, "warnings") + "&admission=" + admission, desired)
           .path("warnings")
           .valueStream()
           .map(JsonNode::asText)

@@ -18,8 +18,11 @@ public final class DependencyWarnings {
   /** The time for the search that accompanies an SQL statement. */
   public static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(5);
 
-  /** The time for the search that precedes a change to a resource, half of the webhook's time. */
-  public static final Duration RESOURCE_TIMEOUT = Duration.ofSeconds(2);
+  /** The time for the search that the admission webhook requests, half of the webhook's time. */
+  public static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(2);
+
+  /** The time for the search that precedes a change in the web app or by {@code weir apply}. */
+  public static final Duration EDIT_TIMEOUT = Duration.ofSeconds(20);
 
   private static final Logger LOG = LoggerFactory.getLogger(DependencyWarnings.class);
 

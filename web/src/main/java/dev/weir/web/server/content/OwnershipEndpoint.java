@@ -1,5 +1,6 @@
 package dev.weir.web.server.content;
 
+import dev.weir.content.dependency.DependencyWarnings;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.owner.ManagedKind;
@@ -27,6 +28,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -103,8 +105,11 @@ public class OwnershipEndpoint {
       @Context ContainerRequestContext request,
       @PathParam("kind") ManagedKind kind,
       @QueryParam("object") @DefaultValue("") String object,
+      @QueryParam("admission") @DefaultValue("true") boolean admission,
       String resource) {
-    return new ChangeWarnings(warnings.list(applier(request), kind, object, resource));
+    Duration timeout =
+        admission ? DependencyWarnings.ADMISSION_TIMEOUT : DependencyWarnings.EDIT_TIMEOUT;
+    return new ChangeWarnings(warnings.list(applier(request), kind, object, resource, timeout));
   }
 
   @GET

@@ -1,6 +1,7 @@
 package dev.weir.web.server.dashboard;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.content.dependency.DependencyWarnings;
 import dev.weir.contracts.query.Caller;
 import dev.weir.web.ContentServices;
 import dev.weir.web.api.content.VersionResponse;
@@ -126,7 +127,13 @@ public class ModelEndpoint {
     Caller caller = Callers.of(request);
     return models
         .changes()
-        .predict(caller, slug, resource, renames, content -> content.mayRead(caller));
+        .predict(
+            caller,
+            slug,
+            resource,
+            renames,
+            content -> content.mayRead(caller),
+            DependencyWarnings.EDIT_TIMEOUT);
   }
 
   /** Deletes a model; one that other content uses requires force=true. */
