@@ -219,6 +219,21 @@ class BorrowedRightsIT {
   }
 
   @Test
+  void shouldFailAReportUntilTheDashboardOfADroppedAuthorIsTakenOver() {
+    setUp("orphaned");
+    access.put(editor, "Dashboard", "#", SHARED + chart("SELECT person FROM #"));
+    String spec = report("\"dashboardRef\": {\"name\": \"#\"}, \"chart\": \"c\"", BUCKET);
+    String report = access.put(access.admin, "Report", "#", spec);
+
+    access.sql("DROP USER #editor");
+
+    assertThat(access.runReport(report).toString())
+        .contains("FAILED", "orphanededitor, who is no longer a user", "a query of the dashboard");
+    access.put(access.admin, "Dashboard", "#", SHARED + chart("SELECT id, person FROM #"));
+    assertSent(report);
+  }
+
+  @Test
   void shouldRecordTheAuthorOfAViewFromAnIcebergClient() throws IOException {
     setUp("restful");
     access.put(access.admin, "Notebook", "#", cell("FROM #_lab.v"));

@@ -9,7 +9,6 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.database.content.ContentSummary;
-import dev.weir.database.identity.ContentKind;
 import dev.weir.queue.Job;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,9 +52,8 @@ public final class JobAuthorResolver {
    * Returns the identity under which a notebook or report runs: its author. With several authors,
    * only the privileges that they all have apply.
    *
-   * @param referenced the dashboard or notebook that a report sends. Its authors limit the rows
-   *     while they are users. If it was changed after the report, they count as authors of the
-   *     report
+   * @param referenced the dashboard or notebook that a report sends. Its authors limit the rows. If
+   *     it was changed after the report, they count as authors of the report
    * @throws WeirException PERMISSION_DENIED if an author was dropped or may no longer edit the
    *     object
    */
@@ -63,20 +61,20 @@ public final class JobAuthorResolver {
     teams.requireActive(content);
     List<Caller> authors = new ArrayList<>();
     for (String id : content.authorship().userIds()) {
-      Caller author = author(content, id, content);
+      Caller author = author(content, id);
       if (!content.mayEdit(author)) {
-        throw permissionDenied(content, id, "may no longer edit it", content);
+        throw permissionDenied(content, id, "may no longer edit it");
       }
       authors.add(author);
     }
     List<String> earlier = new ArrayList<>();
     for (ContentSummary used : referenced) {
       if (used.authorship().epochMillis() > content.authorship().epochMillis()) {
-        used.authorship().userIds().forEach(id -> authors.add(author(used, id, content)));
+        used.authorship().userIds().forEach(id -> authors.add(author(used, id)));
       } else {
         used.authorship().userIds().stream()
             .filter(id -> !content.authorship().userIds().contains(id))
-            .flatMap(id -> users.findForJob(used.key().tenant(), id).stream())
+            .map(id -> author(used, id))
             .filter(user -> !user.admin())
             .forEach(user -> earlier.add(user.id()));
       }
@@ -101,14 +99,20 @@ public final class JobAuthorResolver {
     return guard;
   }
 
-  private Caller author(ContentSummary changed, String id, ContentSummary running) {
+  private Caller author(ContentSummary changed, String id) {
     return users
         .findForJob(changed.key().tenant(), id)
-        .orElseThrow(() -> permissionDenied(changed, id, "is no longer a user", running));
+        .orElseThrow(() -> permissionDenied(changed, id, "is no longer a user"));
   }
 
   private static WeirException permissionDenied(
-      ContentSummary changed, String authorId, String reason, ContentSummary running) {
+      ContentSummary changed, String authorId, String reason) {
+    String definition =
+        switch (changed.key().kind()) {
+          case REPORT -> "the content or recipients";
+          case DASHBOARD -> "a query";
+          default -> "the SQL";
+        };
     return new WeirException(
         ErrorCode.PERMISSION_DENIED,
         "The "
@@ -120,10 +124,10 @@ public final class JobAuthorResolver {
             + ", who "
             + reason
             + ".",
-        "Review the changes, then edit the "
-            + (running.key().kind() == ContentKind.REPORT ? "content or recipients" : "SQL")
+        "Review the changes, then edit "
+            + definition
             + " of the "
-            + running.key().kind().label()
+            + changed.key().kind().label()
             + " to run it with your own permissions.");
   }
 }
