@@ -6,32 +6,22 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.role.WarehouseRole;
 import dev.weir.crds.validation.UnimplementedField;
-import dev.weir.crds.yaml.ParsedResource;
-import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.crds.yaml.ResourceWriter;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores the resources of a standalone installation and reconciles them in the background.
  * Thread-safe.
  */
 public final class StandaloneResources implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(StandaloneResources.class);
-
   private final ResourceStore store;
   private final ResourceReconciler reconciler;
   private final ReconcileLoop loop;
+  private final WatchedFiles files = new WatchedFiles(this);
   private final ResourceFileWatcher watch;
 
   /**
@@ -51,7 +41,7 @@ public final class StandaloneResources implements AutoCloseable {
     this.store = store;
     this.reconciler = reconciler;
     this.loop = new ReconcileLoop(store, reconciler);
-    this.watch = new ResourceFileWatcher(watched, this::onFileChanges);
+    this.watch = new ResourceFileWatcher(watched, files::update);
   }
 
   /** Applies the watched files and starts reconciling. The REST API must already be available. */
@@ -115,62 +105,20 @@ public final class StandaloneResources implements AutoCloseable {
     return loop.delete(require(key).key());
   }
 
-  /** Applies before it prunes, so that a resource that is moved or renamed keeps its object. */
-  private void onFileChanges(List<ResourceFileWatcher.Change> changes) {
-    Map<String, Set<ResourceKey>> defined = new LinkedHashMap<>();
-    for (ResourceFileWatcher.Change change : changes) {
-      try {
-        defined.put(
-            change.file().toString(), change.deleted() ? Set.of() : applyFile(change.file()));
-      } catch (IOException e) {
-        LOG.warn("cannot read the resource file {}", change.file(), e);
-      } catch (RuntimeException e) {
-        LOG.warn("cannot apply {}: {}", change.file(), e.getMessage());
-      }
-    }
-    defined.forEach(
-        (source, retained) -> {
-          try {
-            deleteAllFrom(source, retained);
-          } catch (RuntimeException e) {
-            LOG.warn("cannot apply {}: {}", source, e.getMessage());
-          }
-        });
-  }
-
-  private Set<ResourceKey> applyFile(Path file) throws IOException {
-    Set<ResourceKey> present = new HashSet<>();
-    for (ParsedResource parsed :
-        ResourceParser.parse(file.getFileName().toString(), Files.readString(file))) {
-      Applied applied = apply(parsed.resource(), file.toString());
-      present.add(applied.key());
-      if (applied.outcome() != ResourceStore.Outcome.unchanged) {
-        LOG.info("resource {} {}; applied from {}", applied.key(), applied.outcome(), file);
-        applied.warnings().forEach(warning -> LOG.warn("{} {}", applied.key(), warning));
-      }
-    }
-    return present;
-  }
-
   /**
    * Deletes the resources whose files were removed while the server was stopped. Only watched paths
    * are checked, because other files may just have been moved.
    */
   private void deleteResourcesOfMissingFiles() {
-    store.list().stream()
-        .map(StoredResource::source)
-        .filter(source -> source != null && watch.covers(Path.of(source)))
-        .distinct()
-        .filter(source -> !Files.exists(Path.of(source)))
-        .forEach(source -> deleteAllFrom(source, Set.of()));
-  }
-
-  private void deleteAllFrom(String source, Set<ResourceKey> retained) {
-    for (StoredResource resource : store.list()) {
-      if (source.equals(resource.source()) && !retained.contains(resource.key())) {
-        LOG.info("{}, because {} no longer defines the resource", delete(resource.key()), source);
-      }
-    }
+    files.update(
+        store.list().stream()
+            .map(StoredResource::source)
+            .filter(source -> source != null && watch.covers(Path.of(source)))
+            .distinct()
+            .map(Path::of)
+            .filter(file -> !Files.exists(file))
+            .map(file -> new ResourceFileWatcher.Change(file, true))
+            .toList());
   }
 
   @Override
