@@ -3,6 +3,7 @@ package dev.weir.web;
 import dev.weir.content.dashboard.Calendars;
 import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.content.dependency.DependencyFinder;
+import dev.weir.content.report.ReportReaders;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.MetadataDatabase;
@@ -77,6 +78,7 @@ public record ContentServices(
                 ports.cache()),
             dashboards.reports(),
             Notebooks.reports(gateway, shared.notebooks(), resolver),
+            ReportReaders.create(gateway, database, shared.settings()),
             shared.content(),
             shared.guard());
     RenderJobs jobs =

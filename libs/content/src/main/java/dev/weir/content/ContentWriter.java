@@ -105,7 +105,12 @@ public final class ContentWriter {
     checkChange(
         caller, key, ResourceWriter.toTree(resource), validation, old, OptionalLong.empty());
     Sharing unused = bind(key, validation, old);
-    folders.place(caller, List.of(), ResourceWriter.toTree(resource), validation, old);
+    folders.place(
+        caller,
+        List.of(),
+        withoutUntrustedMark(caller, key, ResourceWriter.toTree(resource), old),
+        validation,
+        old);
   }
 
   /**
@@ -235,7 +240,12 @@ public final class ContentWriter {
     long version = old.map(StoredContent::version).orElse(0L) + 1;
     ObjectNode next =
         ResourceDocument.build(
-            submitted, before, Slug.parse(key.slug()), validation.status(), version, now);
+            withoutUntrustedMark(caller, key, submitted, old),
+            before,
+            Slug.parse(key.slug()),
+            validation.status(),
+            version,
+            now);
     ContentIdentity identity = identify(caller, key, next, old.map(StoredContent::summary));
     if (before != null
         && ResourceDocument.isSame(before, next)
@@ -272,6 +282,31 @@ public final class ContentWriter {
             ? repository.replace(content, savedBy, change.beside())
             : repository.insert(content, savedBy);
     return done ? Optional.of(content) : Optional.empty();
+  }
+
+  /**
+   * Removes a {@code managed-by} annotation that a user wrote, because an administrator's edit
+   * would carry it along and declare the object. Earlier releases stored such annotations. An
+   * applier that adopts one of those objects finds the annotation missing, and stores the resource
+   * again.
+   */
+  private static ObjectNode withoutUntrustedMark(
+      Caller caller, ContentKey key, ObjectNode submitted, Optional<StoredContent> old) {
+    if (!ContentIdentity.isMarkedAsDeclared(submitted)) {
+      return submitted;
+    }
+    boolean carried =
+        old.filter(stored -> !stored.summary().identity().declared())
+            .map(stored -> ResourceDocument.read(stored.resource()))
+            .filter(ContentIdentity::isMarkedAsDeclared)
+            .isPresent();
+    if (!carried
+        && Referrer.ofDraft(caller, key, submitted, old.map(StoredContent::summary)).declared()) {
+      return submitted;
+    }
+    ObjectNode unmarked = submitted.deepCopy();
+    unmarked.withObject("/metadata/annotations").remove(ApiGroup.MANAGED_BY);
+    return unmarked;
   }
 
   private ContentIdentity identify(

@@ -21,7 +21,7 @@ import dev.weir.web.content.ContentStore;
 import java.time.InstantSource;
 
 /**
- * The report service, with the reader and writer that it shares with thumbnails.
+ * The report service, and the reader and writer for thumbnails.
  *
  * @param service lists, reads, stores, deletes and runs reports
  * @param subscriptions lists a user's subscriptions and stores opt-outs
@@ -45,12 +45,18 @@ public record Reports(
       AuditLog audit,
       SharedCache cache) {}
 
-  /** Creates the report services. */
+  /**
+   * Creates the report services.
+   *
+   * @param current reads the content of reports without the delay of this server's caches, which
+   *     may still hold an earlier object of the same name
+   */
   public static Reports create(
       WebConfig config,
       Ports ports,
       ChartSource dashboards,
       ChartSource notebooks,
+      ReportReader current,
       ContentStore.Dependencies dependencies,
       OutputGuard guard) {
     QueryGateway gateway = ports.gateway();
@@ -68,12 +74,12 @@ public record Reports(
             clock,
             config.contentRecheckMillis());
     ReportValidator validator =
-        new ReportValidator(gateway, contents, reader, subscribers, dependencies.teams());
+        new ReportValidator(gateway, contents, current, subscribers, dependencies.teams());
     ContentStore<Report, Report> store =
         new ContentStore<>(ContentKind.REPORT, Report.class, validator, cache, dependencies);
     return new Reports(
         new ReportService(
-            store, cache, database, subscribers, ports.queue(), guard, reader, writer),
+            store, cache, database, subscribers, ports.queue(), guard, current, writer),
         new SubscriptionService(cache, contents, subscribers, ports.audit(), clock),
         new ReportFormService(
             gateway,

@@ -3,9 +3,16 @@ package dev.weir.web.trash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.content.ResourceDocument;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.query.Caller;
+import dev.weir.crds.ApiGroup;
 import dev.weir.crds.sharing.Visibility;
+import dev.weir.database.content.ContentRepository;
+import dev.weir.database.content.ContentSummary;
+import dev.weir.database.content.StoredContent;
+import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
 import dev.weir.web.WebNode;
 import dev.weir.web.api.content.TrashItem;
@@ -29,13 +36,15 @@ class ReferencesIT {
   private static final OptionalLong ANY = OptionalLong.empty();
   private static final TestingWebWarehouse WAREHOUSE = new TestingWebWarehouse();
   private static WebNode node;
+  private static WebNode.Ports ports;
 
   private final Caller ada = WAREHOUSE.ada();
   private final Caller bob = WAREHOUSE.bob();
 
   @BeforeAll
   static void start(@TempDir Path folder) {
-    node = WebNode.start(WebConfig.standard("http://127.0.0.1:7400"), WAREHOUSE.ports(folder));
+    ports = WAREHOUSE.ports(folder);
+    node = WebNode.start(WebConfig.standard("http://127.0.0.1:7400"), ports);
   }
 
   @AfterAll
@@ -107,6 +116,61 @@ class ReferencesIT {
         .sharing()
         .put(ada, "notebook", "plan", new SharingRequest(Visibility.PRIVATE, List.of()));
     assertThat(notebookOf("weekly")).isNull();
+  }
+
+  @Test
+  void shouldNotBindADeclaredReportToAPrivateNotebook() {
+    putNotebook(ada, "diary", false);
+    putReport(ada, "bound", "diary", true);
+    share("diary", Visibility.PRIVATE);
+
+    assertThatThrownBy(() -> putReport(ada, "unbound", "diary", true))
+        .hasMessageContaining("is private and is not declared");
+    putReport(ada, "bound", "diary", true);
+    assertThat(notebookOf("bound")).isEqualTo("diary");
+  }
+
+  @Test
+  void shouldNotDeclareAUsersNotebookWhenAnAdministratorEditsIt() {
+    putNotebook(bob, "marked", true);
+
+    saveAgainAsAdministrator("marked");
+
+    assertThatThrownBy(() -> putReport(ada, "daily", "marked", true))
+        .hasMessageContaining("is not declared");
+  }
+
+  @Test
+  void shouldNotTrustAUsersAnnotationThatAnEarlierReleaseStored() {
+    putNotebook(bob, "legacy", false);
+    ObjectNode marked = ResourceDocument.read(stored("legacy").resource());
+    marked.withObject("/metadata/annotations").put(ApiGroup.MANAGED_BY, "resource");
+    replaceStored(stored("legacy").summary(), marked.toString());
+
+    saveAgainAsAdministrator("legacy");
+    assertThat(stored("legacy").summary().identity().declared()).isFalse();
+
+    // An applier finds the annotation missing, and stores the resource again.
+    putNotebook(ada, "legacy", true);
+    assertThat(stored("legacy").summary().identity().declared()).isTrue();
+  }
+
+  @Test
+  void shouldNotReadACachedNamesakeForAReport() {
+    // Given
+    putNotebook(ada, "cached", true);
+    StoredContent namesake = stored("cached");
+    new ContentRepository(ports.database()).delete(namesake.key());
+    putNotebook(ada, "cached", true);
+    saveAgainAsAdministrator("cached");
+    putReport(ada, "fresh", "cached", true);
+
+    // When
+    replaceStored(namesake.summary(), namesake.resource().replace("SELECT 1", "SELECT absent"));
+
+    // Then
+    assertThatThrownBy(() -> node.content().reports().service().file(ada, "fresh"))
+        .hasMessageContaining("absent");
   }
 
   @Test
@@ -189,6 +253,30 @@ class ReferencesIT {
 
     assertThatThrownBy(() -> node.content().dashboards().charts().preview(bob, "draft", draft, "c"))
         .hasMessageContaining("no model");
+  }
+
+  private void share(String notebook, Visibility visibility) {
+    node.library()
+        .sharing()
+        .put(ada, "notebook", notebook, new SharingRequest(visibility, List.of()));
+  }
+
+  private void saveAgainAsAdministrator(String notebook) {
+    String edited = stored(notebook).resource().replace("SELECT 1", "SELECT 2");
+    node.content().notebooks().put(ada, notebook, edited, ANY);
+  }
+
+  private static StoredContent stored(String notebook) {
+    return new ContentRepository(ports.database())
+        .find(new ContentKey("default", ContentKind.NOTEBOOK, notebook))
+        .orElseThrow();
+  }
+
+  /** Bypasses the node and its caches, as another web server does. */
+  private static void replaceStored(ContentSummary summary, String resource) {
+    ContentRepository contents = new ContentRepository(ports.database());
+    contents.delete(summary.key());
+    assertThat(contents.insert(new StoredContent(summary, resource), "ada")).isTrue();
   }
 
   private @Nullable String notebookOf(String report) {

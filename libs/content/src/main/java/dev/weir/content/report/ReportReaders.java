@@ -16,10 +16,7 @@ import dev.weir.database.identity.ContentKind;
 import dev.weir.report.rows.ReportReader;
 import java.time.InstantSource;
 
-/**
- * Creates the {@link ReportReader} for a worker process, which cannot use the web component's
- * reader.
- */
+/** Creates the {@link ReportReader} that sends, validates and downloads reports. */
 public final class ReportReaders {
   private ReportReaders() {}
 

@@ -131,8 +131,16 @@ public final class ContentReferences {
     if (id != null) {
       return notFound(subject + " was deleted.", replacementHint(referrer, kind));
     }
-    if (referrer.declared()
-        && keys.stream().anyMatch(key -> contents.findVersion(key).isPresent())) {
+    Optional<StoredContent> holder =
+        referrer.declared()
+            ? keys.stream().flatMap(key -> contents.find(key).stream()).findFirst()
+            : Optional.empty();
+    if (holder.filter(found -> found.summary().ownerId().equals(referrer.ownerId())).isPresent()) {
+      return notFound(
+          subject + " is private and is not declared.",
+          "Change the visibility of the " + kind + ", or declare it as a resource too.");
+    }
+    if (holder.isPresent()) {
       return notFound(
           subject + " belongs to another user and is not declared.",
           replacementHint(referrer, kind));

@@ -68,10 +68,8 @@ public record Referrer(
     }
     if (declared) {
       // The administrator who applies resources may also write private notes in the browser.
-      boolean privateSuccessor =
-          bound != null && holder.sharing().audience() == Sharing.Audience.PRIVATE;
-      return holder.identity().declared()
-          || (holder.ownerId().equals(ownerId) && !privateSuccessor);
+      boolean shared = holder.sharing().audience() != Sharing.Audience.PRIVATE;
+      return holder.identity().declared() || (holder.ownerId().equals(ownerId) && shared);
     }
     return bound == null && holder.createdEpochMillis() <= savedEpochMillis;
   }
