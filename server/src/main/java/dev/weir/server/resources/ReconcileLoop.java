@@ -169,16 +169,16 @@ public final class ReconcileLoop implements AutoCloseable {
         // Discard the result: a failure may have been caused by the shutdown.
         return;
       }
+      StoredResource.Phase after = resource.withStatus(result.status()).phase();
+      if (after == StoredResource.Phase.Ready && resource.phase() != after) {
+        // First, so that a client that sees this status does not take those failures as final.
+        retryFailedExcept(key);
+      }
       store.putStatus(key, resource.generation(), result.status());
-      StoredResource.Phase after =
-          store.find(key).map(StoredResource::phase).orElse(StoredResource.Phase.Ready);
       if (result.retry()) {
         retryLater(key);
       } else {
         failures.remove(key);
-      }
-      if (after == StoredResource.Phase.Ready && resource.phase() != after) {
-        retryFailed();
       }
     } catch (RuntimeException e) {
       LOG.error("cannot reconcile {}", key, e);
@@ -186,8 +186,9 @@ public final class ReconcileLoop implements AutoCloseable {
     }
   }
 
-  private void retryFailed() {
+  private void retryFailedExcept(ResourceKey ready) {
     store.list().stream()
+        .filter(resource -> !resource.key().equals(ready))
         .filter(resource -> resource.phase() == StoredResource.Phase.Failed)
         .forEach(resource -> enqueue(resource.key()));
   }

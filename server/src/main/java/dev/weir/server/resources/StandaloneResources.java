@@ -76,7 +76,7 @@ public final class StandaloneResources implements AutoCloseable {
 
   /**
    * Returns whether a copy of a resource shows a failure that is not final: a retry is queued or
-   * running, or has ended the failure since the copy was read.
+   * running, or has ended or replaced the failure since the copy was read.
    */
   public boolean isRetried(StoredResource resource) {
     // The loop stores a status before it stops waiting, so the store must be read second.
@@ -84,7 +84,8 @@ public final class StandaloneResources implements AutoCloseable {
         && (loop.isWaiting(resource.key())
             || store
                 .find(resource.key())
-                .filter(now -> now.phase() != resource.phase())
+                .filter(
+                    now -> now.phase() != resource.phase() || !now.ready().equals(resource.ready()))
                 .isPresent());
   }
 

@@ -2,6 +2,7 @@ package dev.weir.server.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -60,10 +61,32 @@ class ReconcileLoopTest {
       StoredResource listed = resources.require(KEY);
       assertThat(resources.isRetried(listed)).isFalse();
 
+      ObjectNode other = status("False");
+      other.withObject("/conditions/0").put("message", "another cause");
+      store.putStatus(KEY, 1, other);
+      assertThat(resources.isRetried(listed)).isTrue();
+
       store.putStatus(KEY, 1, status("True"));
 
       assertThat(resources.isRetried(listed)).isTrue();
       assertThat(resources.isRetried(resources.require(KEY))).isFalse();
+    }
+  }
+
+  @Test
+  void shouldQueueFailedResourcesBeforeADependencyShowsAsReady() throws Exception {
+    ResourceStore store = new ResourceStore(folder);
+    TestingDependency dependency = new TestingDependency();
+    try (ReconcileLoop loop = new ReconcileLoop(store, dependency)) {
+      loop.start();
+      store.put(table(), null);
+      store.putStatus(KEY, 1, status("False"));
+      store.put(table().put("kind", "Warehouse"), null);
+
+      loop.enqueue(new ResourceKey("Warehouse", "default", "flights"));
+      dependency.storing.await();
+
+      assertThat(loop.isWaiting(KEY)).isTrue();
     }
   }
 
@@ -79,6 +102,28 @@ class ReconcileLoopTest {
       store.putStatus(KEY, 1, status("True"));
       loop.refresh();
       assertThat(store.find(KEY).orElseThrow().document().at("/status/rows").asInt()).isEqualTo(42);
+    }
+  }
+
+  /** Returns a ready status that blocks the store, which serializes it, until the loop closes. */
+  private static final class TestingDependency implements ResourceReconciler {
+    private final CountDownLatch storing = new CountDownLatch(1);
+
+    @Override
+    public Result reconcile(StoredResource resource, Consumer<JsonNode> interim) {
+      return new Result(status("True").putPOJO("blocker", this), false);
+    }
+
+    @JsonValue
+    public String block() throws InterruptedException {
+      storing.countDown();
+      new CountDownLatch(1).await();
+      return "";
+    }
+
+    @Override
+    public String delete(StoredResource resource) {
+      throw new AssertionError("a loop deletes nothing");
     }
   }
 
