@@ -27,7 +27,7 @@ const start = (role: Role, catalog: Catalog): Editing => ({
 const hasCode = (error: unknown, code: string) => error instanceof WeirError && error.code === code;
 
 /** Checks the role on the server once it has not changed for a moment. A result never outlives its role. */
-function useCheck(request: RoleRequest, enabled: boolean) {
+function useCheck(name: string, request: RoleRequest, enabled: boolean) {
   const json = JSON.stringify(request);
   const [settled, setSettled] = useState(json);
   useEffect(() => {
@@ -35,8 +35,8 @@ function useCheck(request: RoleRequest, enabled: boolean) {
     return () => clearTimeout(timer);
   }, [json]);
   return useQuery({
-    queryKey: ['role-check', request.grants],
-    queryFn: ({ signal }) => checkRole('draft', request, signal),
+    queryKey: ['role-check', name, request],
+    queryFn: ({ signal }) => checkRole(name, request, signal),
     enabled: enabled && settled === json && request.grants.length > 0,
   });
 }
@@ -53,7 +53,7 @@ export function useRoleEditor(stored: Role, catalog: Catalog, onSaved: (role: Ro
   const gaps = draft.grants.map((grant) => gapsOf(grant, catalog));
   const complete = gaps.flat().length === 0;
   const dirty = !complete || name !== base.name || changesBetween(base, request).length > 0;
-  const check = useCheck(request, complete);
+  const check = useCheck(base.name || 'draft', request, complete);
 
   useEffect(() => {
     if (dirty) sessionStorage.setItem(key, JSON.stringify(editing));

@@ -151,6 +151,15 @@ class UserAttributesIT {
     assertThat(access.user.rows(access.named("SELECT sum(amount)::INT FROM #_lines")))
         .hasToString("[[31]]");
 
+    assertThat(check(closed.replace(grant("#", BY_ID), grant("#", "id = 1"))).toString())
+        .contains("outdated copy");
+    String second = access.named("/api/v1/roles/#-lines");
+    assertThat(ok(access.tryPut(access.admin, second, role(grant("#_lines", "")))).toString())
+        .contains(access.named("also have the role #,"));
+    assertThat(check(closed).at("/openTables/0/message").asText())
+        .contains(access.named("#-lines"));
+    ok(access.admin.delete(second));
+
     JsonNode unrelated = check(joined + grant("#_lines", "amount = 40 OR amount = 30 -- note"));
     String extended = joined + grant("#_lines", unrelated.at("/openTables/0/rowFilter").asText());
     assertThat(check(extended).path("openTables")).isEmpty();
@@ -224,7 +233,7 @@ class UserAttributesIT {
   }
 
   private JsonNode check(String grants) {
-    return ok(access.admin.post("/api/v1/roles/draft/check", role(grants)));
+    return ok(access.admin.post(access.named("/api/v1/roles/#/check"), role(grants)));
   }
 
   private HttpResponse<String> patch(TestingApi api, String attributes) {

@@ -12,6 +12,7 @@ import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.contracts.owner.MissingObject;
@@ -159,9 +160,18 @@ public final class OwnershipService {
               .forEach(table -> add.accept(text(table.getName()), table.getMetadataLocation()));
       case ROLE -> {
         ListRolesRequest request = ListRolesRequest.newBuilder().setTenant(caller.tenant()).build();
-        meta.call(stub -> stub.listRoles(request))
-            .getRolesList()
-            .forEach(role -> add.accept(role.getName(), Long.toString(role.getVersion())));
+        List<Role> roles = meta.call(stub -> stub.listRoles(request)).getRolesList();
+        // A role's warnings about the base tables of models also depend on the other roles.
+        String all =
+            content.list(caller.tenant(), ContentKind.MODEL).isEmpty()
+                ? ""
+                : "/"
+                    + roles.stream()
+                        .map(role -> role.getId() + ":" + role.getVersion())
+                        .sorted()
+                        .toList()
+                        .hashCode();
+        roles.forEach(role -> add.accept(role.getName(), role.getVersion() + all));
         // A change to a table can close or reopen it without changing the role.
         ListClosedTablesRequest closed =
             ListClosedTablesRequest.newBuilder().setTenant(caller.tenant()).build();

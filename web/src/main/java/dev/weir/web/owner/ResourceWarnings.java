@@ -57,7 +57,9 @@ public record ResourceWarnings(
               .listWarnings(caller, object, json, content -> isVisible(caller, content), timeout);
       case ROLE ->
           exposure.listWarnings(
-              caller, ResourceParser.parseOne(WarehouseRole.class, "request", json).getSpec());
+              caller,
+              object,
+              ResourceParser.parseOne(WarehouseRole.class, "request", json).getSpec());
       case TABLE -> {
         DynamicSpec dynamic =
             ResourceParser.parseOne(Table.class, "request", json).getSpec().dynamic();

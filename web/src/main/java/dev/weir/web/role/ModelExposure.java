@@ -5,7 +5,10 @@ import dev.weir.content.query.QuerySource;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.Grant;
+import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
+import dev.weir.contracts.meta.v1.ListRolesRequest;
+import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.role.WarehouseRoleSpec;
 import dev.weir.web.api.access.GrantEntry;
@@ -14,6 +17,8 @@ import dev.weir.web.api.access.RoleRequest;
 import dev.weir.web.session.Administrators;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -47,14 +52,41 @@ public final class ModelExposure {
                 .toList());
   }
 
-  List<OpenBaseTable> list(Caller caller, List<Grant> grants) {
+  List<OpenBaseTable> list(Caller caller, Role role) {
     Administrators.require(caller, "manage roles");
-    if (grants.stream().allMatch(grant -> grant.getRowFilter().isBlank())) {
+    List<QuerySource> models =
+        modelsOfTenant.apply(caller.tenant()).stream()
+            .filter(model -> !model.joins().isEmpty())
+            .toList();
+    if (models.isEmpty()) {
       return List.of();
     }
-    List<QuerySource> models = modelsOfTenant.apply(caller.tenant());
+    Map<String, OpenBaseTable> open = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    listCombined(caller, role, models).forEach(table -> open.put(table.table(), table));
+    listOwn(caller, role.getGrantsList(), models).forEach(table -> open.put(table.table(), table));
+    return List.copyOf(open.values());
+  }
+
+  private List<OpenBaseTable> listCombined(Caller caller, Role role, List<QuerySource> models) {
+    ListRolesRequest roles = ListRolesRequest.newBuilder().setTenant(caller.tenant()).build();
+    List<Role> stored = meta.call(stub -> stub.listRoles(roles)).getRolesList();
+    if (!hasFilter(role) && stored.stream().noneMatch(ModelExposure::hasFilter)) {
+      return List.of();
+    }
+    ListPrincipalsRequest users =
+        ListPrincipalsRequest.newBuilder().setTenant(caller.tenant()).build();
+    return new RoleCombinations(
+            role, stored, meta.call(stub -> stub.listPrincipals(users)).getPrincipalsList(), models)
+        .find();
+  }
+
+  private static boolean hasFilter(Role role) {
+    return role.getGrantsList().stream().anyMatch(grant -> !grant.getRowFilter().isBlank());
+  }
+
+  private List<OpenBaseTable> listOwn(Caller caller, List<Grant> grants, List<QuerySource> models) {
     // Every reconciliation of a role gets here, so the catalog is listed only if a table is open.
-    if (new OpenBaseTables(grants, table -> false).find(models).isEmpty()) {
+    if (new OpenBaseTables(grants, table -> true).find(models).isEmpty()) {
       return List.of();
     }
     ListRelationsResponse catalog =
@@ -64,7 +96,7 @@ public final class ModelExposure {
   }
 
   /** Lists the warnings for a resource that is about to be applied. */
-  public List<String> listWarnings(Caller caller, WarehouseRoleSpec spec) {
+  public List<String> listWarnings(Caller caller, String name, WarehouseRoleSpec spec) {
     List<GrantEntry> grants =
         spec.grants().stream()
             .map(
@@ -77,14 +109,13 @@ public final class ModelExposure {
             .toList();
     return listWarnings(
         caller,
-        RoleMessages.toMessage(caller.tenant(), "", new RoleRequest(List.of(), grants))
-            .getGrantsList());
+        RoleMessages.toMessage(caller.tenant(), name, new RoleRequest(spec.members(), grants)));
   }
 
   /** A filter is a separate warning, because the API server shortens long warnings. */
-  List<String> listWarnings(Caller caller, List<Grant> grants) {
-    List<OpenBaseTable> open = list(caller, grants);
-    List<String> warnings = new ArrayList<>(listWritableSources(caller, grants));
+  List<String> listWarnings(Caller caller, Role role) {
+    List<OpenBaseTable> open = list(caller, role);
+    List<String> warnings = new ArrayList<>(listWritableSources(caller, role.getGrantsList()));
     for (OpenBaseTable table : open.stream().limit(WARNED_TABLES_MAX).toList()) {
       warnings.add(table.message());
       if (table.rowFilter() != null) {

@@ -10,6 +10,7 @@ import dev.weir.sql.Token;
 import dev.weir.sql.TokenSpan;
 import dev.weir.web.api.access.OpenBaseTable;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -94,6 +95,9 @@ record OpenBaseTables(List<Grant> grants, Predicate<TableName> isOwnTable) {
             + wider
                 .map(object -> " Replace the grant on " + object + " with grants on tables.")
                 .orElse("")
+            + (joins.stream().anyMatch(join -> isOutdated(current, join))
+                ? " If its subquery is an outdated copy of that filter, remove the subquery first."
+                : "")
             + (filter == null ? " Write a row filter for the base table." : ""),
         filter,
         wider.isPresent() ? List.of() : open);
@@ -169,7 +173,7 @@ record OpenBaseTables(List<Grant> grants, Predicate<TableName> isOwnTable) {
         ? List.of()
         : covering(model.table())
             .mapToObj(this::filterOf)
-            .filter(filter -> !isRelated(filter, join, filtered))
+            .filter(filter -> !isRelated(filter, join, filtered) || isOutdated(filter, join))
             .toList();
   }
 
@@ -183,6 +187,33 @@ record OpenBaseTables(List<Grant> grants, Predicate<TableName> isOwnTable) {
                         || names.contains(fold(levels(table).getLast())))
         || join.model().joins().get(join.index()).keys().stream()
             .allMatch(key -> names.contains(fold(key.field())));
+  }
+
+  /** Returns whether the filter has the offer's subquery, but without a current condition. */
+  private boolean isOutdated(String filter, FilteredJoin join) {
+    Optional<String> offer = findCondition(join);
+    if (offer.isEmpty()) {
+      return false;
+    }
+    List<String> tokens = normalize(filter);
+    List<String> empty = normalize(toBase(join.model(), join.index(), "").orElseThrow());
+    // A copy of one of several alternative filters shows fewer rows than the offer.
+    Stream<String> alternatives =
+        filters(join.table()).stream()
+            .flatMap(each -> toBase(join.model(), join.index(), endComment(each)).stream());
+    return Collections.indexOfSubList(tokens, empty.subList(0, empty.lastIndexOf("where"))) >= 0
+        && !filters(join.table()).contains(filter)
+        && Stream.concat(offer.stream(), alternatives)
+            .noneMatch(copy -> Collections.indexOfSubList(tokens, normalize(copy)) >= 0);
+  }
+
+  /** Returns the tokens, without the case and the quotes of names. */
+  private static List<String> normalize(String filter) {
+    TokenSpan tokens = TokenSpan.of(filter);
+    return IntStream.range(0, tokens.size())
+        .mapToObj(tokens::get)
+        .map(token -> token.isName() ? fold(token.value()) : token.text())
+        .toList();
   }
 
   private static List<String> names(String filter) {

@@ -11,6 +11,7 @@ import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
@@ -65,7 +66,8 @@ public final class RoleChecker {
    */
   public RoleCheck check(Caller caller, String name, @Nullable RoleRequest request) {
     Administrators.require(caller, "manage roles");
-    List<Grant> grants = RoleMessages.toMessage(caller.tenant(), name, request).getGrantsList();
+    Role role = RoleMessages.toMessage(caller.tenant(), name, request);
+    List<Grant> grants = role.getGrantsList();
     if (grants.size() > GRANTS_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
@@ -85,7 +87,7 @@ public final class RoleChecker {
         grants.stream()
             .map(grant -> new Check(caller, grant, catalog, deadline).run(grants))
             .toList(),
-        exposure.list(caller, grants));
+        exposure.list(caller, role));
   }
 
   static boolean covers(String object, String name) {

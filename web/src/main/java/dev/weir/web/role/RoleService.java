@@ -105,9 +105,7 @@ public final class RoleService {
 
   private RoleResponse describe(Caller caller, Role role) {
     return RoleMessages.toResponse(
-        role,
-        listClosed(caller, role.getName()),
-        exposure.listWarnings(caller, role.getGrantsList()));
+        role, listClosed(caller, role.getName()), exposure.listWarnings(caller, role));
   }
 
   /** Lists the tables that are closed to a role or, if the name is empty, to any role. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableName;
 import dev.weir.contracts.meta.v1.Grant;
+import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Role;
 import dev.weir.crds.model.JoinKey;
 import dev.weir.crds.model.ModelJoin;
 import dev.weir.web.api.access.OpenBaseTable;
@@ -37,6 +39,46 @@ class OpenBaseTablesTest {
     assertThat(find(false, grant("b.cities", "x"), TRIPS).getFirst().rowFilter()).isNull();
     assertThat(find(true, grant("b.cities", "id IN (FROM acl)"), TRIPS).getFirst().rowFilter())
         .isNull();
+  }
+
+  @Test
+  void shouldWarnOfAnOutdatedCopyOfTheFilter() {
+    Grant cities = grant("b.cities", "x OR y");
+    Grant copy = grant("a.trips", find(true, cities, TRIPS).getFirst().rowFilter());
+    assertThat(find(true, grant("b.cities", "X  or y -- note"), copy)).isEmpty();
+    assertThat(find(true, cities, grant("b.cities", "z"), copy)).isEmpty();
+
+    Grant narrowed = grant("b.cities", "x");
+    OpenBaseTable open = find(true, narrowed, copy).getFirst();
+
+    assertThat(open.message()).contains("outdated copy");
+    assertThat(find(true, narrowed, grant("a.trips", open.rowFilter()))).isEmpty();
+  }
+
+  @Test
+  void shouldWarnIfAnotherRoleOfAMemberOpensTheBaseTable() {
+    Role north = role("north", "ann", grant("b.cities", "x"));
+    Role trips = role("trips", "ann", TRIPS);
+    Principal ann = Principal.newBuilder().setName("ann").build();
+
+    assertThat(combine(north, ann, trips)).singleElement().asString().contains("role trips");
+    assertThat(combine(trips, ann, north)).singleElement().asString().contains("role north");
+    assertThat(combine(north, ann, role("trips", "bob", TRIPS))).isEmpty();
+    assertThat(combine(north, ann, role("north", "ann", TRIPS))).isEmpty();
+    assertThat(combine(north, ann, trips, role("all", "ann", grant("*", "")))).isEmpty();
+    assertThat(combine(north, ann.toBuilder().setAdmin(true).build(), trips)).isEmpty();
+
+    Principal byGroups =
+        Principal.newBuilder().setName("cy").addRoles("north").addRoles("trips").build();
+    assertThat(combine(north, byGroups, north, role("trips", "bob", TRIPS))).hasSize(1);
+  }
+
+  private static List<OpenBaseTable> combine(Role role, Principal user, Role... stored) {
+    return new RoleCombinations(role, List.of(stored), List.of(user), List.of(model("to"))).find();
+  }
+
+  private static Role role(String name, String member, Grant grant) {
+    return Role.newBuilder().setName(name).addMembers(member).addGrants(grant).build();
   }
 
   private static List<OpenBaseTable> find(boolean ownTables, Grant... grants) {

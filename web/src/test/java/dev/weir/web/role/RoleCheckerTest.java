@@ -46,8 +46,7 @@ class RoleCheckerTest {
               RoleRequest role = new RoleRequest(List.of(), List.of(policy, other));
 
               List<String> status =
-                  exposure.listWarnings(
-                      ada, RoleMessages.toMessage(ada.tenant(), "r", role).getGrantsList());
+                  exposure.listWarnings(ada, RoleMessages.toMessage(ada.tenant(), "r", role));
 
               assertThat(status)
                   .as("%s", role)
