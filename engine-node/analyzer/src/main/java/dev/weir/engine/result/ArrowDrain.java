@@ -1,5 +1,7 @@
 package dev.weir.engine.result;
 
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.sql.TypeName;
 import dev.weir.types.ArrowTypeMapping;
 import java.io.IOException;
@@ -9,6 +11,7 @@ import org.apache.arrow.memory.ArrowBuf;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.vector.BaseVariableWidthViewVector;
 import org.apache.arrow.vector.FieldVector;
+import org.apache.arrow.vector.IntervalMonthDayNanoVector;
 import org.apache.arrow.vector.NullVector;
 import org.apache.arrow.vector.ValueVector;
 import org.apache.arrow.vector.VectorLoader;
@@ -111,6 +114,9 @@ public final class ArrowDrain {
       append(decoded, to);
       return;
     }
+    if (vector instanceof IntervalMonthDayNanoVector intervals) {
+      requireNoOverflow(intervals);
+    }
     to.nodes.add(new ArrowFieldNode(vector.getValueCount(), nullCount(vector)));
     List<ArrowBuf> buffers = vector.getFieldBuffers();
     to.buffers.addAll(buffers);
@@ -121,6 +127,24 @@ public final class ArrowDrain {
     }
     for (FieldVector child : vector.getChildrenFromFields()) {
       append(child, to);
+    }
+  }
+
+  /**
+   * DuckDB converts microseconds to nanoseconds without an overflow check. A product that has
+   * wrapped around is no multiple of 1,000, unless it has wrapped a multiple of 125 times, which
+   * takes a time part of over 72,000 years.
+   */
+  private static void requireNoOverflow(IntervalMonthDayNanoVector intervals) {
+    for (int row = 0; row < intervals.getValueCount(); row++) {
+      if (!intervals.isNull(row)
+          && IntervalMonthDayNanoVector.getNanoseconds(intervals.getDataBuffer(), row) % 1_000
+              != 0) {
+        throw new WeirException(
+            ErrorCode.VALUE_ERROR,
+            "the result has an interval whose time part exceeds 2,562,047 hours",
+            "Cast the interval to VARCHAR, or convert it to seconds with epoch().");
+      }
     }
   }
 
