@@ -34,6 +34,7 @@ final class SheetRows implements RowCursor {
   private final Consumer<String> uncalculated;
   private final List<String> values = new ArrayList<>();
   private final BitSet numbers = new BitSet();
+  private final BitSet present = new BitSet();
   private long line;
 
   /**
@@ -78,6 +79,7 @@ final class SheetRows implements RowCursor {
     line = number == null ? line + 1 : Long.parseLong(number);
     values.clear();
     numbers.clear();
+    present.clear();
     int column = -1;
     while (xml.nextIn("row")) {
       if (xml.is("c")) {
@@ -87,7 +89,8 @@ final class SheetRows implements RowCursor {
           throw new IOException("line " + line + " has more than " + COLUMNS_MAX + " columns");
         }
         String value = readCell(column);
-        if (!value.isEmpty()) {
+        if (value != null) {
+          present.set(column);
           pad(column + 1);
           values.set(column, value);
         }
@@ -116,12 +119,12 @@ final class SheetRows implements RowCursor {
     return column - 1;
   }
 
-  /** Returns the cell's value; for a formula, its stored result. */
-  private String readCell(int column) throws IOException {
+  /** Returns the cell's value; for a formula, its stored result. Null if it has none. */
+  private @Nullable String readCell(int column) throws IOException {
     String type = xml.attribute("t", "n");
     int style = Integer.parseInt(xml.attribute("s", "0"));
     String reference = xml.attribute("r");
-    String stored = "";
+    String stored = null;
     String inline = null;
     boolean formula = false;
     while (xml.nextIn("c")) {
@@ -136,11 +139,11 @@ final class SheetRows implements RowCursor {
     if (inline != null) {
       return inline;
     }
-    if (stored.isEmpty()) {
+    if (stored == null || (stored.isEmpty() && !type.equals("str"))) {
       if (formula && !type.equals("str")) {
         uncalculated.accept("line " + line + (reference == null ? "" : ", cell " + reference));
       }
-      return "";
+      return null;
     }
     CellFormat format = style < formats.size() ? formats.get(style) : CellFormat.NUMBER;
     return switch (type) {
@@ -210,7 +213,7 @@ final class SheetRows implements RowCursor {
 
   @Override
   public boolean isMissing(int index) {
-    return values.get(index).isEmpty();
+    return !present.get(index);
   }
 
   @Override

@@ -366,6 +366,33 @@ class RowFileTest {
   }
 
   @Test
+  void shouldDistinguishAnEmptyStringFromAnEmptyCell() throws IOException {
+    String formula = "<c t=\"str\"><f>T(1)</f><v></v></c>";
+    String one = "<c><v>1</v></c>";
+    String cells =
+        String.join(
+            "</row><row>",
+            text("id") + text("note") + text("n"),
+            one + text("a") + one,
+            one + text("") + text("") + text(""),
+            one + formula + formula,
+            one + "<c s=\"1\"/>",
+            one);
+    Path book =
+        TestingWorkbook.write(
+            folder.resolve("empty.xlsx"), Map.of("Cells", "<row>" + cells + "</row>"));
+
+    assertThat(readSheet(book))
+        .containsExactly(
+            "id BIGINT, note VARCHAR, n BIGINT",
+            "1|a|1",
+            "1||null",
+            "1||null",
+            "1|null|null",
+            "1|null|null");
+  }
+
+  @Test
   void shouldReadThe1904DateSystemAndWorkbooksWithoutStyles() throws IOException {
     String cells = "<row>" + text("day") + "</row><row><c s=\"1\"><v>366</v></c></row>";
     Path book = TestingWorkbook.write(folder.resolve("mac.xlsx"), Map.of("Days", cells));
