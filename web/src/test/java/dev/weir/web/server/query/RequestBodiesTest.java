@@ -96,6 +96,20 @@ class RequestBodiesTest {
   }
 
   @Test
+  void shouldRetainTheSignOfAFloatingPointZero() throws IOException {
+    assertThat(
+            submit("{\"sql\":\"SELECT ?\",\"parameters\":[-0.0,-0e0,0.0,-0.00,-0,-1e-400]}")
+                .parameters())
+        .containsExactly(
+            -0.0,
+            -0.0,
+            new BigDecimal("0.0"),
+            new BigDecimal("0.00"),
+            0L,
+            new BigDecimal("-1e-400"));
+  }
+
+  @Test
   void shouldReportPositionOfJsonError() {
     // When / Then
     assertThatThrownBy(() -> submit("{\"sql\":\n  oops}"))
