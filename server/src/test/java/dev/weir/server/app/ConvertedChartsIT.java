@@ -85,6 +85,7 @@ class ConvertedChartsIT {
         {name: marks, type: Table, structuredQuery: {model: trips, dimensions: [
           {field: origin_land.zone}, {field: dest.name}, {field: inbound.state}, {field: d, grain: Quarter}]}},
         {name: cities, type: Table, sql: "SELECT name FROM city"},
+        {name: places, type: Table, structuredQuery: {table: city, measures: [{aggregate: Count}]}},
         {name: routes, type: Table, sql: "SELECT b.name AS start, a.name AS stop, sum(v) FROM small JOIN city b ON b.id = src JOIN city a ON dst = a.id GROUP BY ALL"}]}""";
 
   private static final List<String> DIMENSIONS =
@@ -177,6 +178,36 @@ class ConvertedChartsIT {
     assertSum(
         twice, "{table: city, roles: [a]}, {table: city, filter: city, roles: [b]}", city, 41);
     assertSum(twice, "{table: city, effect: None}", city, 71);
+  }
+
+  @Test
+  void shouldIgnoreMarkWithTwoRolesWhereNeitherIsRecognized() {
+    String query = "dimensions: [{field: origin.name}, {field: dest.name}]";
+    for (ChartMark mark :
+        List.of(
+            new ChartMark("routes", new Mark(Map.of("start", "Oslo", "stop", "Rome"), null)),
+            new ChartMark(
+                "structured",
+                new Mark(Map.of("origin.name", "Oslo", "dest.name", "Rome"), null)))) {
+      LoadedDashboard dashboard =
+          dashboard("", query, "SELECT sum(v) FROM small JOIN city ON id = src");
+      Map.of(
+              "cities",
+              "SELECT name FROM city",
+              "places",
+              "SELECT count(*) FROM city",
+              "converted",
+              "SELECT sum(v) FROM small WHERE src = 1")
+          .forEach(
+              (chart, sql) -> {
+                Result result = run(dashboard, chart, Map.of(), List.of(mark));
+
+                assertThat(result.rows()).as(chart).isEqualTo(local.rows(sql));
+                assertThat(result.remarks().ignored().crossFilters())
+                    .as(chart)
+                    .containsExactly(mark.chart());
+              });
+    }
   }
 
   @Test
@@ -304,7 +335,7 @@ class ConvertedChartsIT {
         .map(JsonNode::asText)
         .containsExactly(
             "The query reads city in several roles. The filter restricts origin and dest.");
-    assertThat(charts.at("/4/notices"))
+    assertThat(charts.at("/5/notices"))
         .map(JsonNode::asText)
         .containsExactly(
             "The query reads city in several roles. The filter restricts a and b.",

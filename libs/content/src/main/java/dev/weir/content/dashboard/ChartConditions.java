@@ -57,24 +57,25 @@ final class ChartConditions {
     this.choices = dashboardFilters.choices();
   }
 
-  /** Adds a cross-filter, through the columns that both charts read. */
-  void add(Selection selection) {
+  /**
+   * Adds a cross-filter, through the columns that both charts read.
+   *
+   * @param all the selections of the request, which include the other roles of the same mark
+   */
+  void add(Selection selection, List<Selection> all) {
     String chart = selection.chart();
     for (QueryFilter condition : selection.conditions()) {
       Optional<QuerySource.TableColumn> column = selection.source().findColumn(condition.field());
+      boolean severalRoles =
+          column.isPresent() && hasSeveralRoles(chart, column.get().table(), all);
       Optional<FilterReach> reach =
           column
-              .flatMap(
-                  found ->
-                      choices.reach(
-                          FilterChoices.markSelection(chart),
-                          null,
-                          selection.source(),
-                          condition.field(),
-                          found.table()))
-              .map(found -> selection.role() == null ? found : selection.role().narrow(found));
+              .flatMap(found -> reach(selection, condition, found.table()))
+              .map(found -> severalRoles ? onlyOwnRole(found) : found);
       boolean excluded = column.isPresent() && reach.isEmpty();
-      if (source != null && source.isSame(selection.source()) && !excluded) {
+      // Unlike the fields of a model, the columns of a mark in SQL do not identify their roles.
+      boolean ambiguous = severalRoles && selection.role() != null;
+      if (source != null && source.isSame(selection.source()) && !excluded && !ambiguous) {
         fieldFilters.add(condition);
       } else if (column.isEmpty() && dashboardFilters.readsInSql(selection.source())) {
         addCalculated(chart, condition, selection.source());
@@ -101,6 +102,49 @@ final class ChartConditions {
     return !filters.isEmpty();
   }
 
+  private Optional<FilterReach> reach(Selection selection, QueryFilter condition, TableName table) {
+    return choices
+        .reach(
+            FilterChoices.markSelection(selection.chart()),
+            null,
+            selection.source(),
+            condition.field(),
+            table)
+        .map(found -> selection.role() == null ? found : selection.role().narrow(found));
+  }
+
+  /** Returns whether a chart's mark restricts a table in several roles, as a route does. */
+  private boolean hasSeveralRoles(String chart, TableName table, List<Selection> all) {
+    Set<FilterReach.ModelRole> roles = new HashSet<>();
+    for (Selection selection : all) {
+      if (!selection.chart().equals(chart)) {
+        continue;
+      }
+      for (QueryFilter condition : selection.conditions()) {
+        selection
+            .source()
+            .findColumn(condition.field())
+            .filter(column -> column.table().matches(table))
+            .flatMap(column -> reach(selection, condition, table))
+            .map(FilterReach::modelRole)
+            .ifPresent(roles::add);
+      }
+    }
+    return roles.size() > 1;
+  }
+
+  /**
+   * Excludes the references whose role is not recognized. They would get the conditions of all
+   * roles, and no city is both the origin Oslo and the destination Rome.
+   */
+  private static FilterReach onlyOwnRole(FilterReach reach) {
+    FilterReach.ModelRole role = reach.modelRole();
+    return role == null
+        ? reach
+        : new FilterReach(
+            reach.selection(), List.of(role.name()), reach.effect(), role, reach.otherRoles());
+  }
+
   private void addCalculated(String chart, QueryFilter condition, QuerySource model) {
     String target = SqlModel.filterTarget(model.model());
     List<TableFilter> filters =
@@ -119,9 +163,16 @@ final class ChartConditions {
     for (TableFilter filter : tableFilters) {
       new ModelRoles(model, TableName.of(filter.table(), choices.namespace()))
           .choose(filter.reach()).findings().stream()
-              .filter(finding -> finding.notice().isPresent())
+              .filter(finding -> finding.notice().isPresent() || isSkippedMark(finding))
               .forEach(findings::add);
     }
+  }
+
+  private boolean isSkippedMark(FilterFinding finding) {
+    return finding.topic() == FilterFinding.Topic.SKIPPED
+        && crossFilterTables.keySet().stream()
+            .map(FilterChoices::markSelection)
+            .anyMatch(finding.selection()::equals);
   }
 
   List<TableFilter> tableFilters() {

@@ -329,7 +329,7 @@ public final class DashboardView {
         new ChartConditions(own, AppliedFilters.of(dashboard, chart, request, own, this::model));
     selections.stream()
         .filter(selection -> !selection.chart().equals(chart.name()))
-        .forEach(conditions::add);
+        .forEach(selection -> conditions.add(selection, selections));
     return conditions;
   }
 
