@@ -121,6 +121,23 @@ class McpIT {
   }
 
   @Test
+  void shouldReturnTheCaveatsOfAComparison() {
+    setUp("mcpcompared");
+    access.sql("CREATE TABLE #_days AS SELECT DATE '2023-12-01' + range::INT AS d FROM range(397)");
+    String change =
+        "{`query`: {`table`: `#_days`, `measures`: [{`aggregate`: `Count`, `calculation`: `Change`}]";
+    String years = ", `dimensions`: [{`field`: `d`, `grain`: `Year`}]";
+
+    assertThat(
+            succeed(admin, "run_structured_query", change + years + "}}")
+                .at("/warnings/0")
+                .asText())
+        .contains("begins on 2023-12-01");
+    assertThat(succeed(admin, "run_structured_query", change + "}}").at("/warnings/0").asText())
+        .contains("needs a date range");
+  }
+
+  @Test
   void shouldOnlyReadUntilTheWarehouseAllowsWrites() throws InterruptedException {
     setUp("mcpwrites");
     for (String read :

@@ -148,7 +148,8 @@ class UnsavedChartsIT {
     String changed = "Compared with the previous week instead of 3 months earlier.";
 
     assertThat(ok(post(admin, "data", "{`query`: " + query + "}")).at("/notices/0").asText())
-        .contains("compared with an equal part");
+        .contains("compared with an equal part", "data begins");
+    assertThat(admin.post(chart + "csv", "{}").body()).contains("data_begins", "2024-01-10");
     String withoutPeriod =
         "{`query`: {`table`: `#_sales`, `measures`: [{`aggregate`: `Count`, `calculation`: `Change`}]}}";
     assertThat(ok(post(admin, "data", withoutPeriod)).path("notices"))

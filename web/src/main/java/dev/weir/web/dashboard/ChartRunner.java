@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 /** Runs the query of a chart and encodes its rows. */
 final class ChartRunner {
   private static final String EQUAL_PARTS =
-      "An incomplete period is compared with an equal part of the earlier one. Set 'markIncomplete' in the request to see which periods are incomplete.";
+      "An incomplete period is compared with an equal part of the earlier one, but a comparison is not shortened if the data begins partway through the earlier period. Set 'markIncomplete' in the request to see which periods are affected.";
 
   /** These errors quote the chart's SQL and suggest other names, which guests may not see. */
   private static final Set<ErrorCode> UNKNOWN_NAMES =

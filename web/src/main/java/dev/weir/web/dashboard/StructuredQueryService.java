@@ -46,7 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -81,13 +81,19 @@ public final class StructuredQueryService {
         gateway, prepared, request.query() != null && request.query().totals() != null);
   }
 
-  /** Compiles a query and passes its statement to {@code runner}, whose failure is explained. */
+  /**
+   * Compiles a query and passes its statement and notices to {@code runner}, whose failure is
+   * explained.
+   */
   public <T> T run(
-      Caller caller, StructuredQueryRequest request, Function<QueryRequest, T> runner) {
+      Caller caller,
+      StructuredQueryRequest request,
+      BiFunction<QueryRequest, List<String>, T> runner) {
     QuerySchema.require(request.query());
     PreparedChart prepared =
         prepare(caller, request, ResultOptions.markingComparisons(request.query()));
-    return ChartRunner.explained(gateway, prepared, () -> runner.apply(prepared.request()));
+    return ChartRunner.explained(
+        gateway, prepared, () -> runner.apply(prepared.request(), compiled(prepared).notices()));
   }
 
   /** Returns the query of a drill-down, which has the marks as its own filters. */

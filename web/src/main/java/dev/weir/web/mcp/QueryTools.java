@@ -2,6 +2,7 @@ package dev.weir.web.mcp;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.content.query.CompiledQuery;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
@@ -13,13 +14,16 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.StatementEffect;
 import dev.weir.crds.query.StructuredQuery;
 import dev.weir.web.api.dashboard.StructuredQueryRequest;
 import dev.weir.web.dashboard.StructuredQueryService;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +72,7 @@ final class QueryTools {
               ? "Use run_write_sql."
               : "Use SELECT, EXPLAIN, DESCRIBE or SHOW. " + ENABLE_WRITES);
     }
-    return run(call, request, null);
+    return run(call, request, null, List.of());
   }
 
   ToolResult runWrite(ToolCall call) {
@@ -78,7 +82,7 @@ final class QueryTools {
           "This MCP server is read-only. Nothing was run.",
           ENABLE_WRITES);
     }
-    return run(call, request(call), null);
+    return run(call, request(call), null, List.of());
   }
 
   ToolResult runStructuredQuery(ToolCall call) {
@@ -89,7 +93,9 @@ final class QueryTools {
             call.findText("cluster"),
             call.integer("limit"));
     return structuredQueries.run(
-        call.caller(), request, query -> run(call, query.withOrigin(Origin.MCP), query.sql()));
+        call.caller(),
+        request,
+        (query, notices) -> run(call, query.withOrigin(Origin.MCP), query.sql(), notices));
   }
 
   private static QueryRequest request(ToolCall call) {
@@ -99,21 +105,38 @@ final class QueryTools {
         .withRowsMax(call.integer("limit"));
   }
 
-  private ToolResult run(ToolCall call, QueryRequest request, @Nullable String generatedSql) {
+  private ToolResult run(
+      ToolCall call, QueryRequest request, @Nullable String generatedSql, List<String> notices) {
     QueryHandle query = gateway.submit(request);
     // Cancelling may call another process, which must not block the thread of the connection.
     var unused = call.disconnected().thenRunAsync(query::cancel, Thread::startVirtualThread);
     QueryStatus status = await(query);
     LimitedRows rows = LimitedRows.read(query, call.integer("limit"));
+    List<String> warnings = new ArrayList<>(notices);
+    if (generatedSql != null) {
+      findBeginning(status, rows)
+          .map(day -> "The data begins on " + day + ", partway through a compared period.")
+          .ifPresent(warnings::add);
+    }
+    warnings.addAll(status.warnings());
     return ToolResult.of(
         new Rows(
             rows.truncation() != null,
             rows.truncation(),
-            status.warnings(),
+            warnings,
             query.id(),
             generatedSql,
             status.columns().stream().map(each -> new Column(each.name(), each.type())).toList(),
             rows.rows()));
+  }
+
+  private static Optional<String> findBeginning(QueryStatus status, LimitedRows rows) {
+    int column =
+        status.columns().stream().map(ResultColumn::name).toList().indexOf(CompiledQuery.BEGINS);
+    return rows.rows().stream()
+        .map(row -> row.path(column).textValue())
+        .filter(Objects::nonNull)
+        .findFirst();
   }
 
   private static QueryStatus await(QueryHandle query) {

@@ -10,7 +10,6 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -53,14 +52,8 @@ record Alert(boolean holds, String text) {
     if (shown == null) {
       return new Alert(false, "no value");
     }
-    Optional<String> through =
-        condition.chart() == null ? Optional.empty() : result.findIncompleteThrough(shownRow - 1);
-    if (through.isPresent()) {
-      shown =
-          new Alert(
-              shown.holds(),
-              "%s (incomplete period through %s; comparisons read an equal part)"
-                  .formatted(shown.text(), through.get()));
+    if (condition.chart() != null) {
+      shown = new Alert(shown.holds(), shown.text() + caveats(result, shownRow - 1));
     }
     // Describe only the compared value. Recipients may not be authorized to read the row's other
     // columns.
@@ -152,5 +145,19 @@ record Alert(boolean holds, String text) {
     } catch (NumberFormatException e) {
       return null;
     }
+  }
+
+  private static String caveats(ConditionRows result, int row) {
+    String incomplete =
+        result
+            .findIncompleteThrough(row)
+            .map(day -> " (incomplete period through " + day + "; comparisons read an equal part)")
+            .orElse("");
+    String beginning =
+        result
+            .findBeginning(row)
+            .map(day -> " (the data begins on " + day + ", partway through the earlier period)")
+            .orElse("");
+    return incomplete + beginning;
   }
 }

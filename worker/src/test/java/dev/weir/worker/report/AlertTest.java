@@ -73,6 +73,23 @@ class AlertTest {
   }
 
   @Test
+  void shouldStateThatTheEarlierPeriodLacksData() {
+    for (String marker : List.of("_begins", "data_begins")) {
+      ConditionRows chart =
+          rows(
+              List.of(
+                  new ResultColumn("change", "BIGINT", true),
+                  new ResultColumn(marker, "VARCHAR", true)),
+              "[[4,null],[5,\"2025-12-01\"]]");
+
+      assertThat(Alert.of(above("change", 3), chart).text()).endsWith("4, above 3");
+      assertThat(Alert.of(above("change", 4), chart).text())
+          .endsWith(
+              "5, above 4 (the data begins on 2025-12-01, partway through the earlier period)");
+    }
+  }
+
+  @Test
   void shouldCheckEveryRow() {
     assertThat(alert(AlertOperator.ABOVE, "[[0.1],[null],[0.7],[0.9]]"))
         .isEqualTo(new Alert(true, "The condition holds for 2 of 4 rows; row 3: 0.7, above 0.3"));

@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * The SQL of a structured query. The result has the dimensions, then the measures, then {@link
  * #GROUPING} if the query has totals or an "Other" group, and then {@link #INCOMPLETE} if it was
- * requested and the query groups by period, followed by {@link #BEGINS} in a displayed comparison.
+ * requested and the query groups by period, followed by {@link #BEGINS} in a comparison.
  *
  * @param formats default display formats by result column
  * @param titles the titles that the model declares for the fields, joins and measures that the

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param markIncomplete whether a query by period returns {@link CompiledQuery#INCOMPLETE}
  * @param fillPeriods whether the result is drawn on a time axis, which needs rows for empty periods
  * @param markBeginning whether a comparison also returns {@link CompiledQuery#BEGINS}; needs {@code
- *     markIncomplete}
+ *     markIncomplete} or {@code labels}
  * @param comparisonNote a caveat of the query's comparisons, which becomes a notice and, with
  *     {@code labels}, a column
  */
@@ -25,7 +25,7 @@ public record ResultOptions(
   /** The result for API clients, and of the SQL that users see. */
   public static final ResultOptions PLAIN = new ResultOptions(false, false, false);
 
-  public static final ResultOptions FILE = new ResultOptions(true, false, false);
+  public static final ResultOptions FILE = new ResultOptions(true, false, false, true, null);
 
   private static final Set<ChartType> WITH_AXIS =
       Set.of(ChartType.TIME_SERIES, ChartType.LINE, ChartType.AREA, ChartType.BAR);
@@ -41,7 +41,7 @@ public record ResultOptions(
 
   /** Returns the options for plain rows that mark the periods that are compared only in part. */
   public static ResultOptions markingComparisons(StructuredQuery query) {
-    return new ResultOptions(false, QueryCompiler.comparesPeriods(query), false);
+    return new ResultOptions(false, QueryCompiler.comparesPeriods(query), false, true, null);
   }
 
   /**

@@ -26,6 +26,7 @@ final class ResultSql {
   /** A CSV file has no place for notices, so these columns describe its comparisons. */
   private static final String INCOMPLETE_IN_FILE = "incomplete_through";
 
+  private static final String BEGINS_IN_FILE = "data_begins";
   private static final String NOTE_IN_FILE = "comparison_note";
 
   private final StructuredQuery query;
@@ -87,7 +88,8 @@ final class ResultSql {
       String name = options.markIncomplete() ? CompiledQuery.INCOMPLETE : INCOMPLETE_IN_FILE;
       columns.add(extent.incomplete(value(axis.dimension())) + " AS " + name);
       if (options.markBeginning() && QueryCompiler.comparesPeriods(query)) {
-        columns.add(extent.begins(value(axis.dimension())) + " AS " + CompiledQuery.BEGINS);
+        String begins = options.markIncomplete() ? CompiledQuery.BEGINS : BEGINS_IN_FILE;
+        columns.add(extent.begins(value(axis.dimension())) + " AS " + begins);
       }
     }
     List<String> order = order(measures);

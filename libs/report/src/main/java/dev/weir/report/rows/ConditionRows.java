@@ -29,6 +29,8 @@ public record ConditionRows(List<ResultColumn> columns, List<JsonNode> rows) {
   /** The names of the column that marks a chart's incomplete periods, in rows and in files. */
   private static final List<String> INCOMPLETE = List.of("_incomplete", "incomplete_through");
 
+  private static final List<String> BEGINS = List.of("_begins", "data_begins");
+
   /**
    * Reads the result of a successful query.
    *
@@ -59,9 +61,18 @@ public record ConditionRows(List<ResultColumn> columns, List<JsonNode> rows) {
 
   /** Returns the last day that a row's period covers, if the chart marks it as incomplete. */
   public Optional<String> findIncompleteThrough(int row) {
+    return findMarker(INCOMPLETE, row);
+  }
+
+  /** Returns the first day of the data, if it is partway through the earlier period of a row. */
+  public Optional<String> findBeginning(int row) {
+    return findMarker(BEGINS, row);
+  }
+
+  private Optional<String> findMarker(List<String> names, int row) {
     return IntStream.range(0, columns.size())
         .boxed()
-        .filter(i -> INCOMPLETE.contains(columns.get(i).name()))
+        .filter(i -> names.contains(columns.get(i).name()))
         .findFirst()
         .map(i -> rows.get(row).path(i).textValue());
   }
