@@ -79,7 +79,7 @@ class RollupDifferentialIT {
 
   static LongStream seeds() {
     long first = Long.getLong("weir.seed", 100);
-    return LongStream.range(first, first + Long.getLong("weir.seeds", 2));
+    return LongStream.range(first, first + Long.getLong("weir.seeds", 4));
   }
 
   @ParameterizedTest
