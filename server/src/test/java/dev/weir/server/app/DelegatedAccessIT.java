@@ -8,15 +8,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
+import dev.weir.contracts.hash.Sha256;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.queue.Coordination;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -171,6 +181,68 @@ class DelegatedAccessIT {
     access.sql("DROP TABLE #");
     assertThat(guest.post(data, "{}").body()).contains("TABLE_NOT_FOUND").doesNotContain("unnamed");
     assertThat(access.admin.post(data, "{}").body()).contains("unnamed");
+  }
+
+  @Test
+  void shouldNotNameTablesInAnyResponseToAGuest() throws IOException, InterruptedException {
+    TestingAccess access = setUp("discreet");
+    access.sql("ALTER TABLE # RENAME TO #_layoffs");
+    String spec =
+        """
+    `filters`: [{`name`: `f`, `type`: `Values`, `targets`: [{`table`: `#_layoffs`, `column`: `pay`}]}],
+    `charts`: [{`name`: `c`, `type`: `Table`, `sql`: `SELECT count(*) AS n FROM #_layoffs`},
+      {`name`: `cast`, `type`: `Table`, `sql`: `SELECT #_layoffs.person::INT AS n FROM #_layoffs`},
+      {`name`: `warned`, `type`: `Table`, `sql`: `SELECT TIMETZ '12:00:00+02' AS noon`},
+      {`name`: `top`, `type`: `Table`, `structuredQuery`: {`table`: `#_layoffs`,
+        `dimensions`: [{`field`: `id`, `top`: {`count`: 1}}], `measures`: [{`aggregate`: `Count`}]}}]""";
+    String path =
+        access.put(access.user, "Dashboard", "embedded-names", EDITORS + spec.replace('`', '"'));
+    TestingApi guest = access.guest(access.user, path);
+    String data = path + "/charts/c/data";
+
+    JsonNode before = ok(guest.post(data, "{}")).path("stats");
+    access.sql("INSERT INTO #_layoffs VALUES (2, 'Ann', 1)");
+    JsonNode after = ok(guest.post(data, "{}")).path("stats");
+    List<String> shown =
+        new ArrayList<>(List.of(before.toString(), ok(guest.get(path)).toString()));
+    shown.add(guest.post(path + "/charts/cast/data", "{}").body());
+    shown.add(guest.post(path + "/charts/cast/csv", "{}").body());
+    shown.add(guest.post(data, "{\"filters\": {\"f\": {\"values\": [\"x\"]}}}").body());
+    access.sql("DROP TABLE #_layoffs");
+    shown.add(guest.get(path + "/filters/f/options").body());
+    shown.add(
+        guest
+            .post(
+                data, "{\"crossFilters\": [{\"chart\": \"top\", \"mark\": {\"other\": [\"id\"]}}]}")
+            .body());
+    shown.add(pdfText(guest, path));
+
+    assertThat(shown)
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .doesNotContainIgnoringCase(
+                        "discreet", "layoffs", "person", Sha256.hex("default.discreet_layoffs")));
+    assertThat(shown.getLast()).contains("The query reads a table");
+    assertThat(before.has("rollup")).isFalse();
+    assertThat(after.at("/tables/0/name")).isEqualTo(before.at("/tables/0/name"));
+    assertThat(after.at("/tables/0/snapshotId")).isNotEqualTo(before.at("/tables/0/snapshotId"));
+    assertThat(ok(guest.post(path + "/charts/warned/data", "{}")).path("notices").toString())
+        .contains("inexact")
+        .doesNotContain("noon");
+  }
+
+  private static String pdfText(TestingApi api, String dashboard)
+      throws IOException, InterruptedException {
+    HttpRequest request =
+        api.request(dashboard + "/pdf")
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString("{}"))
+            .build();
+    try (HttpClient client = HttpClient.newHttpClient();
+        PDDocument pdf = Loader.loadPDF(client.send(request, BodyHandlers.ofByteArray()).body())) {
+      return new PDFTextStripper().getText(pdf);
+    }
   }
 
   @Test

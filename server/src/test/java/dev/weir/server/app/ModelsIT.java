@@ -344,7 +344,7 @@ class ModelsIT {
     assertThat(post(admin, "states/data", "{}").body()).contains("bribes");
     for (TestingApi api : List.of(viewer, guest)) {
       assertThat(post(api, "states/data", "{}").body())
-          .contains("no measure")
+          .contains(api.equals(guest) ? "not shown to guests" : "no measure")
           .doesNotContain("bribes");
       assertThat(api.get(dashboard).body()).doesNotContain("bribes", "kickback");
     }

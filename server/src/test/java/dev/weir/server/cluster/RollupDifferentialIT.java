@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.RollupUse;
 import dev.weir.contracts.query.SqlDialect;
@@ -256,7 +257,8 @@ class RollupDifferentialIT {
   }
 
   private RollupUse rollup(QueryRequest request) {
-    return nodes.with.run(request.withoutCache()).status().stats().rollup();
+    return GuestDisclosure.stats(request.caller(), nodes.with.run(request.withoutCache()).status())
+        .rollup();
   }
 
   /** Repeats query shapes with new values after each change, and replaces a few every round. */

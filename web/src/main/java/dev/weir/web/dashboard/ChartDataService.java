@@ -9,6 +9,7 @@ import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.PreparedChart;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.yaml.ResourceParser;
@@ -63,7 +64,7 @@ public final class ChartDataService {
               || structured.query().equals(dashboard.chart(chart).structuredQuery()))) {
         health.failed(caller, key, chart, e);
       }
-      throw e;
+      throw GuestDisclosure.failure(caller, e);
     }
   }
 

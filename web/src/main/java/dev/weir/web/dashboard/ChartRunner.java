@@ -17,17 +17,12 @@ import dev.weir.web.model.ModelFailures;
 import dev.weir.web.rows.EncodedRows;
 import dev.weir.web.rows.RowsEncoder;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /** Runs the query of a chart and encodes its rows. */
 final class ChartRunner {
   private static final String EQUAL_PARTS =
       "An incomplete period is compared with an equal part of the earlier one, but a comparison is not shortened if the data begins partway through the earlier period. Set 'markIncomplete' in the request to see which periods are affected.";
-
-  /** These errors quote the chart's SQL and suggest other names, which guests may not see. */
-  private static final Set<ErrorCode> UNKNOWN_NAMES =
-      Set.of(ErrorCode.NAMESPACE_NOT_FOUND, ErrorCode.TABLE_NOT_FOUND, ErrorCode.COLUMN_NOT_FOUND);
 
   private ChartRunner() {}
 
@@ -55,7 +50,7 @@ final class ChartRunner {
         Math.toIntExact(query.rowsMax()),
         totalRows,
         remarks(chart, result.status()),
-        query.caller().hasGuestName());
+        query.caller());
   }
 
   private static ChartRemarks remarks(PreparedChart chart, QueryStatus status) {
@@ -79,13 +74,7 @@ final class ChartRunner {
     try {
       return step.get();
     } catch (WeirException e) {
-      if (chart.request().caller().hasGuestName() && UNKNOWN_NAMES.contains(e.code())) {
-        throw new WeirException(
-            e.code(),
-            "The chart reads a table or column that does not exist or that guests may not read.",
-            "Ask the owner of the dashboard to correct the chart or its permissions.",
-            e);
-      }
+
       PreparedChart.Structured structured = chart.structured();
       throw structured == null
           ? e

@@ -14,6 +14,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
@@ -113,7 +114,10 @@ public final class DashboardDownloads {
     QueryRequest limited = prepared.request();
     QueryRequest query =
         request == null || request.rowsMax() == null ? limited.withRowsMax(0) : limited;
-    QueryHandle result = ChartRunner.explained(gateway, prepared, () -> gateway.run(query));
+    QueryHandle result =
+        GuestDisclosure.guard(
+            query.caller(),
+            () -> ChartRunner.explained(gateway, prepared, () -> gateway.run(query)));
     ChartRows rows = ResultRows.forFile(gateway, query, result, 0);
     ChartFileRequest file =
         new ChartFileRequest(

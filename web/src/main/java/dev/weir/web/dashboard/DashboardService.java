@@ -8,6 +8,7 @@ import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.validation.Problem;
@@ -124,16 +125,14 @@ public final class DashboardService {
   private DashboardResponse toResponse(Caller caller, StoredContent stored) {
     String slug = stored.key().slug();
     ObjectNode document = store.document(stored);
-    if (caller.hasGuestName()) {
-      hideStatements(document);
-    }
+    GuestDisclosure.redactDashboard(caller, document);
     LoadedDashboard dashboard = LoadedDashboard.parse(stored);
     return new DashboardResponse(
         slug,
         document,
         store.listFavourites(caller).contains(slug),
         stored.version(),
-        stored.summary().owner(),
+        caller.describeAuthor(stored.summary().owner()),
         store.isEditable(caller, stored, document),
         document.at("/spec/charts").findValue("structuredQuery") == null
             ? null
@@ -155,24 +154,11 @@ public final class DashboardService {
             chart.name(),
             caller.hasGuestName() ? compiled.forGuest(chart.structuredQuery()) : compiled);
       } catch (WeirException e) {
-        charts.put(chart.name(), CompiledChart.failed(e.getMessage()));
+        charts.put(
+            chart.name(), CompiledChart.failed(GuestDisclosure.failure(caller, e).getMessage()));
       }
     }
     return charts;
-  }
-
-  /**
-   * Removes SQL, links, grants and annotations, which guests of an embedded dashboard must not see.
-   */
-  private static void hideStatements(ObjectNode document) {
-    ((ObjectNode) document.path("metadata")).remove("annotations");
-    ObjectNode spec = (ObjectNode) document.path("spec");
-    spec.remove(List.of("queries", "visibility", "grants"));
-    spec.path("charts")
-        .forEach(
-            chart -> ((ObjectNode) chart).remove(List.of("sql", "query", "links", "filterJoins")));
-    spec.findValues("structuredQuery")
-        .forEach(query -> ((ObjectNode) query).remove(List.of("table", "model", "filters")));
   }
 
   /** Finds a chart that no longer matches its model. Runs no query. */

@@ -9,6 +9,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
@@ -59,6 +60,11 @@ public final class FilterOptionService {
     }
     LoadedDashboard dashboard = dashboards.load(caller, slug).parsed();
     Filter found = dashboard.filter(filter, ErrorCode.RESOURCE_NOT_FOUND);
+    return GuestDisclosure.guard(caller, () -> load(caller, dashboard, found, text, limit));
+  }
+
+  private FilterOptions load(
+      Caller caller, LoadedDashboard dashboard, Filter found, String text, int limit) {
     FilterOptionQuery query =
         found.targets().getFirst().model() == null
             ? FilterOptionQuery.of(found, dashboard.spec().namespace(), text.strip(), limit)

@@ -7,8 +7,9 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import dev.weir.content.dashboard.ChartRemarks;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.hash.Sha256;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStats;
@@ -39,7 +40,7 @@ public final class RowsEncoder {
 
   /** Encodes rows whose total was not counted. */
   public static EncodedRows encode(QueryHandle handle, int rowsMax) {
-    return encode(handle, rowsMax, null, ChartRemarks.NONE, false);
+    return encode(handle, rowsMax, null, ChartRemarks.NONE, null);
   }
 
   /**
@@ -49,7 +50,7 @@ public final class RowsEncoder {
    * @param rowsMax the query's row limit
    * @param totalRows total row count of a truncated result; null if complete or not counted
    * @param remarks what the chart shows beside its rows
-   * @param guest whether to hide the names of the tables
+   * @param viewer the recipient of the response; null on an endpoint that guests cannot call
    * @throws WeirException RESULT_TOO_LARGE, or QUERY_NOT_FOUND if the result has expired
    */
   public static EncodedRows encode(
@@ -57,7 +58,7 @@ public final class RowsEncoder {
       int rowsMax,
       @Nullable Long totalRows,
       ChartRemarks remarks,
-      boolean guest) {
+      @Nullable Caller viewer) {
     QueryStatus status = handle.status();
     QueryStats stats = status.stats();
     LimitedBytes out = new LimitedBytes(RESPONSE_BYTES_MAX);
@@ -74,7 +75,7 @@ public final class RowsEncoder {
       json.writeFieldName("totalRows");
       json.writeRawValue(String.valueOf(totalRows));
       json.writeFieldName("stats");
-      STATS.writeValue(json, guest ? hideTableNames(stats) : stats);
+      STATS.writeValue(json, viewer == null ? stats : GuestDisclosure.stats(viewer, status));
       json.writeStringField("queryId", handle.id());
       json.writeFieldName("freshness");
       FRESHNESS.writeValue(json, freshness(status));
@@ -96,20 +97,6 @@ public final class RowsEncoder {
       throw new UncheckedIOException(e);
     }
     return new EncodedRows(out.toByteArray(), stats.cacheHit());
-  }
-
-  /**
-   * Uses hashes, which are equal on all web replicas, so that a page can still detect that charts
-   * show different snapshots of a table.
-   */
-  private static QueryStats hideTableNames(QueryStats stats) {
-    return stats.withTables(
-        stats.tables().stream()
-            .map(
-                table ->
-                    new PinnedTable(
-                        Sha256.hex(table.name()), table.snapshotId(), table.committedEpochMillis()))
-            .toList());
   }
 
   private static void writeUnlessEmpty(JsonGenerator json, String field, List<String> values)

@@ -319,9 +319,7 @@ final class TrackedQuery implements QueryHandle {
   private QueryStatus status(QueryState now) {
     WeirException e = failure;
     ErrorBody.Detail error = now.isFinal() && e != null ? ErrorBody.of(e, id()).error() : null;
-    // A guest may not see the SQL of a chart.
-    QueryStats stats =
-        context.caller().hasGuestName() ? meter.stats().withoutRollup() : meter.stats();
+    QueryStats stats = meter.stats();
     return new QueryStatus(
         id(),
         CredentialRedactor.redact(shownSql, kind == null ? null : history, now),

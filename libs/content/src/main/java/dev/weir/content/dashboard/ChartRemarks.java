@@ -2,6 +2,7 @@ package dev.weir.content.dashboard;
 
 import dev.weir.contracts.query.FilterFinding;
 import dev.weir.contracts.query.FilterFindings;
+import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.QueryStatus;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,7 +39,10 @@ public record ChartRemarks(
         chart.structured() == null ? List.of() : chart.structured().compiled().notices();
     return new ChartRemarks(
         IgnoredFilters.of(chart, status),
-        Stream.of(findings.noticesFor(guest), compiled, status.warningsFor(guest))
+        Stream.of(
+                findings.noticesFor(guest),
+                compiled,
+                GuestDisclosure.warnings(chart.request().caller(), status))
             .flatMap(List::stream)
             .toList(),
         findings.all().stream()

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.crds.calendar.EffectiveCalendar;
 import dev.weir.crds.chart.ChartType;
@@ -136,10 +137,7 @@ public final class DashboardChartSource implements ChartSource {
               calendar);
       RenderedFilters.add(json, prepared, dashboard);
       addExemptions(json, chart, dashboard, view);
-      if (caller.hasGuestName()) {
-        // The page does not show guests a chart's own filters either.
-        json.findValues("structuredQuery").forEach(query -> ((ObjectNode) query).remove("filters"));
-      }
+      GuestDisclosure.redactChart(caller, json);
       charts.add(json);
     }
     spec.set("layout", JSON.valueToTree(dashboard.spec().layout()));

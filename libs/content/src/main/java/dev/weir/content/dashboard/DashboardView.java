@@ -15,6 +15,7 @@ import dev.weir.content.sqlchart.SqlModels;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
@@ -171,7 +172,7 @@ public final class DashboardView {
   }
 
   private QuerySource wholeSource(String name) {
-    return sources.load(dashboard, markedQuery(dashboard.chart(name)));
+    return load(markedQuery(dashboard.chart(name)));
   }
 
   /**
@@ -218,7 +219,7 @@ public final class DashboardView {
   private QuerySource markedSource(Chart chart, StructuredQuery query) {
     return chart.structuredQuery() == null
         ? QuerySource.ofTable(TableName.of(query.table(), dashboard.spec().namespace()))
-        : sources.load(dashboard, query);
+        : load(query);
   }
 
   private List<ChartConditions.Selection> select(@Nullable ChartMark mark) {
@@ -246,7 +247,8 @@ public final class DashboardView {
                   .request()
                   .withRowsMax(ChartQuery.ROWS_DEFAULT);
           List<@Nullable String> values = new ArrayList<>();
-          JsonRows.read(gateway, lookup).forEach(row -> values.add(JsonRows.text(row.path(0))));
+          GuestDisclosure.guard(caller, () -> JsonRows.read(gateway, lookup))
+              .forEach(row -> values.add(JsonRows.text(row.path(0))));
           return values;
         });
   }
@@ -260,7 +262,7 @@ public final class DashboardView {
   private PreparedChart prepare(Chart chart, Output output) {
     if (chart.structuredQuery() != null) {
       StructuredQuery query = markedQuery(chart);
-      return prepare(chart, query, sources.load(dashboard, query), output);
+      return prepare(chart, query, load(query), output);
     }
     String statement = dashboard.statements().get(chart.name());
     if (statement == null) {
@@ -334,7 +336,11 @@ public final class DashboardView {
   }
 
   private QuerySource model(String name) {
-    return sources.loadModel(dashboard, name).parsed();
+    return GuestDisclosure.guard(caller, () -> sources.loadModel(dashboard, name)).parsed();
+  }
+
+  private QuerySource load(StructuredQuery query) {
+    return GuestDisclosure.guard(caller, () -> sources.load(dashboard, query));
   }
 
   private QueryRequest request(Chart chart, String sql, List<TableFilter> filters) {

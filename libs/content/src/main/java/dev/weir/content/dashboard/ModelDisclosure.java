@@ -5,6 +5,7 @@ import dev.weir.content.query.QueryCompiler;
 import dev.weir.content.query.QuerySource;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.crds.query.StructuredQuery;
 import java.util.function.Supplier;
 
@@ -27,13 +28,15 @@ record ModelDisclosure(SourceResolver sources, Caller viewer, QueryCalendar cale
     try {
       return compilation.get();
     } catch (WeirException e) {
-      throw mayOpen(source)
-          ? e
-          : new WeirException(
-              e.code(),
-              String.valueOf(e.getMessage()),
-              "Check the filters, or ask the dashboard's owner to correct the chart.",
-              e);
+      WeirException shown =
+          mayOpen(source)
+              ? e
+              : new WeirException(
+                  e.code(),
+                  String.valueOf(e.getMessage()),
+                  "Check the filters, or ask the dashboard's owner to correct the chart.",
+                  e);
+      throw GuestDisclosure.failure(viewer, shown);
     }
   }
 

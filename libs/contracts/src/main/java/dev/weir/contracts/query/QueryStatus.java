@@ -99,13 +99,6 @@ public record QueryStatus(
         List.of());
   }
 
-  /** Returns the warnings for the viewer of a chart. A guest does not learn the names in them. */
-  public List<String> warningsFor(boolean guest) {
-    return guest && !warnings.isEmpty()
-        ? List.of("These values may be inexact. The dashboard's owner can see the reason.")
-        : warnings;
-  }
-
   /** Returns a copy with the ID and submission time of the job under which the result is stored. */
   public QueryStatus ofJob(String jobId, long submitted) {
     return with(

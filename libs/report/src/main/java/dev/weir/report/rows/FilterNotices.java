@@ -3,7 +3,9 @@ package dev.weir.report.rows;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FilterFindings;
+import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.QueryStatus;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,11 +49,11 @@ public final class FilterNotices {
   }
 
   /** Adds the notices that the status of a chart's query calls for. Modifies {@code spec}. */
-  static void complete(JsonNode spec, String name, QueryStatus status, boolean guest) {
+  static void complete(JsonNode spec, String name, QueryStatus status, Caller caller) {
     FilterFindings findings = new FilterFindings(status.filterFindings());
     for (JsonNode chart : spec.path("charts")) {
       if (chart instanceof ObjectNode json && chart.path("name").asText().equals(name)) {
-        List<String> notices = new ArrayList<>(findings.noticesFor(guest));
+        List<String> notices = new ArrayList<>(findings.noticesFor(caller.hasGuestName()));
         for (JsonNode pending : chart.path(PENDING)) {
           String selection = pending.path("selection").asText();
           boolean reached =
@@ -63,7 +65,7 @@ public final class FilterNotices {
             notices.add(pending.path("text").asText());
           }
         }
-        notices.addAll(status.warningsFor(guest));
+        notices.addAll(GuestDisclosure.warnings(caller, status));
         json.remove(PENDING);
         add(json, notices);
       }

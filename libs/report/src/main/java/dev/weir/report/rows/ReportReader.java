@@ -8,7 +8,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ClientDisconnect;
-import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryGateway;
@@ -184,7 +184,12 @@ public final class ReportReader {
     OutputAccess access = OutputAccess.PUBLIC;
     JsonNode spec = charts.spec().deepCopy();
     try {
-      charts.queries().forEach((name, query) -> queries.put(name, gateway.submit(query)));
+      charts
+          .queries()
+          .forEach(
+              (name, query) ->
+                  queries.put(
+                      name, GuestDisclosure.guard(query.caller(), () -> gateway.submit(query))));
       queries.values().forEach(query -> ClientDisconnect.onDisconnect(query::cancel));
       for (Map.Entry<String, QueryHandle> query : queries.entrySet()) {
         QueryStatus status = query.getValue().await();
@@ -194,10 +199,10 @@ public final class ReportReader {
                 status.access() == null
                     ? OutputAccess.personal(request.caller())
                     : status.access());
-        ErrorBody.Detail error = status.error();
+        ErrorBody.Detail error = GuestDisclosure.error(request.caller(), status);
         if (status.state() == QueryState.SUCCEEDED) {
           rows.put(query.getKey(), rowsOf.apply(request, query.getValue()));
-          FilterNotices.complete(spec, query.getKey(), status, request.caller().hasGuestName());
+          FilterNotices.complete(spec, query.getKey(), status, request.caller());
           status.stats().tables().forEach(table -> tables.add(table.name()));
           continue;
         }
@@ -238,8 +243,8 @@ public final class ReportReader {
   private static String limits(ReportCharts charts) {
     String users =
         charts.queries().values().stream()
-            .flatMap(query -> query.caller().limitedBy().stream())
-            .map(Ids::name)
+            .flatMap(
+                query -> query.caller().limitedBy().stream().map(query.caller()::describeAuthor))
             .distinct()
             .collect(Collectors.joining(" and "));
     // The authors of a model limit only its charts.
