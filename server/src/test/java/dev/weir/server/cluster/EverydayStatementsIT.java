@@ -125,6 +125,25 @@ class EverydayStatementsIT {
   }
 
   @Test
+  void shouldRefuseAnAmbiguousArgumentThatAMacroAggregatesAndLooksUp() {
+    admin.run(
+        "CREATE TABLE crew AS FROM (VALUES (1, 2), (2, 3), (3, 3)) t(id, boss)",
+        "CREATE MACRO outer_max(x) AS max(x) + (SELECT min(id) FROM crew WHERE id = x)",
+        "CREATE MACRO inner_max(x) AS (SELECT max(x) FROM crew WHERE id = x)",
+        "CREATE MACRO large_sum(c) AS (SELECT sum(c)::INT FROM crew WHERE c > 2 AND id > 0)");
+
+    for (String macro : List.of("outer_max", "inner_max")) {
+      String query = "SELECT " + macro + "(boss) FROM crew GROUP BY boss";
+      assertThat(admin.fails(query, ErrorCode.STATEMENT_NOT_SUPPORTED)).contains("could also mean");
+    }
+    assertThat(admin.rows("SELECT outer_max(c.boss) FROM crew c GROUP BY c.boss ORDER BY 1"))
+        .isEqualTo("[[4],[6]]");
+    assertThat(admin.rows("WITH m AS (SELECT inner_max(boss) AS n) SELECT DISTINCT n FROM crew, m"))
+        .isEqualTo("[[3]]");
+    assertThat(admin.rows("SELECT DISTINCT large_sum(boss) FROM crew")).isEqualTo("[[6]]");
+  }
+
+  @Test
   void shouldNameAColumnAfterTheCallOfAMacro() {
     admin.run("CREATE MACRO twice(x) AS 2 * x", "CREATE VIEW doubled AS SELECT twice(1)");
     for (String body :

@@ -13,6 +13,7 @@ import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,10 +68,7 @@ final class MacroArguments {
         signature.names().stream().filter(name -> isCaptured(macro, name)).toList();
     String name = MacroNames.shown(macro.name().name());
     if (!captured.isEmpty() && !signature.table() && needsCallersRows(macro, new HashSet<>())) {
-      throw new WeirException(
-          ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "an argument of the macro " + name + " could also mean a column of a table in its body",
-          "Give the caller's table an alias that the macro does not use, and write alias.column.");
+      throw ambiguous(macro);
     }
     if (captured.stream().anyMatch(each -> argument(macro, each).needsOtherRows())) {
       throw new WeirException(
@@ -87,8 +85,53 @@ final class MacroArguments {
             .filter(column -> column.path().getFirst().equalsIgnoreCase(parameter))
             .toList();
     Set<List<String>> columns = argument(macro, parameter).columns();
-    return uses.stream().anyMatch(use -> columns.stream().anyMatch(c -> isVisible(c, use, macro)))
-        && uses.stream().noneMatch(use -> isAggregated(use, macro));
+    List<Expr.Column> colliding =
+        uses.stream()
+            .filter(use -> columns.stream().anyMatch(c -> isVisible(c, use, macro)))
+            .toList();
+    if (colliding.stream().noneMatch(use -> isAggregated(use, macro))) {
+      if (!colliding.isEmpty() && uses.stream().anyMatch(use -> isAggregated(use, macro))) {
+        throw ambiguous(macro);
+      }
+      return !colliding.isEmpty();
+    }
+    if (colliding.stream().anyMatch(use -> !isAggregated(use, macro) && isLookup(use, macro))) {
+      throw ambiguous(macro);
+    }
+    return false;
+  }
+
+  private static WeirException ambiguous(ResolvedView macro) {
+    return new WeirException(
+        ErrorCode.STATEMENT_NOT_SUPPORTED,
+        "an argument of the macro "
+            + MacroNames.shown(macro.name().name())
+            + " could also mean a column of a table in its body",
+        "Give the caller's table an alias that the macro does not use, and write alias.column. For the body's column, call the macro in a WITH query without FROM.");
+  }
+
+  /**
+   * Returns whether a condition relates the parameter to a column of the body, as in {@code id =
+   * x}, which suggests a value of the caller.
+   */
+  private static boolean isLookup(Expr.Column use, ResolvedView macro) {
+    for (Node node = use; node instanceof Expr; node = node.parent()) {
+      boolean condition =
+          switch (node.parent()) {
+            case Query.Select select ->
+                node == select.where() || node == select.having() || node == select.qualify();
+            case Expr.Call call -> node == call.filter();
+            case Expr.Case choice -> choice.conditions().contains(node);
+            case Expr.Operation operation ->
+                operation.operator() == Operator.AND || operation.operator() == Operator.OR;
+            default -> node.parent() instanceof FromItem.Join;
+          };
+      if (condition) {
+        return node.findAll(Expr.Column.class).stream()
+            .anyMatch(column -> findParameter(column.path().getFirst(), macro) == null);
+      }
+    }
+    return false;
   }
 
   /** An aggregate of parameters alone would aggregate the single row that holds their values. */
