@@ -227,10 +227,16 @@ public final class DuckSessions implements SessionOpener {
   public SqlSession openRowFilter(QueryContext context, TableIdentifier table, Policy policy) {
     RelationName name = RelationName.parse(table.toString(), "");
     ParsedStatement filter = policies.filterQuery(name, policy);
-    // The request's filters and timestamp must not apply to the policy's tables.
+    // The request's filters and timestamp must not apply to the policy, nor the time of BEGIN.
+    Caller caller = context.caller().withTransaction(null).withTransactionStart(null);
     QueryContext plain =
         context.withRequest(
-            context.request().withFilters(List.of()).withAsOf(null).withParameters(List.of()));
+            context
+                .request()
+                .withCaller(caller)
+                .withFilters(List.of())
+                .withAsOf(null)
+                .withParameters(List.of()));
     Resolution sources = resolve(new PinnedRelations(policy.getSourcesList(), null), plain, filter);
     sources
         .tables()

@@ -5,6 +5,7 @@ import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.PolicySources;
 import dev.weir.engine.analyzer.resolve.RelationKey;
+import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.PolicySubqueries;
@@ -23,6 +24,7 @@ import java.util.function.Function;
  */
 final class PolicySql {
   private final PolicyExpressions policies;
+  private final Resolution resolution;
   private final Function<RelationKey, String> scans;
   private final Consumer<String> checks;
 
@@ -31,16 +33,19 @@ final class PolicySql {
    * @param checks receives the queries that must bind before the generated SQL is used
    */
   PolicySql(
-      PolicyExpressions policies, Function<RelationKey, String> scans, Consumer<String> checks) {
+      PolicyExpressions policies,
+      Resolution resolution,
+      Function<RelationKey, String> scans,
+      Consumer<String> checks) {
     this.policies = policies;
+    this.resolution = resolution;
     this.scans = scans;
     this.checks = checks;
   }
 
   /** Returns the mask of each masked column, by its name in any case. */
   Map<String, String> masks(ResolvedRelation relation) {
-    return policies.masks(
-        relation.name(), relation.policy(), mask -> print(relation.policy(), mask));
+    return policies.masks(relation.name(), relation.policy(), mask -> print(relation, mask));
   }
 
   /**
@@ -51,7 +56,8 @@ final class PolicySql {
    */
   String select(ResolvedRelation relation, String columns, String rows) {
     Policy policy = relation.policy();
-    String predicate = policies.predicate(relation.name(), policy, filter -> print(policy, filter));
+    String predicate =
+        policies.predicate(relation.name(), policy, filter -> print(relation, filter));
     String from = rows;
     if (PolicySources.expressions(policy).anyMatch(PolicySubqueries::occurIn)) {
       checks.accept(PolicySubqueries.scopeCheck(columns + ", " + predicate, rows));
@@ -64,15 +70,19 @@ final class PolicySql {
         + (predicate.isEmpty() ? "" : " WHERE (" + predicate + ")");
   }
 
-  private String print(Policy policy, ParsedStatement expression) {
+  private String print(ResolvedRelation relation, ParsedStatement expression) {
     String text = expression.text().text();
     List<EditedText.Edit> edits = new ArrayList<>();
 
+    List<String> columns = new ArrayList<>(relation.columns());
     for (TableReference table : expression.references()) {
-      String scan = scans.apply(Objects.requireNonNull(PolicySources.find(policy, table)));
+      RelationKey key = Objects.requireNonNull(PolicySources.find(relation.policy(), table));
+      columns.addAll(resolution.relations().get(key).columns());
+      String scan = scans.apply(key);
       String alias = table.alias().isEmpty() ? " AS " + SqlText.name(table.path().getLast()) : "";
       edits.addAll(ReferenceEdits.of(text, table, "(" + scan + ")" + alias));
     }
+    edits.addAll(PolicyTime.edits(text, name -> columns.stream().anyMatch(name::equalsIgnoreCase)));
     return EditedText.of(text, edits).text().substring("SELECT ".length());
   }
 }

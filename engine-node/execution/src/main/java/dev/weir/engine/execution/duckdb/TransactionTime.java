@@ -28,6 +28,10 @@ final class TransactionTime {
 
   private TransactionTime() {}
 
+  static boolean replaces(String function) {
+    return FUNCTIONS.containsKey(function);
+  }
+
   static void defineMacros(Connection connection) throws SQLException {
     StringBuilder sql = new StringBuilder("CREATE SCHEMA " + SCHEMA);
     FUNCTIONS.forEach(

@@ -93,6 +93,7 @@ final class ViewSetSql implements FilterEdits.Views {
     this.policySql =
         new PolicySql(
             policies,
+            resolution,
             key -> tableBody(key, (ResolvedTable) resolution.relations().get(key)),
             checks::add);
   }

@@ -13,6 +13,7 @@ import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.execution.duckdb.ArrowExecution;
 import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.MaskConstants;
+import dev.weir.engine.execution.duckdb.PolicyTime;
 import dev.weir.engine.execution.duckdb.SessionDescription;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
@@ -88,9 +89,12 @@ public final class ReturningQuery {
     this.columns = loaded.schema().columns();
     this.types = ColumnTypes.of(loaded);
     sessions.requireApplicable(table, relation.getPolicy(), loaded.schema(), types);
-    this.masks =
-        MaskConstants.cast(
-            sessions.masks(table, relation.getPolicy()), types, loaded.schema()::findColumnName);
+    Map<String, String> expressions = sessions.masks(table, relation.getPolicy());
+    expressions.replaceAll(
+        (_, mask) ->
+            PolicyTime.rewrite(
+                mask, name -> loaded.schema().caseInsensitiveFindField(name) != null));
+    this.masks = MaskConstants.cast(expressions, types, loaded.schema()::findColumnName);
     this.placeholder = select(column -> "NULL") + " WHERE '" + UUID.randomUUID() + "' IS NULL";
   }
 

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.engine.execution.duckdb.PolicyTime;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.session.SqlSession;
@@ -113,6 +114,12 @@ public record RowPolicyCheck(
       run.execute(connection, "DESCRIBE " + PolicySubqueries.scopeCheck(predicate, rows));
       rows = "(SELECT * FROM " + rows + ") AS " + PolicySubqueries.ROW;
     }
+    // Only a filter with subqueries has a session of its own, outside the transaction.
+    String condition =
+        subqueries == null
+            ? PolicyTime.rewrite(
+                predicate, name -> layout.schema().caseInsensitiveFindField(name) != null)
+            : predicate;
     KeyCheck.first(
             run,
             connection,
@@ -121,7 +128,7 @@ public record RowPolicyCheck(
                 + " FROM "
                 + rows
                 + " WHERE NOT coalesce(("
-                + predicate
+                + condition
                 + "\n), false) LIMIT 1",
             key)
         .ifPresent(
