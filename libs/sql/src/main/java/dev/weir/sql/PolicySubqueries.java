@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -18,7 +19,22 @@ public final class PolicySubqueries {
   public static final String ROW = "\"@row\"";
 
   private static final String CATALOG = "weir";
-  private static final List<String> AFTER_FROM =
+  private static final List<String> JOIN_WORDS =
+      List.of(
+          "JOIN",
+          "INNER",
+          "LEFT",
+          "RIGHT",
+          "FULL",
+          "CROSS",
+          "NATURAL",
+          "SEMI",
+          "ANTI",
+          "ASOF",
+          "POSITIONAL",
+          "ON",
+          "USING");
+  static final List<String> AFTER_FROM =
       List.of(
           "SELECT",
           "WHERE",
@@ -130,6 +146,29 @@ public final class PolicySubqueries {
         .flatMap(query -> tablesOf(query).stream())
         .map(Table::levels)
         .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  /**
+   * Replaces each table with a subquery of the same name.
+   *
+   * @param queries gives the query for each name in {@link #tables}
+   */
+  public static String replaceTables(String expression, Function<List<String>, String> queries) {
+    List<EditedText.Edit> edits = new ArrayList<>();
+    for (TokenSpan query : list(expression)) {
+      for (Table table : tablesOf(query)) {
+        Token name = table.path().getLast();
+        Token next = table.next();
+        boolean aliased = next.isName() && !next.isWordIn(AFTER_FROM) && !next.isWordIn(JOIN_WORDS);
+        String alias = aliased ? "" : " AS " + SqlText.name(name.value());
+        edits.add(
+            new EditedText.Edit(
+                table.path().getFirst().start(),
+                name.end(),
+                "(" + queries.apply(table.levels()) + ")" + alias));
+      }
+    }
+    return EditedText.of(expression, edits).text();
   }
 
   private static List<Table> tablesOf(TokenSpan query) {

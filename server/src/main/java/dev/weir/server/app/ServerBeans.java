@@ -34,6 +34,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -84,7 +85,7 @@ public class ServerBeans {
             new HistoryGateway(components.gateway(), metadata.history()),
             () -> metadata.coordination().jobs(),
             components::store),
-        new OutputGuard(components.meta()));
+        new OutputGuard(components.meta(), components.gateway(), InstantSource.system()));
   }
 
   @Produces
@@ -92,7 +93,7 @@ public class ServerBeans {
   ExportService exports(QueryGateway gateway, ProcessComponents components) {
     return new ExportService(
         gateway,
-        new OutputGuard(components.meta()),
+        new OutputGuard(components.meta(), components.gateway(), InstantSource.system()),
         () -> components.metadata().coordination().jobs(),
         components::store,
         components.cache());

@@ -153,7 +153,7 @@ class StoredOutputIT {
   }
 
   @Test
-  void shouldShowOutputThatRecordsNoVersion() throws IOException {
+  void shouldHideOutputThatRecordsNoVersionOnceItsTableLosesAColumn() throws IOException {
     TestingAccess access = setUp("unversioned");
     Relation table =
         meta.resolve(
@@ -167,14 +167,18 @@ class StoredOutputIT {
         """
         {"sources": [{"namespace": ["default"], "name": "unversioned", "uuid": "%s", "restriction": ""}]}"""
             .formatted(table.getUuid());
-    access.sql("ALTER TABLE # DROP COLUMN pay");
-
+    OutputAccess output = TestingApi.JSON.readValue(stored, OutputAccess.class);
+    List<String> tables = List.of("default.unversioned");
     Caller user = new UserDirectory(meta).findByName("default", access.name).orElseThrow();
-    assertThat(
-            new OutputGuard(meta)
-                .forViewer(user)
-                .allows(TestingApi.JSON.readValue(stored, OutputAccess.class)))
-        .isTrue();
+    OutputGuard guard = new OutputGuard(meta);
+
+    access.sql("ALTER TABLE # ADD COLUMN note VARCHAR");
+    assertThat(guard.forViewer(user).allows(output)).isTrue();
+    assertThat(guard.forViewer(user).allowsTables(tables)).isTrue();
+
+    access.sql("ALTER TABLE # DROP COLUMN pay");
+    assertThat(guard.forViewer(user).allows(output)).isFalse();
+    assertThat(guard.forViewer(user).allowsTables(tables)).isFalse();
   }
 
   private static List<Output> queries(TestingAccess access) {

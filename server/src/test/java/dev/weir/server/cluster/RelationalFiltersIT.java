@@ -13,6 +13,7 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
@@ -20,6 +21,7 @@ import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.query.UserAttributes;
 import dev.weir.server.testing.TestingQueryRunner;
+import dev.weir.web.output.GuardedGateway;
 import dev.weir.web.rows.RowsEncoder;
 import io.prometheus.client.CollectorRegistry;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +32,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -315,7 +318,7 @@ class RelationalFiltersIT {
     entitleBy("revoked");
     Instant before = Instant.now();
     QueryStatus stored = requests.sql().run(TestingQueryRunner.request(ann, IDS)).status();
-    OutputGuard guard = new OutputGuard(warehouse.meta());
+    OutputGuard guard = new OutputGuard(warehouse.meta(), requests.sql(), () -> Instant.EPOCH);
     assertThat(stored.relationsRead()).containsExactly("default.items");
     assertThat(guard.forViewer(bob).allows(stored.access())).isTrue();
     Caller open = begin();
@@ -329,11 +332,108 @@ class RelationalFiltersIT {
     assertThat(run(TestingQueryRunner.request(ann, IDS).withAsOf(before))).isEqualTo("[[5]]");
     assertThat(guard.forViewer(ann).allows(stored.access())).isFalse();
     assertThat(guard.forViewer(bob).allows(stored, ann.id())).isFalse();
-    assertThat(guard.forViewer(ann).allows(stored, ann.id())).as("still being fetched").isTrue();
-    OutputGuard later = new OutputGuard(warehouse.meta(), () -> Instant.now().plusSeconds(120));
+    assertThat(guard.forViewer(ann).allows(stored, ann.id())).isFalse();
+
+    gateway.run("INSERT INTO revoked VALUES (1, 0)");
+    assertThat(guard.forViewer(ann).allows(stored, ann.id())).as("only gained rows").isTrue();
+    assertThat(guard.forFetch(bob).allows(stored, ann.id())).isFalse();
+    OutputGuard later =
+        new OutputGuard(warehouse.meta(), requests.sql(), () -> Instant.now().plusSeconds(120));
     assertThat(later.forViewer(ann).allows(stored, ann.id())).isFalse();
+    assertThat(later.forFetch(ann).allows(stored, ann.id())).isTrue();
     grant(on("items", GERMAN));
     assertThat(guard.forViewer(ann).allows(stored, ann.id())).as("another policy").isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "items | id IN (SELECT id FROM SEATS WHERE name = current_user) -- end |",
+        "items | current_user IN (SELECT name FROM seats WHERE seats.id = items.id) |",
+        "items | | if(current_user IN (SELECT name FROM seats s WHERE s.id = items.id), note, '*')",
+        "seated | id IN (SELECT id FROM seats JOIN acl ON name = user WHERE name = current_user) |",
+        "seated | EXISTS (SELECT 1 FROM seats s, items i WHERE i.id = s.id AND seated.id BETWEEN s.id AND i.id AND name = current_user) |"
+      })
+  void shouldHideAnOwnResultOnlyAfterARevocation(String relation, String filter, String mask) {
+    gateway.run(
+        "CREATE OR REPLACE TABLE seats AS FROM (VALUES ('ann', 1), ('bob', 2)) t(name, id)",
+        "CREATE VIEW IF NOT EXISTS seated AS SELECT range AS id FROM range(4)");
+    grant(mask == null ? on(relation, filter) : on(relation, "").putColumnMasks("note", mask));
+    QueryGateway guarded =
+        new GuardedGateway(
+            requests.sql(),
+            new OutputGuard(warehouse.meta(), requests.sql(), InstantSource.system()));
+    QueryHandle query = guarded.run(TestingQueryRunner.request(ann, "FROM " + relation));
+    QueryHandle stored = guarded.find(query.id(), ann).orElseThrow();
+
+    gateway.run("UPDATE seats SET id = 3 WHERE name = 'bob'");
+    assertThat(TestingQueryRunner.json(stored)).contains("[1");
+
+    gateway.run("DELETE FROM seats WHERE name = 'ann'");
+    assertThatThrownBy(() -> TestingQueryRunner.json(stored))
+        .hasMessageContaining("may no longer read");
+  }
+
+  @Test
+  void shouldHideAnOwnResultWhenAnEmptyDenyListGainsItsRow() {
+    gateway.run("CREATE TABLE blocked (id INT)");
+    grant(on("items", "id NOT IN (SELECT id FROM blocked)"));
+    QueryStatus stored = requests.sql().run(TestingQueryRunner.request(ann, IDS)).status();
+    OutputGuard guard = new OutputGuard(warehouse.meta(), requests.sql(), InstantSource.system());
+
+    gateway.run("INSERT INTO blocked VALUES (1000)");
+    assertThat(guard.forFetch(ann).allows(stored, ann.id())).isTrue();
+
+    gateway.run("INSERT INTO blocked VALUES (1)");
+    assertThat(guard.forFetch(ann).allows(stored, ann.id())).isFalse();
+  }
+
+  @Test
+  void shouldMaskReturnedRowsAtTheTimeOfTheStatement() {
+    gateway.run("CREATE TABLE embargoed AS SELECT 1 AS id, 'secret' AS note");
+    grant(on("embargoed", "").putColumnMasks("note", "if(year(current_date) = 1970, note, '*')"));
+    Caller open = ann.withTransactionStart(Instant.EPOCH);
+
+    assertThat(
+            gateway.rows(open, "INSERT INTO embargoed VALUES (2, 'x') RETURNING note, year(now())"))
+        .isEqualTo("[[*,1970]]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "now()",
+        "CURRENT_TIMESTAMP",
+        "current_date",
+        "localtimestamp",
+        "main.today()",
+        "ago(INTERVAL 1 DAY)",
+        "('1 day').ago()",
+        "CASE current_date WHEN NULL THEN NULL WHEN today() THEN now() END",
+        "(SELECT max(now()) FROM orders WHERE country <> 'é' AND current_date IS NOT NULL)"
+      })
+  void shouldEvaluatePoliciesAtTheTimeOfTheStatement(String time) {
+    String unexpired = time + " < DATE '2002-01-01'";
+    grant(
+        on("items", "id = 1 OR " + unexpired),
+        on("acl", "").putColumnMasks("country", "if(" + unexpired + ", country, '*')"));
+    Caller open = ann.withTransactionStart(Instant.parse("2001-06-01T00:00:00Z"));
+
+    assertThat(gateway.rows(open, "SELECT DISTINCT id, country, year(now()) FROM items, acl"))
+        .isEqualTo("[[1,*,2001]]");
+    assertThatThrownBy(() -> gateway.rows(open, "INSERT INTO items SELECT year(now()), 0, ''"))
+        .hasMessageContaining("would be hidden");
+  }
+
+  @Test
+  void shouldNotTakeAColumnOfAPolicyForTheTime() {
+    gateway.run("CREATE TABLE dated AS SELECT range AS \"localtime\" FROM range(3)");
+    grant(on("dated", "localtime = 1"), on("items", "id IN (SELECT localtime FROM dated)"));
+    Caller open = ann.withTransactionStart(Instant.EPOCH);
+
+    assertThat(gateway.rows(open, "SELECT count(*) FROM dated, items")).isEqualTo("[[3]]");
   }
 
   @Test

@@ -205,12 +205,15 @@ public final class ExportService {
       // Exports created by older Weir versions do not record the permissions needed to read them,
       // so authorize their query again.
       BackgroundQuery query = JSON.readValue(job.arguments(), BackgroundExport.class).query();
-      var unused =
+      StatementDescription statement =
           gateway.describe(
               QueryRequest.of(caller, query.sql(), Origin.of(Origin.Kind.REST))
                   .withDefaultNamespace(query.namespace()));
+      if (!guard.forFetch(caller).allowsTables(statement.tables())) {
+        throw OutputGuard.denied();
+      }
     } else if (!guard
-        .forViewer(caller)
+        .forFetch(caller)
         .allows(
             access, job.principalId(), Objects.requireNonNullElse(job.endedEpochMillis(), 0L))) {
       throw OutputGuard.denied();

@@ -26,7 +26,10 @@ public record GuardedQuery(QueryHandle query, OutputGuard guard, Caller viewer)
   }
 
   private QueryStatus redact(QueryStatus status) {
-    return redact(status, guard.forViewer(viewer), viewer);
+    return redact(
+        status,
+        status.state().isFinal() ? guard.forFetch(viewer) : guard.forViewer(viewer),
+        viewer);
   }
 
   @Override
@@ -93,7 +96,7 @@ public record GuardedQuery(QueryHandle query, OutputGuard guard, Caller viewer)
   }
 
   private void requireAccess() {
-    if (!guard.forViewer(viewer).allows(query.status(), viewer.id())) {
+    if (!guard.forFetch(viewer).allows(query.status(), viewer.id())) {
       throw OutputGuard.denied();
     }
   }

@@ -83,7 +83,11 @@ public class ActivityBeans {
   @Singleton
   ActivityService activity(
       QueryGateway gateway, QueryHistory history, MetaServiceBlockingStub meta) {
-    return new ActivityService(gateway, history, new OutputGuard(meta), InstantSource.system());
+    return new ActivityService(
+        gateway,
+        history,
+        new OutputGuard(meta, gateway, InstantSource.system()),
+        InstantSource.system());
   }
 
   @Produces

@@ -11,6 +11,8 @@ import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
+import dev.weir.contracts.query.PinnedTable;
+import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryStatus;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -38,36 +40,48 @@ public final class OutputGuard {
   private static final int NAMES_MAX = 1_000;
 
   /**
-   * How long the user of a query or export may fetch its output although a table that a policy's
-   * subquery read has changed. Otherwise any commit during the query would make the result
-   * unreadable.
+   * The age up to which a listing compares entitlements. It hides older output instead, so that
+   * opening a page does not resume a cluster.
    */
-  private static final Duration FETCH_PERIOD = Duration.ofMinutes(1);
+  private static final Duration LISTED_AGE_MAX = Duration.ofMinutes(1);
 
   private final MetaServiceBlockingStub meta;
+  private final @Nullable EntitlementComparison entitlements;
   private final InstantSource clock;
 
+  /** Creates a guard that hides an output after any commit to a table that its policies read. */
   public OutputGuard(MetaServiceBlockingStub meta) {
-    this(meta, InstantSource.system());
+    this(meta, null, InstantSource.system());
   }
 
-  public OutputGuard(MetaServiceBlockingStub meta, InstantSource clock) {
+  /** Creates a guard that shows users their own output if such commits have revoked nothing. */
+  public OutputGuard(
+      MetaServiceBlockingStub meta, @Nullable QueryGateway gateway, InstantSource clock) {
     this.meta = meta;
+    this.entitlements = gateway == null ? null : new EntitlementComparison(gateway);
     this.clock = clock;
   }
 
-  /** Returns the checker for one request by {@code viewer}. */
+  /** Returns the checker for one request by {@code viewer}, which may list many outputs. */
   public Check forViewer(Caller viewer) {
-    return new Check(viewer);
+    return new Check(viewer, true);
+  }
+
+  /** Returns the checker for a request that fetches one result or file. */
+  public Check forFetch(Caller viewer) {
+    return new Check(viewer, false);
   }
 
   /** Checks access during one request, caching the resolved relations. Not thread-safe. */
   public final class Check {
     private final Caller viewer;
+    private final boolean listing;
     private final Map<TableName, Relation> resolved = new HashMap<>();
     private final Map<TableName, Optional<Relation>> withSchemas = new HashMap<>();
+    private boolean clusterUnavailable;
 
-    private Check(Caller viewer) {
+    private Check(Caller viewer, boolean listing) {
+      this.listing = listing;
       this.viewer = viewer;
     }
 
@@ -83,13 +97,13 @@ public final class OutputGuard {
       return allows(access, false);
     }
 
-    /** Like {@link #allows}, for a result or file that its own user may still be fetching. */
+    /** Like {@link #allows}, for a result or file that may be the viewer's own. */
     public boolean allows(@Nullable OutputAccess access, String producerId, long endEpochMillis) {
-      boolean recent = clock.millis() - endEpochMillis < FETCH_PERIOD.toMillis();
-      return allows(access, recent && viewer.id().equals(producerId));
+      boolean recent = clock.millis() - endEpochMillis < LISTED_AGE_MAX.toMillis();
+      return allows(access, (recent || !listing) && viewer.id().equals(producerId));
     }
 
-    private boolean allows(@Nullable OutputAccess access, boolean fetching) {
+    private boolean allows(@Nullable OutputAccess access, boolean compare) {
       if (viewer.admin()) {
         return true;
       }
@@ -97,7 +111,7 @@ public final class OutputGuard {
         return false;
       }
       resolve(access.sources().stream().map(OutputGuard::name).toList());
-      return access.sources().stream().allMatch(source -> mayRead(source, fetching));
+      return access.sources().stream().allMatch(source -> mayRead(source, compare));
     }
 
     /**
@@ -110,16 +124,26 @@ public final class OutputGuard {
     public boolean allows(QueryStatus status, String producerId) {
       if (status.access() != null || viewer.admin()) {
         long endMillis = status.submittedEpochMillis() + status.stats().totalMicros() / 1_000;
-        return allows(
-            status.access(), producerId, status.state().isFinal() ? endMillis : clock.millis());
+        // A comparison could have to wait for the running query's slot.
+        return listing && !status.state().isFinal()
+            ? allows(status.access())
+            : allows(status.access(), producerId, endMillis);
       }
-      if (!viewer.id().equals(producerId)) {
-        return false;
-      }
-      List<TableName> names =
-          status.stats().tables().stream().map(table -> name(table.name())).toList();
+      return viewer.id().equals(producerId)
+          && allowsTables(status.stats().tables().stream().map(PinnedTable::name).toList());
+    }
+
+    /**
+     * Returns whether the viewer may read every column that these tables have ever had.
+     *
+     * @param tables as {@code namespace.table}
+     */
+    public boolean allowsTables(List<String> tables) {
+      List<TableName> names = tables.stream().map(OutputGuard::name).toList();
       resolve(names);
-      return names.stream().allMatch(name -> isSelectable(resolved.get(name)));
+      return names.stream()
+          .map(resolved::get)
+          .allMatch(table -> isSelectable(table) && mayReadColumns(table, null));
     }
 
     /** Returns the error, with its message hidden if the viewer may not see it. */
@@ -127,31 +151,53 @@ public final class OutputGuard {
       return allows(access) ? error : hidden(error);
     }
 
-    private boolean mayRead(OutputAccess.Source source, boolean fetching) {
+    private boolean mayRead(OutputAccess.Source source, boolean compare) {
       Relation relation = resolved.get(name(source));
       if (relation == null || !isSelectable(relation)) {
         return false;
       }
       String restriction = OutputAccess.Source.restrictionOf(relation.getPolicy());
-      // The part after the slash stands for the snapshots that the policy's subqueries read.
-      int slash = restriction.indexOf('/');
-      boolean same =
-          fetching && slash > 0
-              ? restriction.regionMatches(0, source.restriction(), 0, slash + 1)
-              : restriction.equals(source.restriction());
       return relation.getUuid().equals(source.uuid())
-          && (restriction.isEmpty() || same)
-          && mayReadColumns(relation, source.version());
+          && mayReadColumns(relation, source.version())
+          && (restriction.isEmpty()
+              || restriction.equals(source.restriction())
+              || (compare && retainsEntitlements(relation, source)));
     }
 
+    private boolean retainsEntitlements(Relation relation, OutputAccess.Source source) {
+      // The part after the slash stands for the snapshots that the policy's subqueries read.
+      String hash = relation.getPolicy().getHash();
+      int slash = hash.indexOf('/');
+      boolean samePolicy = slash > 0 && hash.regionMatches(0, source.restriction(), 0, slash + 1);
+      if (!samePolicy || entitlements == null || source.snapshots() == null || clusterUnavailable) {
+        return false;
+      }
+      try {
+        return entitlements.isRetained(viewer.tenant(), relation, source.snapshots());
+      } catch (WeirException unavailable) {
+        if (!listing) {
+          throw unavailable;
+        }
+        clusterUnavailable = true;
+        return false;
+      }
+    }
+
+    /** An output without a version may have been read with any schema of the relation. */
     private boolean mayReadColumns(Relation relation, OutputAccess.@Nullable Version version) {
-      if (version == null || version.matches(relation) || showsDroppedColumns(relation)) {
+      // The relation that stands for a Connection's native queries has no schema.
+      if (relation.getMetadataLocation().isEmpty()
+          || (version != null && version.matches(relation))
+          || showsDroppedColumns(relation)) {
         return true;
       }
       return withSchemas
           .computeIfAbsent(relation.getName(), this::findWithSchemas)
           .filter(now -> now.getUuid().equals(relation.getUuid()))
-          .filter(now -> !now.getNarrowedSchemaIdsList().contains(version.schemaId()))
+          .map(Relation::getNarrowedSchemaIdsList)
+          .filter(
+              narrowed ->
+                  version == null ? narrowed.isEmpty() : !narrowed.contains(version.schemaId()))
           .isPresent();
     }
 
@@ -207,7 +253,7 @@ public final class OutputGuard {
     return new WeirException(
         ErrorCode.PERMISSION_DENIED,
         "You may no longer read this result: your permissions have changed, or a table "
-            + "was dropped, was renamed or lost a column. A commit to a table that your row filter or mask reads also counts as a change of permissions.",
+            + "was dropped, was renamed or lost a column. A commit to a table that your row filter or mask reads can also count as a change of permissions.",
         HINT);
   }
 

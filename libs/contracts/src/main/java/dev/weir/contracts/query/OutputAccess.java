@@ -26,21 +26,24 @@ public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
    * @param restriction hash of the access policy under which it was read; empty if the policy had
    *     no row filter and no column mask
    * @param version null in an output that an earlier release stored
+   * @param snapshots null unless the policy has subqueries that read tables
    */
   public record Source(
       List<String> namespace,
       String name,
       String uuid,
       String restriction,
-      @Nullable Version version) {
+      @Nullable Version version,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Snapshots snapshots) {
     /** Converts a table or view that the meta service returned. */
-    public static Source of(Relation relation, int schemaId) {
+    public static Source of(Relation relation, int schemaId, @Nullable Snapshots snapshots) {
       return new Source(
           List.copyOf(relation.getName().getNamespaceList()),
           relation.getName().getName(),
           relation.getUuid(),
           restrictionOf(relation.getPolicy()),
-          new Version(Version.fileOf(relation), schemaId));
+          new Version(Version.fileOf(relation), schemaId),
+          snapshots);
     }
 
     /** Returns the {@link #restriction} of a read under this policy. */
@@ -49,6 +52,18 @@ public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
           ? ""
           : policy.getHash();
     }
+  }
+
+  /**
+   * The IDs of the snapshots on which a policy was evaluated. A snapshot that cannot be read again
+   * with the same columns is absent.
+   *
+   * @param table of the filtered table; null for other kinds of relation
+   * @param policySources of the subqueries' tables, by table UUID
+   */
+  public record Snapshots(@Nullable Long table, Map<String, Long> policySources) {
+    /** Stands for a table that had no snapshot. */
+    public static final long EMPTY = -1;
   }
 
   /**

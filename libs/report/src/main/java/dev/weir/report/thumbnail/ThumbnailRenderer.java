@@ -90,7 +90,12 @@ public final class ThumbnailRenderer {
             .map(
                 source ->
                     new OutputAccess.Source(
-                        source.namespace(), source.name(), source.uuid(), "", source.version()))
+                        source.namespace(),
+                        source.name(),
+                        source.uuid(),
+                        "",
+                        source.version(),
+                        null))
             .toList();
     return guard.forViewer(viewer).allows(new OutputAccess(unrestricted, null));
   }

@@ -64,7 +64,7 @@ public final class NativeQueries {
   /** Returns the permission that a viewer of the query's stored output needs. */
   static OutputAccess.Source source(RelationName name) {
     return new OutputAccess.Source(
-        List.of(name.namespace()), name.name(), ConnectionPrivileges.VIEW_UUID, "", null);
+        List.of(name.namespace()), name.name(), ConnectionPrivileges.VIEW_UUID, "", null, null);
   }
 
   /**

@@ -276,11 +276,16 @@ public final class RelationResolver {
       RelationName name = RelationName.of(relation.getName());
       names.put(written, name);
       used.add(written);
-      add(new RelationKey(name, pin, scope.authors()), relation, reference, scope, pending);
+      RelationKey key = new RelationKey(name, pin, scope.authors());
+      add(key, relation, reference, scope, pending);
       if (relation.getScoped()) {
         scoped = true;
       } else {
-        sources.add(OutputAccess.Source.of(relation, schemaId(relation)));
+        sources.add(
+            OutputAccess.Source.of(
+                relation,
+                schemaId(relation),
+                PolicySnapshots.of(relation.getPolicy(), key, relations)));
       }
     }
 

@@ -1,0 +1,59 @@
+package dev.weir.engine.analyzer.resolve;
+
+import dev.weir.contracts.meta.v1.Policy;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.query.OutputAccess.Snapshots;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.sql.ColumnReferences;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.iceberg.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Records the snapshots with which a policy's subqueries can be evaluated again. Stateless. */
+final class PolicySnapshots {
+  private PolicySnapshots() {}
+
+  /** Returns null if the policy of the relation with this key reads no table. */
+  static @Nullable Snapshots of(
+      Policy policy, RelationKey key, Map<RelationKey, ResolvedRelation> relations) {
+    if (policy.getSourcesCount() == 0) {
+      return null;
+    }
+    Map<String, Long> sources = new HashMap<>();
+    for (Relation source : policy.getSourcesList()) {
+      Long snapshot =
+          find(policy, relations.get(RelationKey.policySource(RelationName.of(source.getName()))));
+      if (snapshot != null) {
+        sources.put(source.getUuid(), snapshot);
+      }
+    }
+    return new Snapshots(find(policy, relations.get(key)), Map.copyOf(sources));
+  }
+
+  private static @Nullable Long find(Policy policy, @Nullable ResolvedRelation relation) {
+    if (!(relation instanceof ResolvedTable table) || table.foreign() != null) {
+      return null;
+    }
+    if (table.snapshot() == null) {
+      return Snapshots.EMPTY;
+    }
+    // An AT clause uses the snapshot's schema, in which a name can mean another column.
+    Schema written = table.metadata().schemasById().get(table.snapshot().schemaId());
+    return written != null && hasSameColumns(policy, written, table.metadata().schema())
+        ? table.snapshot().snapshotId()
+        : null;
+  }
+
+  private static boolean hasSameColumns(Policy policy, Schema one, Schema other) {
+    return one.schemaId() == other.schemaId()
+        || Stream.concat(one.columns().stream(), other.columns().stream())
+            .filter(column -> !one.columns().contains(column) || !other.columns().contains(column))
+            .noneMatch(
+                column ->
+                    PolicySources.expressions(policy)
+                        .anyMatch(
+                            expression -> ColumnReferences.mentions(expression, column.name())));
+  }
+}

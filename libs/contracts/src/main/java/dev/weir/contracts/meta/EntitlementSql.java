@@ -1,0 +1,114 @@
+package dev.weir.contracts.meta;
+
+import dev.weir.contracts.meta.v1.Policy;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.TableName;
+import dev.weir.contracts.query.OutputAccess;
+import dev.weir.sql.ColumnReferences;
+import dev.weir.sql.PolicySubqueries;
+import dev.weir.sql.SqlText;
+import dev.weir.sql.TokenSpan;
+import dev.weir.sql.UncorrelatedRows;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Generates queries that compare the effect of a policy now with its effect on a stored output. Any
+ * one of them that returns no row proves that the user has lost no access. Immutable.
+ */
+final class EntitlementSql {
+  private final Policy policy;
+
+  /** The query for the earlier rows of each table, by its name as the policy writes it. */
+  private final Map<List<String>, String> scans;
+
+  private EntitlementSql(Policy policy, Map<List<String>, String> scans) {
+    this.policy = policy;
+    this.scans = scans;
+  }
+
+  /** Returns the queries, cheapest first; none if an earlier snapshot is unknown. */
+  static List<String> list(Relation relation, OutputAccess.Snapshots read) {
+    Policy policy = relation.getPolicy();
+    Map<List<String>, Relation> sources = new HashMap<>();
+    policy.getSourcesList().forEach(source -> sources.put(levels(source.getName()), source));
+    Map<List<String>, String> scans = new HashMap<>();
+    for (List<String> name :
+        expressions(policy).flatMap(each -> PolicySubqueries.tables(each).stream()).toList()) {
+      Relation source =
+          sources.getOrDefault(
+              name, sources.get(name.stream().map(ColumnReferences::fold).toList()));
+      Long snapshot = source == null ? null : read.policySources().get(source.getUuid());
+      if (snapshot == null) {
+        return List.of();
+      }
+      scans.put(name, scan(source.getName(), snapshot));
+    }
+    EntitlementSql sql = new EntitlementSql(policy, scans);
+    List<String> queries = new ArrayList<>();
+    sql.changedEntitlements().ifPresent(queries::add);
+    if (read.table() != null) {
+      queries.add(sql.lostRows(scan(relation.getName(), read.table())));
+    }
+    return queries;
+  }
+
+  /** Finds a difference in the rows of a subquery, without reading the filtered relation. */
+  private Optional<String> changedEntitlements() {
+    List<String> differences = new ArrayList<>();
+    for (TokenSpan subquery :
+        expressions(policy).flatMap(each -> PolicySubqueries.list(each).stream()).toList()) {
+      Optional<String> rows = UncorrelatedRows.of(subquery);
+      if (rows.isEmpty()) {
+        return Optional.empty();
+      }
+      differences.add(
+          "EXISTS (FROM %1$s EXCEPT ALL FROM %2$s) OR EXISTS (FROM %2$s EXCEPT ALL FROM %1$s)"
+              .formatted(earlier(rows.get()), rows.get()));
+    }
+    return Optional.of("SELECT 1 WHERE " + String.join(" OR ", differences));
+  }
+
+  /** Finds a row that was visible, and is now hidden or masked differently. */
+  private String lostRows(String rows) {
+    // The line breaks end any trailing comment.
+    String visible =
+        policy.getRowFiltersCount() == 0
+            ? "true"
+            : policy.getRowFiltersList().stream()
+                .collect(Collectors.joining("\n) OR (", "((", "\n))"));
+    String masked =
+        policy.getColumnMasksMap().values().stream()
+            .filter(PolicySubqueries::occurIn)
+            .map(mask -> " OR (" + earlier(mask) + "\n) IS DISTINCT FROM (" + mask + "\n)")
+            .collect(Collectors.joining());
+    return "SELECT 1 FROM (%s) AS %s WHERE %s AND (%s IS NOT TRUE%s) LIMIT 1"
+        .formatted(rows, PolicySubqueries.ROW, earlier(visible), visible, masked);
+  }
+
+  private String earlier(String expression) {
+    return PolicySubqueries.replaceTables(expression, scans::get);
+  }
+
+  private static Stream<String> expressions(Policy policy) {
+    return Stream.concat(
+        policy.getRowFiltersList().stream(), policy.getColumnMasksMap().values().stream());
+  }
+
+  private static List<String> levels(TableName name) {
+    return Stream.concat(name.getNamespaceList().stream(), Stream.of(name.getName())).toList();
+  }
+
+  private static String scan(TableName name, long snapshot) {
+    return "SELECT * FROM weir."
+        + SqlText.table(name.getNamespaceList().toArray(String[]::new), name.getName())
+        + (snapshot == OutputAccess.Snapshots.EMPTY
+            ? " LIMIT 0"
+            : " AT (VERSION => " + snapshot + ")");
+  }
+}
