@@ -79,7 +79,7 @@ record StatementTables(TableAccess access, SessionOpener sessions) {
     try {
       searched.addAll(findSources(statement, context));
     } catch (WeirException failure) {
-      // Any other failure means that the query is in Trino's dialect.
+      // Any other failure means that the query ran on Trino, which reads no table in a transaction.
       if (failure.code() == ErrorCode.UNAVAILABLE) {
         throw failure;
       }

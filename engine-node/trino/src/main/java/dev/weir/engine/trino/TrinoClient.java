@@ -33,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -226,9 +227,15 @@ public final class TrinoClient implements AutoCloseable {
 
   private Map<String, String> headers(QueryContext context, Resolution resolution) {
     Duration left = Duration.between(Instant.now(), context.deadline()).plus(DEADLINE_MARGIN);
+    Map<String, String> session = new HashMap<>(WidenedColumns.sessionProperties(resolution));
+    session.put(RUN_TIME, Math.max(1, left.toSeconds()) + "s");
     Map<String, String> headers =
-        new HashMap<>(access.open(context, resolution, Set.of(RUN_TIME)).headers());
-    headers.put("X-Trino-Session", RUN_TIME + "=" + Math.max(1, left.toSeconds()) + "s");
+        new HashMap<>(access.open(context, resolution, Set.copyOf(session.keySet())).headers());
+    headers.put(
+        "X-Trino-Session",
+        session.entrySet().stream()
+            .map(property -> property.getKey() + "=" + property.getValue())
+            .collect(Collectors.joining(",")));
     headers.put("X-Trino-Source", "weir");
     headers.put("X-Trino-Trace-Token", context.queryId());
     headers.put("X-Trino-Language", "en-US");
