@@ -44,6 +44,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -248,7 +249,7 @@ class SharedOutputIT {
     ExportService exports =
         new ExportService(
             cluster.sql(),
-            new OutputGuard(cluster.meta()),
+            new OutputGuard(cluster.meta(), cluster.sql(), InstantSource.system()),
             metadata.coordination()::jobs,
             cluster::store,
             openCache());
@@ -286,5 +287,9 @@ class SharedOutputIT {
     try (InputStream file = exports.open(reader, id).bytes()) {
       assertThat(file).asString(StandardCharsets.UTF_8).contains("Oslo").doesNotContain("Rome");
     }
+
+    cluster.run("INSERT INTO exported VALUES ('Riga', -1)");
+
+    assertThatThrownBy(() -> exports.open(reader, id)).hasMessageContaining("may no longer read");
   }
 }
