@@ -7,12 +7,15 @@ import dev.weir.engine.analyzer.resolve.BucketConnections;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.types.ColumnTypes;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.Schema;
@@ -88,14 +91,16 @@ public interface SessionOpener {
    * Finds the rows of a data file that delete files have removed.
    *
    * @param deletes the delete files that apply to the data file; not empty
-   * @return the path of a local Parquet file with the row numbers, which a later call may evict
+   * @param retain links or copies a cached Parquet file with the row numbers, before its eviction
+   * @return the result of {@code retain}
    * @throws dev.weir.contracts.error.WeirException STATEMENT_NOT_SUPPORTED, CORRUPT_DATA_FILE,
    *     DISK_FULL, UNAVAILABLE
    */
-  String deletedRows(ResolvedTable table, DataFile file, List<DeleteFile> deletes);
+  Path deletedRows(
+      ResolvedTable table, DataFile file, List<DeleteFile> deletes, UnaryOperator<Path> retain);
 
   /** Like {@link #deletedRows}, but returns the handle of a bitmap with which scans filter rows. */
-  long deleteBitmap(ResolvedTable table, DataFile file, List<DeleteFile> deletes);
+  long deleteBitmap(ResolvedTable table, DataFile file, List<DeleteFile> deletes, LongConsumer pin);
 
   /**
    * Passes each data file of a table's snapshot that may contain matching rows to {@code files},

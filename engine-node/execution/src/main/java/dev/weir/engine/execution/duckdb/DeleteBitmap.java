@@ -75,13 +75,12 @@ public final class DeleteBitmap {
   public static final class Pins implements AutoCloseable {
     private final Deque<DeleteBitmap> pinned = new ArrayDeque<>();
 
-    /** Pins and returns a bitmap. Must precede the next load, which may evict the bitmap. */
-    public synchronized DeleteBitmap add(DeleteBitmap bitmap) {
+    /** Pins a bitmap. */
+    public synchronized void add(DeleteBitmap bitmap) {
       // A scan reports a bitmap that is already closed.
       if (bitmap.tryRetain()) {
         pinned.add(bitmap);
       }
-      return bitmap;
     }
 
     synchronized boolean isEmpty() {

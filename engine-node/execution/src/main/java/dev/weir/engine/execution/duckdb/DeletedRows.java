@@ -29,7 +29,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
@@ -84,9 +87,6 @@ public final class DeletedRows {
     }
 
     synchronized Path list() throws SQLException, IOException {
-      if (evicted) {
-        throw DeleteBitmap.unreadable(new IOException("the bitmap has been evicted"));
-      }
       if (list == null) {
         list = writeList(bitmap);
         long added = Files.size(list);
@@ -156,16 +156,21 @@ public final class DeletedRows {
   }
 
   /**
-   * Returns the path of the file that lists a data file's deleted rows, creating it if necessary.
-   * The next load may evict the file, so the caller must link or copy it first.
+   * Returns a link to, or a copy of, the file that lists a data file's deleted rows.
    *
    * @param deletes the delete files that apply to the data file; not empty
+   * @param retain links or copies the cached file, which is not evicted meanwhile
    * @throws WeirException STATEMENT_NOT_SUPPORTED, CORRUPT_DATA_FILE, DISK_FULL, UNAVAILABLE,
    *     CANCELLED
    */
-  String pathOf(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
+  Path pathOf(
+      ResolvedTable table, DataFile file, List<DeleteFile> deletes, UnaryOperator<Path> retain) {
+    return use(table, file, deletes, positions -> retain.apply(list(table, positions)));
+  }
+
+  private static Path list(ResolvedTable table, Positions positions) {
     try {
-      return load(table, file, deletes).list().toString();
+      return positions.list();
     } catch (SQLException e) {
       throw DuckErrors.plain(e);
     } catch (IOException e) {
@@ -173,10 +178,31 @@ public final class DeletedRows {
     }
   }
 
-  /** Like {@link #pathOf}, but returns a bitmap. */
-  DeleteBitmap bitmapOf(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
+  /** Like {@link #pathOf}, but for a bitmap, which {@code pin} retains. */
+  DeleteBitmap bitmapOf(
+      ResolvedTable table, DataFile file, List<DeleteFile> deletes, Consumer<DeleteBitmap> pin) {
     registerFunction();
-    return load(table, file, deletes).bitmap;
+    return use(
+        table,
+        file,
+        deletes,
+        positions -> {
+          pin.accept(positions.bitmap);
+          return positions.bitmap;
+        });
+  }
+
+  /** Delays the entry's eviction until the action returns. The action must not use this cache. */
+  private <T> T use(
+      ResolvedTable table, DataFile file, List<DeleteFile> deletes, Function<Positions, T> action) {
+    while (true) {
+      Positions positions = load(table, file, deletes);
+      synchronized (positions) {
+        if (!positions.evicted) {
+          return action.apply(positions);
+        }
+      }
+    }
   }
 
   private Positions load(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {

@@ -34,6 +34,7 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.session.SqlSession;
 import dev.weir.types.ColumnTypes;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -43,6 +44,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.Schema;
@@ -181,13 +184,15 @@ public final class DuckSessions implements SessionOpener {
   }
 
   @Override
-  public String deletedRows(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
-    return scans.deletedRows(table, file, deletes);
+  public Path deletedRows(
+      ResolvedTable table, DataFile file, List<DeleteFile> deletes, UnaryOperator<Path> retain) {
+    return scans.deletedRows(table, file, deletes, retain);
   }
 
   @Override
-  public long deleteBitmap(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
-    return scans.deleteBitmap(table, file, deletes).handle();
+  public long deleteBitmap(
+      ResolvedTable table, DataFile file, List<DeleteFile> deletes, LongConsumer pin) {
+    return scans.deleteBitmap(table, file, deletes, bitmap -> pin.accept(bitmap.handle())).handle();
   }
 
   @Override

@@ -199,7 +199,7 @@ public final class HotDatabaseBuilder {
         Stream.concat(changes.added().stream(), changes.changed().stream()).toList()) {
       List<DeleteFile> deletes = source.planned().deletesOf(file);
       if (!deletes.isEmpty()) {
-        deleted.put(file.location(), pins.add(scans.deleteBitmap(source.table(), file, deletes)));
+        deleted.put(file.location(), scans.deleteBitmap(source.table(), file, deletes, pins::add));
       }
     }
     return deleted;

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.FileFormat;
@@ -74,7 +76,7 @@ public final class ParquetScans {
               file,
               lease.pathsOf(file.location()),
               named ? namesWithoutIds(file) : List.of(),
-              deletes.isEmpty() ? null : deleteBitmap(table, file, deletes),
+              deletes.isEmpty() ? null : deleteBitmap(table, file, deletes, alreadyPinned -> {}),
               lease.firstRowsOf(file.location())));
     }
     return sources;
@@ -100,13 +102,15 @@ public final class ParquetScans {
    *
    * @param deletes the delete files that apply to the data file; not empty
    */
-  String deletedRows(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
-    return deleted.pathOf(table, file, deletes);
+  Path deletedRows(
+      ResolvedTable table, DataFile file, List<DeleteFile> deletes, UnaryOperator<Path> retain) {
+    return deleted.pathOf(table, file, deletes, retain);
   }
 
   /** Like {@link #deletedRows}, as a bitmap. */
-  DeleteBitmap deleteBitmap(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
-    return deleted.bitmapOf(table, file, deletes);
+  DeleteBitmap deleteBitmap(
+      ResolvedTable table, DataFile file, List<DeleteFile> deletes, Consumer<DeleteBitmap> pin) {
+    return deleted.bitmapOf(table, file, deletes, pin);
   }
 
   /**

@@ -154,9 +154,9 @@ public final class RollupScans {
     }
     try (DeleteBitmap.Pins pins = new DeleteBitmap.Pins()) {
       ParquetScans scans = services.scans();
-      DeleteBitmap after = pins.add(scans.deleteBitmap(table(key), file, current));
+      DeleteBitmap after = scans.deleteBitmap(table(key), file, current, pins::add);
       DeleteBitmap before =
-          earlier.isEmpty() ? null : pins.add(scans.deleteBitmap(table(key), file, earlier));
+          earlier.isEmpty() ? null : scans.deleteBitmap(table(key), file, earlier, pins::add);
       return listAdded(before, after, limit);
     }
   }

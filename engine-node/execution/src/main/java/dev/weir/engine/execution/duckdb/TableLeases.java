@@ -158,7 +158,7 @@ final class TableLeases {
     for (DataFile file : planned.files()) {
       if (!planned.deletesOf(file).isEmpty()) {
         bitmaps.put(
-            file.location(), pins.add(scans.deleteBitmap(table, file, planned.deletesOf(file))));
+            file.location(), scans.deleteBitmap(table, file, planned.deletesOf(file), pins::add));
       }
     }
     return bitmaps;

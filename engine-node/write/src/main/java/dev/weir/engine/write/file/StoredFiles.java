@@ -167,7 +167,7 @@ public final class StoredFiles {
     // deadlock.
     List<@Nullable DeleteBitmap> deleted = new ArrayList<>();
     for (LiveFile file : files) {
-      deleted.add(file.deletes().isEmpty() ? null : pins.add(deleteBitmap(scope.table(), file)));
+      deleted.add(file.deletes().isEmpty() ? null : pinDeletes(scope.table(), file, pins));
     }
     SessionOpener.LocalFiles local =
         localFiles(scope, files.stream().map(LiveFile::file).toList(), columns);
@@ -190,8 +190,13 @@ public final class StoredFiles {
     }
   }
 
-  private DeleteBitmap deleteBitmap(Table table, LiveFile file) {
-    return DeleteBitmap.of(sessions.deleteBitmap(resolved(table), file.file(), file.deletes()));
+  private DeleteBitmap pinDeletes(Table table, LiveFile file, DeleteBitmap.Pins pins) {
+    return DeleteBitmap.of(
+        sessions.deleteBitmap(
+            resolved(table),
+            file.file(),
+            file.deletes(),
+            handle -> pins.add(DeleteBitmap.of(handle))));
   }
 
   /**
@@ -199,8 +204,9 @@ public final class StoredFiles {
    * outlives the cached list, which the write's next list may evict.
    */
   String deletedRows(Table table, LiveFile file, StagedWork work) {
-    Path cached = Path.of(sessions.deletedRows(resolved(table), file.file(), file.deletes()));
-    return work.retain(cached).toString();
+    return sessions
+        .deletedRows(resolved(table), file.file(), file.deletes(), work::retain)
+        .toString();
   }
 
   SessionOpener sessions() {

@@ -10,7 +10,12 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Types;
@@ -19,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StoredFilesIT {
   @Test
-  void shouldRetainPositionListsThatExceedTheCache(@TempDir Path folder) throws Exception {
+  void shouldRetainPositionListsThatConcurrentWritesEvict(@TempDir Path folder) throws Exception {
     TestingIcebergWarehouse warehouse = new TestingIcebergWarehouse(folder);
     try (TestingEngine engine = TestingEngine.evictingDeletes(folder, warehouse);
         StagedWork work =
@@ -32,10 +37,20 @@ class StoredFilesIT {
       table.refresh();
       StoredFiles stored = new StoredFiles(warehouse.store(), engine.sessions());
 
-      List<Path> lists =
-          stored.version(table, table.currentSnapshot(), Expressions.alwaysTrue()).all().stream()
-              .map(file -> Path.of(stored.deletedRows(table, file, work)))
-              .toList();
+      List<Callable<Path>> writes = new ArrayList<>();
+      for (var file :
+          stored.version(table, table.currentSnapshot(), Expressions.alwaysTrue()).all()) {
+        writes.add(() -> Path.of(stored.deletedRows(table, file, work)));
+      }
+      List<Path> lists = new ArrayList<>();
+      try (ExecutorService threads = Executors.newFixedThreadPool(writes.size() - 1)) {
+        for (int round = 0; round < 15; round++) {
+          lists.clear();
+          for (Future<Path> list : threads.invokeAll(writes)) {
+            lists.add(list.get());
+          }
+        }
+      }
 
       String query =
           "SELECT list(p ORDER BY p)::VARCHAR FROM " + StoredFiles.writtenRelation(lists) + " t(p)";
