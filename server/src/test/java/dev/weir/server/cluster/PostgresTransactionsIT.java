@@ -544,6 +544,23 @@ class PostgresTransactionsIT {
   }
 
   @Test
+  void shouldDrawFromASharedSequenceInTheOrderOfTheInserts() throws Exception {
+    try (Connection connection = connect()) {
+      run(connection, "CREATE SEQUENCE s; CREATE TABLE debits (k INT, n INT DEFAULT nextval('s'))");
+      run(connection, "CREATE TABLE credits (k INT, n INT DEFAULT nextval('s'))");
+      connection.setAutoCommit(false);
+      for (int k = 1; k < 6; k += 2) {
+        run(connection, "INSERT INTO debits (k) VALUES (" + k + ")");
+        run(connection, "INSERT INTO credits VALUES (" + (k + 1) + ", DEFAULT)");
+      }
+      connection.commit();
+    }
+    String sql = "SELECT k FROM (FROM debits UNION ALL FROM credits) ORDER BY n";
+    assertThat(TestingQueryRunner.json(node.gateway().run(TestingQueryRunner.request(sql))))
+        .isEqualTo("[[1],[2],[3],[4],[5],[6]]");
+  }
+
+  @Test
   void shouldNotLoseAnAcknowledgedInsertToAnAutomaticSavepoint() throws Exception {
     try (Connection connection = connect("&autosave=always")) {
       run(connection, "CREATE SEQUENCE spent START 2 MAXVALUE 2");

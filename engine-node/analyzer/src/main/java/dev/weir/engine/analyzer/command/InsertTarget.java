@@ -3,6 +3,7 @@ package dev.weir.engine.analyzer.command;
 import dev.weir.types.SizedType;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  *     value, or if a constraint depends on a value that the statement does not give
  * @param ordered whether the order of upserts with different keys matters, as under UNIQUE
  * @param numbered the omitted identity columns
+ * @param sequences the unqualified, lowercase names of the sequences that each column's default or
+ *     identity uses
  */
 public record InsertTarget(
     String table,
@@ -30,6 +33,7 @@ public record InsertTarget(
     List<Constraint> constraints,
     boolean ordered,
     List<String> numbered,
+    Map<String, List<String>> sequences,
     StoredKeys storedKeys) {
 
   /**

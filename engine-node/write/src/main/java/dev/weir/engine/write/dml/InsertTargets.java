@@ -7,6 +7,8 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.InsertTarget;
+import dev.weir.engine.analyzer.parse.SequenceCalls;
+import dev.weir.engine.analyzer.parse.SequenceReference;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.VerifiedCommits;
 import dev.weir.engine.write.file.RowPolicyCheck;
@@ -16,9 +18,14 @@ import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.DynamicTableGuard;
 import dev.weir.engine.write.table.TableAccess;
 import dev.weir.engine.write.table.TableLayout;
+import dev.weir.sql.Identity;
 import dev.weir.types.ColumnTypes;
 import dev.weir.types.LogicalType;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -78,6 +85,7 @@ public record InsertTargets(TableWriter writer, CatalogProvider catalogs, TableA
         predictable ? constraints.list() : List.of(),
         constraints.hasUnique(),
         constraints.numbered(),
+        sequences(name, layout),
         keys -> probes.findStored(layout.keyColumns(), keys));
   }
 
@@ -95,6 +103,31 @@ public record InsertTargets(TableWriter writer, CatalogProvider catalogs, TableA
                 new ResultColumn(
                     field.name(), ColumnTypes.name(field, table.properties()), field.isOptional()))
         .toList();
+  }
+
+  private static Map<String, List<String>> sequences(TableIdentifier table, TableLayout layout) {
+    Map<String, List<String>> sequences = new HashMap<>();
+    for (Types.NestedField field : layout.schema().columns()) {
+      if (layout.defaults().findIdentity(field).isPresent()) {
+        sequences.put(
+            field.name(),
+            List.of(nameOf(new SequenceReference(List.of(table.name()), field.name()))));
+      } else if (layout.defaults().usesSequence(field)) {
+        sequences.put(
+            field.name(),
+            SequenceCalls.listNames(Objects.requireNonNull(layout.defaults().find(field))).stream()
+                .flatMap(name -> SequenceReference.find(name).stream())
+                .map(InsertTargets::nameOf)
+                .toList());
+      }
+    }
+    return sequences;
+  }
+
+  private static String nameOf(SequenceReference sequence) {
+    String name = sequence.path().getLast();
+    return (sequence.column() == null ? name : Identity.sequenceName(name, sequence.column()))
+        .toLowerCase(Locale.ROOT);
   }
 
   private static List<InsertTarget.Column> columns(List<String> names, TableLayout layout) {

@@ -125,6 +125,24 @@ public final class InsertLayout {
         certain && keys != null && (keys.size() < 2 || Set.copyOf(keys).size() == keys.size()));
   }
 
+  /**
+   * Lists the sequences from which an execution may draw values.
+   *
+   * @param rows null if the execution's values are unknown
+   */
+  public List<String> listSequences(@Nullable BoundRows rows) {
+    return target.sequences().entrySet().stream()
+        .filter(column -> rows == null || usesDefault(rows, column.getKey()))
+        .flatMap(column -> column.getValue().stream())
+        .toList();
+  }
+
+  private boolean usesDefault(BoundRows rows, String column) {
+    int position = target.columns().stream().map(Column::name).toList().indexOf(column);
+    return position < 0
+        || rows.cells().stream().anyMatch(row -> row.get(position).expression().equals("DEFAULT"));
+  }
+
   /** Returns whether a row can replace or change a stored row. */
   public boolean updates() {
     return onConflict == OnConflict.UPDATE || onConflict == OnConflict.REPLACE;

@@ -125,7 +125,12 @@ final class InsertWriter {
     Map<InsertShape.Template, List<PendingInsert>> templates =
         executions.stream().collect(Collectors.groupingBy(each -> each.shape().template()));
     Map<InsertShape.Template, Boolean> verified = new HashMap<>();
+    Map<String, String> lastTableBySequence = new HashMap<>();
     for (PendingInsert execution : executions) {
+      if (takesOverSequence(execution, lastTableBySequence)) {
+        // Tables that share a sequence must draw its values in the order of the executions.
+        writeAll(tables);
+      }
       InsertLayout layout = findLayout(execution);
       if (layout == null) {
         // Its table is unknown, so it can overtake no other execution.
@@ -133,11 +138,11 @@ final class InsertWriter {
         writeAlone(execution);
         continue;
       }
+      BoundRows rows = execution.bind(layout);
       InsertRounds<PendingInsert> rounds =
           tables.computeIfAbsent(layout.target().table(), _ -> new InsertRounds<>());
       // The last execution must generate the session's last identity value.
       tables.putLast(layout.target().table(), rounds);
-      BoundRows rows = execution.bind(layout);
       if (rows == null) {
         rounds.addAlone(execution);
       } else {
@@ -153,6 +158,20 @@ final class InsertWriter {
       }
     }
     writeAll(tables);
+  }
+
+  /** Records an execution's sequences, and returns whether another table used any of them last. */
+  private boolean takesOverSequence(PendingInsert execution, Map<String, String> lastTables) {
+    InsertLayout layout = findLayout(execution);
+    if (layout == null || layout.target().sequences().isEmpty()) {
+      return false;
+    }
+    boolean shared = false;
+    for (String sequence : layout.listSequences(execution.bind(layout))) {
+      String last = lastTables.put(sequence, layout.target().table());
+      shared |= last != null && !last.equals(layout.target().table());
+    }
+    return shared;
   }
 
   private void writeAll(Map<String, InsertRounds<PendingInsert>> tables) throws IOException {
