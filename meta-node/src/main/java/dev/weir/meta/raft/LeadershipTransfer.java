@@ -21,7 +21,7 @@ final class LeadershipTransfer {
   private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
 
   /** Timeout of the transfer to one member. A slower member is skipped. */
-  private static final long TIMEOUT_MILLIS = 2_000;
+  static final long TIMEOUT_MILLIS = 2_000;
 
   private final RaftServer server;
   private final RaftServer.Division division;

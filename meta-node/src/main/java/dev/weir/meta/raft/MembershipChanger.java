@@ -13,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -94,6 +95,13 @@ final class MembershipChanger {
       return;
     }
     try {
+      RaftPeerId survivor = to.getFirst().getId();
+      if (to.size() == 1 && !survivor.equals(division.getInfo().getLeaderId())) {
+        // If the survivor crashed before it received the last entry of a departing leader, it would
+        // need that member's vote, and be refused for its shorter log.
+        client.admin().transferLeadership(survivor, LeadershipTransfer.TIMEOUT_MILLIS);
+        return;
+      }
       LOG.info("changing the members of the meta Raft group: from={} to={}", ids(from), ids(to));
       client
           .admin()

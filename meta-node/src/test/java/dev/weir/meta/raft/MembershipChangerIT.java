@@ -40,6 +40,25 @@ class MembershipChangerIT {
   }
 
   @Test
+  void shouldLetTheLastMemberLeadTheRemovalOfTheLeader() {
+    try (TestingGroup group =
+        TestingGroup.startOne(folder, 2, SNAPSHOT_EVERY_ENTRIES, TIMEOUT_MILLIS)) {
+      grow(group, 2);
+      int leader = group.awaitLeader();
+      RaftNode departing = group.node(leader).orElseThrow();
+      RaftNode survivor = group.node(1 - leader).orElseThrow();
+      long term = departing.status().term();
+
+      survivor.changeMembers(List.of(group.first(2).get(1 - leader)), TIMEOUT_MILLIS);
+
+      // Only a departing leader has the final entry. A further election may have made it one again.
+      assertThat(survivor.status().peerIds()).hasSize(1);
+      assertThat(departing.status())
+          .matches(status -> status.peerIds().size() == 2 || status.term() > term + 1);
+    }
+  }
+
+  @Test
   void shouldReportALeavingMemberUntilItsRemovalIsComplete() throws Exception {
     try (TestingGroup group = TestingGroup.startOne(folder, 2, SNAPSHOT_EVERY_ENTRIES, 3_000)) {
       // Given a joint configuration that is newer than the log, and that n1 never acknowledges
