@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.SqlDialect;
+import dev.weir.engine.command.ExportLease;
 import dev.weir.server.testing.TestingBucketConnection;
 import dev.weir.server.testing.TestingQueryRunner;
 import dev.weir.storage.ObjectInfo;
@@ -19,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -53,6 +56,21 @@ class ConnectionFilesIT {
   static void stop() throws Exception {
     warehouse.close();
     bucket.close();
+  }
+
+  @Test
+  void shouldWaitForAnotherExportToTheSameFile() throws Exception {
+    String file = "connection:lake/contended.csv";
+    FutureTask<?> second = new FutureTask<>(() -> weir.run("COPY people TO '" + file + "'"), null);
+
+    try (ExportLease _ =
+        ExportLease.acquire(new MetaStreamCalls(warehouse.meta()), "default", file)) {
+      Thread.ofPlatform().start(second);
+      weir.run("COPY people TO 'connection:lake/uncontended.csv'");
+      bucket.put("contended.csv", "first\n");
+    }
+
+    assertThatThrownBy(second::get).hasMessageContaining("already exists");
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.weir.engine.command;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaServiceCalls;
+import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.owner.Ownership;
 import dev.weir.contracts.owner.OwnershipStore;
@@ -87,6 +88,7 @@ public final class CommandDispatcher implements CommandRunner {
   private final TransactionStatements transactions;
   private final StatementTables tables;
   private final WriteOrder order;
+  private final MetaStreamCalls leases;
   private final StreamHandlers streaming;
 
   /** The parts of the stream module that statements use. */
@@ -145,6 +147,7 @@ public final class CommandDispatcher implements CommandRunner {
     this.streaming = streaming;
     this.tables = new StatementTables(access, sessions);
     this.order = new WriteOrder(streaming.backlogs(), tables, meta);
+    this.leases = meta.call(MetaStreamCalls::new);
     this.resubmitted = new ResubmittedWrites(catalogs, access);
     DroppedTables dropped = new DroppedTables(meta, access);
     this.catalog =
@@ -321,7 +324,7 @@ public final class CommandDispatcher implements CommandRunner {
       case DataCommand.Returning change ->
           new CommandOutput(List.of(), writes.run(change, context, progress).rows());
       case DataCommand change -> toOutput(writes.run(change, context, progress));
-      case ExportCommand export -> toOutput(writes.export(export, context, progress));
+      case ExportCommand export -> toOutput(writes.export(export, leases, context, progress));
       case TableCommand change -> catalog.run(change, context, progress);
       case ShowCommand showCommand -> show.run(showCommand, context, progress);
       case AccessCommand change -> accessStatements.run(change, context);

@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.bill.Workload;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.DataCommand;
@@ -58,18 +59,22 @@ public final class ScheduledWrites {
   }
 
   /** Exports a table or query to a file. A refused export resumes no cluster. */
-  WriteResult export(ExportCommand export, QueryContext context, Progress progress)
+  WriteResult export(
+      ExportCommand export, MetaStreamCalls leases, QueryContext context, Progress progress)
       throws InterruptedException {
     ObjectStore unused = executor.exporter().authorize(export, context);
-    return scheduler
-        .run(
-            context,
-            Workload.EXPORT,
-            null,
-            () -> Optional.of(planner.plan(export, context)),
-            progress,
-            cluster -> executor.execute(export, false, cluster, context, progress))
-        .result();
+    try (ExportLease _ =
+        ExportLease.acquire(leases, context.caller().tenant(), export.destination())) {
+      return scheduler
+          .run(
+              context,
+              Workload.EXPORT,
+              null,
+              () -> Optional.of(planner.plan(export, context)),
+              progress,
+              cluster -> executor.execute(export, false, cluster, context, progress))
+          .result();
+    }
   }
 
   /** Refreshes a dynamic table. The context's statement must be the text of the task's command. */
