@@ -64,13 +64,14 @@ public final class BackupLocationLock implements AutoCloseable {
                 Instant.now().truncatedTo(ChronoUnit.SECONDS),
                 owner)
             .getBytes(StandardCharsets.UTF_8);
-    try {
+    try (LockClaim claim = new LockClaim(store, owner)) {
+      boolean alone = claim.tryAcquire(EXPIRY);
       Optional<ObjectInfo> other = store.head(KEY);
       boolean alive =
           other.isPresent()
               && System.currentTimeMillis() - other.get().modifiedEpochMillis() < EXPIRY.toMillis()
               && !readHolder(store).endsWith("\n" + owner);
-      if (!alive) {
+      if (alone && !alive) {
         PutCondition unchanged =
             other.map(object -> PutCondition.ifMatch(object.etag())).orElse(PutCondition.IF_ABSENT);
         return new BackupLocationLock(store, holder, store.put(KEY, holder, unchanged));
@@ -93,7 +94,7 @@ public final class BackupLocationLock implements AutoCloseable {
     try {
       return new String(store.readRange(KEY, 0, HOLDER_BYTES_MAX), StandardCharsets.UTF_8);
     } catch (NoSuchFileException released) {
-      return "a process that has just finished";
+      return "a process that is starting or has just finished";
     }
   }
 

@@ -103,8 +103,7 @@ class S3DeviationsIT {
     assertThatThrownBy(() -> store.put("fence", new byte[] {3}, unchanged))
         .isInstanceOf(PreconditionFailedException.class);
     assertThat(store.readRange("fence", 0, 9)).containsExactly(2);
-    assertThat(store.probe().getFirst().problem())
-        .contains(cause, "PostgreSQL Streams and backups");
+    assertThat(store.probe().getFirst().problem()).contains(cause, "PostgreSQL Streams");
     proxy.set();
     assertThat(store.probe().getFirst().problem()).isNull();
   }
