@@ -80,6 +80,33 @@ class WriteOrderIT {
     assertThat(rows()).isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "CHECK (v < 7) | [[1,1],[2,1],[5,null]] | CHECK_VIOLATION",
+        "UNIQUE (v) | [[1,1],[3,7],[5,null]] | UNIQUE_VIOLATION"
+      })
+  void shouldRejectRowsThatWereAcceptedBeforeAConstraint(
+      String constraint, String expected, String reason) throws Exception {
+    TestingLog sender =
+        TestingLog.of(local.node().streams(), local.node().metaNode().catalog("default"), "t");
+    run("ALTER TABLE t ADD " + constraint);
+    sender.append(
+        "{'id':1,'v':1}",
+        "{'id':2,'v':1}",
+        "{'id':3,'v':7}",
+        "{'id':4,'v':7}",
+        "{'id':5}",
+        "{'_op':'update','id':1}");
+
+    run("DELETE FROM t WHERE id = 0");
+
+    assertThat(rows()).isEqualTo(expected);
+    assertThat(run("SHOW REJECTED ROWS FROM t")).contains(reason);
+    assertThat(table().properties()).containsEntry("weir.stream.rejected-rows", "2");
+  }
+
   @Test
   void shouldLeaveTheBacklogsOfOtherTables() throws Exception {
     send("{'id':2}");

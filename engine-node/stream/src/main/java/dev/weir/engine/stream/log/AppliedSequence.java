@@ -1,6 +1,7 @@
 package dev.weir.engine.stream.log;
 
 import dev.weir.contracts.meta.v1.LogStatus;
+import dev.weir.engine.write.apply.ChangeSet;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,7 +13,7 @@ final class AppliedSequence {
   static final String SEQUENCE = "weir.stream.log-sequence";
 
   /** A table that was dropped and registered again has a new log, whose sequence starts over. */
-  static final String LOG_ID = "weir.stream.log-id";
+  static final String LOG_ID = ChangeSet.LOG_ID;
 
   private AppliedSequence() {}
 

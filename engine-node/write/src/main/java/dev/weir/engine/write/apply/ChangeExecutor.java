@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.commit.VerifiedCommits;
+import dev.weir.engine.write.file.HiddenValues;
 import dev.weir.engine.write.file.StagedWork;
 import dev.weir.engine.write.file.TableWriter;
 import dev.weir.engine.write.file.WriteScope;
@@ -138,12 +139,37 @@ public final class ChangeExecutor {
       QueryContext context,
       Consumer<AppliedChanges> beforeCommit)
       throws InterruptedException {
+    try {
+      return prepareAndCommit(table, changes, false, budget, context, beforeCommit);
+    } catch (WeirException failure) {
+      // A Stream stops instead, because its source retains the rows.
+      if (!changes.isFromLog() || !violatesConstraint(failure)) {
+        throw failure;
+      }
+      return prepareAndCommit(table, changes, true, budget, context, beforeCommit);
+    }
+  }
+
+  private static boolean violatesConstraint(WeirException failure) {
+    return failure.code() == ErrorCode.CHECK_VIOLATION
+        || failure.code() == ErrorCode.UNIQUE_VIOLATION
+        || failure.getCause() instanceof HiddenValues.ConditionFailure;
+  }
+
+  private Optional<AppliedChanges> prepareAndCommit(
+      Table table,
+      ChangeSet changes,
+      boolean rejectsViolations,
+      ReadBudget budget,
+      QueryContext context,
+      Consumer<AppliedChanges> beforeCommit)
+      throws InterruptedException {
     long now = System.currentTimeMillis();
     try (StagedWork work = writer.begin(context)) {
       WriteScope scope = new WriteScope(writer, table, context, work);
       PreparedChanges prepared;
       try {
-        prepared = prepare(scope, changes, budget, now);
+        prepared = prepare(scope, changes, rejectsViolations, budget, now);
       } catch (WeirException failure) {
         // Another applier may have committed the segments and deleted them.
         if (!Thread.currentThread().isInterrupted()
@@ -159,7 +185,8 @@ public final class ChangeExecutor {
     }
   }
 
-  private PreparedChanges prepare(WriteScope scope, ChangeSet changes, ReadBudget budget, long now)
+  private PreparedChanges prepare(
+      WriteScope scope, ChangeSet changes, boolean rejectsViolations, ReadBudget budget, long now)
       throws InterruptedException {
     Table table = scope.table();
     TableLayout layout = TableLayout.of(table);
@@ -172,7 +199,9 @@ public final class ChangeExecutor {
       return scope.sql(
           connection ->
               preparer.prepare(
-                  new ApplyScope(scope, connection, layout, version, now), changes.segments()));
+                  new ApplyScope(scope, connection, layout, version, now),
+                  changes.segments(),
+                  rejectsViolations));
     }
   }
 }

@@ -35,8 +35,9 @@ record ChangePreparer(
 
   /**
    * @param segments at least one segment
+   * @param rejectsViolations whether to apply {@link LateConstraints}
    */
-  PreparedChanges prepare(ApplyScope scope, List<SegmentRef> segments)
+  PreparedChanges prepare(ApplyScope scope, List<SegmentRef> segments, boolean rejectsViolations)
       throws SQLException, IOException, InterruptedException {
     List<SegmentReader> readers = SegmentReader.open(store, segments, allocator);
     ChangeTable changes;
@@ -46,6 +47,9 @@ record ChangePreparer(
       for (SegmentReader reader : readers) {
         reader.close();
       }
+    }
+    if (rejectsViolations) {
+      new LateConstraints(scope, changes).rejectViolations();
     }
     return prepare(scope, changes, senders(segments, readers));
   }

@@ -30,6 +30,9 @@ public record ChangeSet(
   /** Maximum number of segments, so that a set fits in one message to a compute node. */
   public static final int SEGMENTS_MAX = 10_000;
 
+  /** The property that every set from a table's log updates. */
+  public static final String LOG_ID = "weir.stream.log-id";
+
   public ChangeSet {
     if (segments.size() > SEGMENTS_MAX) {
       throw new IllegalArgumentException("too many segments: " + segments.size());
@@ -53,6 +56,10 @@ public record ChangeSet(
   /** Returns the same set as a part of the caller's transaction. */
   public ChangeSet stagedBy(Caller caller) {
     return new ChangeSet(table, tableUuid, cluster, segments, expected, updates, caller);
+  }
+
+  boolean isFromLog() {
+    return updates.containsKey(LOG_ID);
   }
 
   /** Returns whether the properties have their expected values. */

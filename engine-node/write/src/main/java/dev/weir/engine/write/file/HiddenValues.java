@@ -15,7 +15,7 @@ public final class HiddenValues {
   private HiddenValues() {}
 
   /** The cause of an error in a CHECK condition, whose message may quote any of its inputs. */
-  static final class ConditionFailure extends Exception {
+  public static final class ConditionFailure extends Exception {
     private static final long serialVersionUID = 1L;
     private final transient List<String> columns;
     private final SQLException failure;
