@@ -35,6 +35,7 @@ import dev.weir.meta.service.TenantStore;
 import dev.weir.meta.service.TokenStore;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.v1.RelationRecord;
+import dev.weir.meta.stream.BacklogBarrier;
 import dev.weir.meta.stream.LogBackup;
 import dev.weir.meta.stream.LogPurger;
 import dev.weir.meta.stream.MetaStreamEndpoint;
@@ -113,7 +114,8 @@ public final class MetaNode implements AutoCloseable {
             directory,
             this::context,
             EncryptionProperties.of(store),
-            new TableCredentials(store));
+            new TableCredentials(store),
+            new BacklogBarrier(raft, raft.store().watches(), clock));
     this.servers =
         MetaGrpcServers.open(
             config,

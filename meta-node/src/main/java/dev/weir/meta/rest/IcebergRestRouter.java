@@ -12,6 +12,7 @@ import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.Request;
+import dev.weir.meta.stream.BacklogBarrier;
 import dev.weir.storage.OutageWait;
 import dev.weir.storage.StorageFailures;
 import java.time.Duration;
@@ -59,6 +60,7 @@ public final class IcebergRestRouter {
   private final Function<String, CatalogContext> tenants;
   private final Map<String, String> overrides;
   private final TableCredentials credentials;
+  private final BacklogBarrier backlogs;
 
   /**
    * Creates the router.
@@ -73,12 +75,14 @@ public final class IcebergRestRouter {
       AccessDirectory directory,
       Function<String, CatalogContext> tenants,
       Map<String, String> overrides,
-      TableCredentials credentials) {
+      TableCredentials credentials,
+      BacklogBarrier backlogs) {
     this.log = log;
     this.directory = directory;
     this.tenants = tenants;
     this.overrides = overrides;
     this.credentials = credentials;
+    this.backlogs = backlogs;
   }
 
   /** Handles a request. Never throws: failures are returned as error responses. */
@@ -136,6 +140,7 @@ public final class IcebergRestRouter {
             context,
             new CatalogAuthorizer(subject, new CatalogPolicies(context)),
             credentials,
+            backlogs,
             changes);
     String key = request.header("Idempotency-Key");
     Function<RestCall, CatalogResponse> replay = route.replay();
@@ -190,6 +195,7 @@ public final class IcebergRestRouter {
               call.context().forRequest(id),
               call.authorizer(),
               credentials,
+              backlogs,
               call.changes()));
     }
     if (!committed.equals(id.fingerprint())) {

@@ -118,6 +118,13 @@ final class TableRoutes {
     call.authorizer().requireUnrestricted(call.relation());
     SnapshotMode mode = snapshotMode(call.request().query());
     LoadTableResponse table = CatalogHandlers.loadTable(call.catalog(), call.relation(), mode);
+    if (ExternalWriteOrder.awaitBacklog(call, table.tableMetadata())) {
+      LoadTableResponse newer = CatalogHandlers.loadTable(call.catalog(), call.relation(), mode);
+      // The caller is not authorized for a table that has taken the name meanwhile.
+      if (newer.tableMetadata().uuid().equals(table.tableMetadata().uuid())) {
+        table = newer;
+      }
+    }
     if (call.credentials().isRequested(call.request())) {
       // With an ETag, a client would keep using a cached response whose credentials have expired.
       return CatalogResponse.ok(call.credentials().attach(call, call.relation(), table));
@@ -224,6 +231,7 @@ final class TableRoutes {
       call.authorizer().require(Privilege.CREATE, table.namespace());
     } else {
       call.authorizer().requireUpdates(table, request.updates());
+      ExternalWriteOrder.check(call, request);
     }
   }
 

@@ -124,6 +124,7 @@ final class TestingRestWarehouse implements AutoCloseable {
     properties.put("uri", "http://127.0.0.1:" + http.getAddress().getPort());
     properties.put("io-impl", ObjectStoreFileIO.class.getName());
     properties.putAll(clientProperties);
+    properties.put("header." + ComponentToken.HTTP_HEADER, "gateway");
     catalog = register(new RESTCatalog());
     catalog.initialize("weir", properties);
   }
