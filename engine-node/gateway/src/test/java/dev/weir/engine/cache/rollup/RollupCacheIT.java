@@ -16,11 +16,13 @@ import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -224,10 +226,20 @@ class RollupCacheIT {
   @Test
   @Tag("long")
   void shouldAbandonABuildThatOutgrowsTheCache() throws IOException {
-    start(2_000_000, caches -> caches.withRollupBytesMax(10_000));
-    String sql = "SELECT sha256((v // 12)::VARCHAR), count(*) FROM t GROUP BY 1 ORDER BY 1 LIMIT 1";
+    // Given a slow build that, unless it is stopped, fails at its last rows for another reason
+    start(120_000, caches -> caches.withRollupBytesMax(10_000));
+    String sql =
+        "SELECT max(sha256(repeat((v * 17920)::INT::VARCHAR, 3000))) FROM t WHERE k = 0 AND f = 0";
+    for (int i = 0; i < BuildBackoff.BUILD_SCANS; i++) {
+      node.verify(sql);
+    }
 
-    node.build(sql);
+    // When its file outgrows the cache
+    while (node.files().isEmpty() && node.metric("pending") > 0) {
+      LockSupport.parkNanos(Duration.ofMillis(2).toNanos());
+    }
+    Files.write(node.files().getFirst(), new byte[20_000]);
+    node.awaitIdle();
 
     assertThat(node.verify(sql)).isEqualTo(Refusal.NO_SPACE.toUse());
     assertThat(node.files()).isEmpty();
