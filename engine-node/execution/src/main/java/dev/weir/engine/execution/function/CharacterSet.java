@@ -16,20 +16,34 @@ final class CharacterSet implements RegexNode {
   private static final String NOT_SPACE =
       "\\x00-\\x08\\x0e-\\x1f!-\\x{167f}\\x{1681}-\\x{1fff}\\x{2007}\\x{200b}-\\x{2027}"
           + "\\x{202a}-\\x{205e}\\x{2060}-\\x{2fff}\\x{3001}-\\x{10ffff}";
-  private static final String WORD = "\\p{L}\\p{Nd}_";
-  private static final String NOT_WORD =
-      "\\p{Pd}\\p{Ps}\\p{Pe}\\p{Pi}\\p{Pf}\\p{Po}\\p{S}\\p{Z}\\p{C}\\p{M}\\p{Nl}\\p{No}";
   private static final String SPACE =
       "\\t-\\r \\x{1680}\\x{2000}-\\x{2006}\\x{2008}-\\x{200a}\\x{2028}\\x{2029}\\x{205f}\\x{3000}";
+
+  /** Vowel signs and the like. RE2 knows only general categories, which do not separate them. */
+  private static final String OTHER_ALPHABETIC =
+      listRanges(c -> Character.isAlphabetic(c) && !Character.isLetter(c));
+
+  private static final Member WORD =
+      Member.of("\\p{L}\\p{Nd}_" + OTHER_ALPHABETIC, CharacterSet::isWord);
+  private static final Member NOT_WORD =
+      Member.of(
+          "\\p{Pd}\\p{Ps}\\p{Pe}\\p{Pi}\\p{Pf}\\p{Po}\\p{Sm}\\p{Sc}\\p{Sk}\\p{Z}\\p{C}\\p{Me}\\p{No}"
+              + listRanges(c -> hasMixedCategory(c) && !isWord(c)),
+          c -> !isWord(c));
 
   /** The named classes, which include non-ASCII letters in a UTF-8 database. */
   private static final Map<String, Member> CLASSES =
       Map.ofEntries(
-          Map.entry("alpha", Member.of("\\p{L}")),
-          Map.entry("alnum", Member.of("\\p{L}\\p{Nd}")),
+          Map.entry(
+              "alpha",
+              Member.of(
+                  "\\p{L}" + OTHER_ALPHABETIC + listRanges(CharacterSet::isOtherDigit),
+                  c -> Character.isAlphabetic(c) || isOtherDigit(c))),
+          Map.entry(
+              "alnum", Member.of("\\p{L}\\p{Nd}" + OTHER_ALPHABETIC, c -> c != '_' && isWord(c))),
           Map.entry("upper", Member.of("\\p{Lu}")),
           Map.entry("lower", Member.of("\\p{Ll}")),
-          Map.entry("word", Member.of(WORD)),
+          Map.entry("word", WORD),
           Map.entry("space", Member.of(SPACE)),
           Map.entry("digit", Member.of("0-9")),
           Map.entry("xdigit", Member.of("0-9A-Fa-f")),
@@ -45,13 +59,13 @@ final class CharacterSet implements RegexNode {
           'd',
           Member.of("0-9"),
           'w',
-          Member.of(WORD),
+          WORD,
           's',
           Member.of(SPACE),
           'D',
           Member.of("\\D"),
           'W',
-          Member.of(NOT_WORD),
+          NOT_WORD,
           'S',
           Member.of(NOT_SPACE));
 
@@ -73,7 +87,10 @@ final class CharacterSet implements RegexNode {
     /** Reads a class in the syntax that RE2 and Java share. */
     private static Member of(String text) {
       Pattern pattern = Pattern.compile("[" + text + "]");
-      IntPredicate test = c -> pattern.matcher(Character.toString(c)).matches();
+      return of(text, c -> pattern.matcher(Character.toString(c)).matches());
+    }
+
+    private static Member of(String text, IntPredicate test) {
       BitSet outline = new BitSet();
       IntStream.range(0, NON_ASCII).filter(test).forEach(outline::set);
       outline.set(NON_ASCII, text.contains("\\"));
@@ -117,7 +134,36 @@ final class CharacterSet implements RegexNode {
   }
 
   static boolean isWord(int c) {
-    return c == '_' || Character.isLetterOrDigit(c);
+    return c == '_' || Character.isAlphabetic(c) || Character.isDigit(c);
+  }
+
+  /** The C library counts the digits of other scripts as letters. */
+  private static boolean isOtherDigit(int c) {
+    return c >= NON_ASCII && Character.isDigit(c);
+  }
+
+  /** Returns whether a character's general category has both word characters and others. */
+  private static boolean hasMixedCategory(int c) {
+    return switch (Character.getType(c)) {
+      case Character.NON_SPACING_MARK,
+          Character.COMBINING_SPACING_MARK,
+          Character.OTHER_SYMBOL,
+          Character.CONNECTOR_PUNCTUATION ->
+          true;
+      default -> false;
+    };
+  }
+
+  /** Returns the non-ASCII characters that pass a test, as ranges for use within brackets. */
+  private static String listRanges(IntPredicate test) {
+    BitSet set = new BitSet();
+    IntStream.rangeClosed(NON_ASCII, Character.MAX_CODE_POINT).filter(test).forEach(set::set);
+    StringBuilder ranges = new StringBuilder();
+    for (int first = set.nextSetBit(0), end; first >= 0; first = set.nextSetBit(end)) {
+      end = set.nextClearBit(first);
+      ranges.appendCodePoint(first).append('-').appendCodePoint(end - 1);
+    }
+    return ranges.toString();
   }
 
   boolean contains(int c) {
