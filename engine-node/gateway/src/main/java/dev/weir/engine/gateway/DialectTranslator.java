@@ -13,6 +13,7 @@ import dev.weir.engine.analyzer.postgres.TranslatedStatement;
 import dev.weir.sql.EditedText;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Translates a request in PostgreSQL's dialect to DuckDB's. Every later step, including the result
@@ -81,9 +82,10 @@ final class DialectTranslator {
     if (isNative(request, trino)) {
       return List.of();
     }
-    return LockingClause.find(request.sql()).isPresent()
-        ? List.of(LockingClause.WARNING)
-        : translations.get(request.sql()).warnings();
+    return Stream.concat(
+            LockingClause.find(request.sql()).map(_ -> LockingClause.WARNING).stream(),
+            translations.get(request.sql()).warnings().stream())
+        .toList();
   }
 
   private static boolean isNative(QueryRequest request, boolean trino) {

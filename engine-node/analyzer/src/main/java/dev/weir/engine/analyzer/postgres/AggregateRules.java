@@ -47,10 +47,9 @@ final class AggregateRules {
       case "ntile" -> Operand.of(named.cast(Fragment.type("INTEGER")), Kind.INTEGER);
       case "sum", "avg" -> argument == null ? null : sumOrAverage(call, argument, named);
       // PostgreSQL finds distinct values by sorting, and queries rely on that order.
-      case "array_agg", "string_agg", "json_agg", "jsonb_agg" ->
-          call.arguments().isEmpty()
-              ? null
-              : Operand.of(withSeparator(call, named).withDistinctSorted());
+      case "array_agg", "json_agg", "jsonb_agg" ->
+          call.arguments().isEmpty() ? null : Operand.of(named.withDistinctSorted());
+      case "string_agg" -> call.arguments().isEmpty() ? null : join(call, named);
       case "stddev", "stddev_pop", "stddev_samp", "variance", "var_pop", "var_samp" ->
           new Operand(
               Fragment.call("pg_op_statistic", named, named.withName("min")),
@@ -107,6 +106,27 @@ final class AggregateRules {
     }
     Fragment value = Choices.withCommonType(arguments.getFirst().sql(), fallback);
     return Operand.of(call.withArguments(List.of(value, arguments.get(1).sql(), fallback.sql())));
+  }
+
+  /** DuckDB joins binary strings in their escaped form, which a cast converts back. */
+  private Operand join(Expr.Call call, Fragment named) {
+    List<Operand> arguments = translation.get(call.arguments());
+    Operand value = arguments.getFirst();
+    Fragment joined = withSeparator(call, named).withDistinctSorted();
+    if (arguments.size() != 2 || (value.kind() != Kind.UNKNOWN && value.kind() != Kind.OTHER)) {
+      return Operand.of(joined);
+    }
+    String separator = arguments.getLast().string();
+    if (separator != null && separator.matches("\\\\x(\\p{XDigit}{2})*+")) {
+      Fragment read = Fragment.call("pg_op_separator", Fragment.string(separator), value.sql());
+      joined = joined.withArguments(List.of(value.sql(), read));
+    } else if (arguments.getLast().kind() == Kind.OTHER) {
+      joined =
+          joined.withArguments(List.of(value.sql(), arguments.getLast().sql().cast(Types.TEXT)));
+    }
+    Fragment sample = named.withName("min").withArguments(List.of(value.sql()));
+    return new Operand(
+        Fragment.call("pg_op_joined", joined, sample), Kind.UNKNOWN, null, Operand.REPEATS_MAX);
   }
 
   /** In PostgreSQL, a NULL separator is an empty one. */

@@ -6,7 +6,10 @@ import dev.weir.engine.analyzer.syntax.Fragment;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Query;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +24,10 @@ final class AliasScopes {
 
   /** The tree does not show which subquery is LATERAL. */
   private final boolean lateral;
+
+  private final Map<Expr, String> temporaryNames = new IdentityHashMap<>();
+  private final Map<Query.Select, Map<String, String>> restoredNames = new IdentityHashMap<>();
+  private final Map<Query.Select, List<Fragment>> addedKeys = new IdentityHashMap<>();
 
   AliasScopes(Translation translation) {
     this.translation = translation;
@@ -37,13 +44,7 @@ final class AliasScopes {
   /** Returns the folded names that may denote outer columns, and that can be replaced. */
   Set<String> listOuterNames(Query.Select select) {
     Set<String> names = new HashSet<>();
-    Query outer = SelectRules.outermost(select);
-    boolean replaceable =
-        outer == select
-            ? !(select.parent() instanceof Query.Recursive)
-            : outer.parent() instanceof Expr.Subquery
-                && outer.children().stream().noneMatch(Query.OrderBy.class::isInstance);
-    if (!replaceable || select.qualify() != null || !seesOuterColumns(select)) {
+    if (select.qualify() != null || !seesOuterColumns(select)) {
       return names;
     }
     for (Expr.Column column : select.findAll(Expr.Column.class)) {
@@ -70,6 +71,48 @@ final class AliasScopes {
       }
       translation.set(clause, Operand.of(translation.rebuild(clause)));
     }
+  }
+
+  /** Returns the temporary name of an item, which {@link #complete} changes back to the alias. */
+  String hide(Query.Select select, int index, String alias) {
+    String name = "_item" + index;
+    temporaryNames.put(select.items().get(index), name);
+    restoredNames.computeIfAbsent(select, _ -> new HashMap<>()).put(name, alias);
+    return name;
+  }
+
+  /** Returns the temporary name of an item, or else the alias. */
+  String nameOf(Expr item, String alias) {
+    return temporaryNames.getOrDefault(item, alias);
+  }
+
+  /** Makes {@link #complete} add a key to GROUP BY. */
+  void addGroupKey(Query.Select select, Fragment key) {
+    addedKeys.computeIfAbsent(select, _ -> new ArrayList<>()).add(key);
+  }
+
+  /** Gives a rebuilt SELECT its added keys and, if they are visible, the names of its columns. */
+  Fragment complete(Query.Select select, Fragment rebuilt) {
+    Fragment result = rebuilt;
+    for (Fragment key : addedKeys.getOrDefault(select, List.of())) {
+      result = result.withGroupKey(key);
+    }
+    Map<String, String> names = restoredNames.get(select);
+    return names != null && showsNames(select) ? result.selectRenamed(names) : result;
+  }
+
+  private static boolean showsNames(Query query) {
+    Query outer = query;
+    while (outer.parent() instanceof Query.SetOperation operation) {
+      if (operation.byName()
+          || operation.children().stream().anyMatch(Query.OrderBy.class::isInstance)) {
+        return true;
+      }
+      outer = operation;
+    }
+    return outer.parent() instanceof Query.Recursive recursive
+        ? recursive.anchor() == outer
+        : !(outer.parent() instanceof Expr.Subquery);
   }
 
   private boolean seesOuterColumns(Query.Select select) {

@@ -60,6 +60,10 @@ final class ArrayRules {
         array.kind().isUntyped() ? array.sql() : Fragment.call("pg_op_elements", array.sql()));
   }
 
+  static boolean isUnnest(Expr expression) {
+    return expression instanceof Expr.Call call && call.name().equals("unnest");
+  }
+
   static boolean isSeries(Expr.Call call) {
     return CallRules.isBuiltIn(call)
         && call.name().equals("generate_series")
@@ -113,8 +117,12 @@ final class ArrayRules {
       throw Translation.unsupported(
           "this comparison of a row with ANY or ALL", "Use EXISTS or NOT EXISTS.");
     }
-    if (array == null || operand == null || subquery.comparison() != Operator.EQUAL) {
+    if (array == null || operand == null) {
       return rebuilt;
+    }
+    if (subquery.comparison() != Operator.EQUAL) {
+      List<Fragment> tests = compareEach(operand, subquery.comparison(), array);
+      return tests.isEmpty() ? rebuilt : Fragment.operation(Operator.OR, tests);
     }
     List<Fragment> operands = new ArrayList<>(List.of(translation.get(operand).sql()));
     ArrayLiteral literal = ArrayLiteral.find(translation.get(array).string());
@@ -137,6 +145,26 @@ final class ArrayRules {
           .forEach(each -> operands.add(casts.cast(each, Types.element(cast.type())).sql()));
     }
     return operands.size() == 1 ? rebuilt : Fragment.operation(Operator.IN, operands);
+  }
+
+  /** Compares a possible enum with each element of an array literal; empty for other operands. */
+  private List<Fragment> compareEach(Expr operand, Operator comparison, Expr array) {
+    ArrayLiteral literal = ArrayLiteral.find(translation.get(array).string());
+    if (literal == null
+        || literal.isNested()
+        || !comparison.isOrdering()
+        || !new Choices(translation).mayBeEnum(operand)) {
+      return List.of();
+    }
+    Operand value = translation.get(operand);
+    return literal
+        .toFragments(
+            text ->
+                UntypedLiterals.asLabel(UntypedLiterals.read(Operand.string(text), value), value)
+                    .sql())
+        .stream()
+        .map(element -> Fragment.operation(comparison, value.sql(), element))
+        .toList();
   }
 
   /** Rewrites the {@code unnest} to which ANY expands. For a NULL array, ANY is NULL. */

@@ -107,6 +107,9 @@ final class CallRules {
     if (call.name().equals("length") && arguments.size() == 1 && mayBeBytes(arguments.getFirst())) {
       return arguments.getFirst().in("pg_op_length", Kind.INTEGER);
     }
+    if (call.name().equals("scale") && arguments.size() == 1) {
+      return scale(call.arguments().getFirst());
+    }
     if (COUNTING.contains(call.name())) {
       return Operand.of(rename(call, rebuilt).cast(Fragment.type("INTEGER")), Kind.INTEGER);
     }
@@ -115,6 +118,25 @@ final class CallRules {
       case 2 -> binary(call, arguments.getFirst(), arguments.getLast());
       default -> null;
     };
+  }
+
+  /** A decimal has the scale of its type, so only the syntax can show the scale of a value. */
+  private Operand scale(Expr argument) {
+    boolean declared = argument instanceof Expr.Call call && call.name().equals("trim_scale");
+    Expr source = argument;
+    if (argument instanceof Expr.Cast cast && translation.get(cast).kind() == Kind.NUMERIC) {
+      declared = !cast.type().parameters().isEmpty();
+      source = declared ? cast : cast.operand();
+    }
+    Operand number = translation.get(source).asNumber();
+    if (number.kind().isExact() && number.literal() != null) {
+      return number.in("scale", Kind.INTEGER);
+    }
+    if (!declared) {
+      translation.warn(
+          "scale can differ from PostgreSQL's unless its argument is declared as numeric(p, s): a value has no trailing zeros of its own. Use min_scale.");
+    }
+    return translation.get(argument).in("scale", Kind.INTEGER);
   }
 
   private static @Nullable Operand unary(Expr.Call call, Operand value, Fragment renamed) {

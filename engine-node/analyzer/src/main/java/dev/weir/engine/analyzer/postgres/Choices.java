@@ -60,8 +60,17 @@ final class Choices {
 
   /** {@code nullif} returns the type in which it compares. */
   static Operand nullIf(Operand value, Operand other) {
+    boolean mayBeReal = value.kind() == Kind.UNKNOWN;
+    boolean inexact =
+        other.literal() == null ? other.kind().mayBeDecimal() : Comparisons.differsAsReal(other);
     Fragment result =
-        Fragment.call("nullif", value.sql(), UntypedLiterals.read(other, value).sql());
+        Fragment.call(
+            mayBeReal && inexact ? "pg_op_nullif" : "nullif",
+            value.sql(),
+            UntypedLiterals.read(other, value).sql());
+    if (mayBeReal && other.kind() == Kind.DOUBLE) {
+      return Operand.of(result).in("pg_op_floating", Kind.UNKNOWN);
+    }
     boolean widens = other.kind() == Kind.NUMERIC || other.kind() == Kind.DOUBLE;
     return Operand.of(widens ? withCommonType(result, other) : result);
   }

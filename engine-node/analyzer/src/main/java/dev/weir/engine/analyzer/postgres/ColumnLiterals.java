@@ -41,7 +41,9 @@ final class ColumnLiterals {
       }
       if (index < select.items().size() && isTyped(select.items().get(index))) {
         Expr item = select.items().get(index);
-        return translation.get(item).kind() != Kind.UNKNOWN || choices.mayBeEnum(item);
+        return translation.get(item).kind() != Kind.UNKNOWN
+            || choices.mayBeEnum(item)
+            || ArrayRules.isUnnest(item);
       }
     }
     return false;

@@ -48,7 +48,7 @@ final class Comparisons {
         : translation.rebuild(operation);
   }
 
-  private static boolean differsAsReal(Operand value) {
+  static boolean differsAsReal(Operand value) {
     if (value.kind() != Kind.NUMERIC || value.literal() == null) {
       return false;
     }

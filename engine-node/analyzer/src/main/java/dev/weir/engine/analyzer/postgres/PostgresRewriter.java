@@ -14,6 +14,7 @@ import dev.weir.engine.analyzer.syntax.SyntaxConverter;
 import dev.weir.engine.analyzer.syntax.SyntaxTree;
 import dev.weir.sql.TokenSpan;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +34,21 @@ public final class PostgresRewriter {
 
   private final SyntaxConverter converter;
   private final SqlPrinter printer;
+  private final Consumer<String> warnings;
 
   public PostgresRewriter(SyntaxConverter converter) {
+    this(converter, _ -> {});
+  }
+
+  private PostgresRewriter(SyntaxConverter converter, Consumer<String> warnings) {
+    this.warnings = warnings;
     this.converter = converter;
     this.printer = new SqlPrinter(converter);
+  }
+
+  /** Returns a rewriter that reports where a result may still differ from PostgreSQL's. */
+  PostgresRewriter reportingTo(Consumer<String> receiver) {
+    return new PostgresRewriter(converter, receiver);
   }
 
   /**
@@ -112,12 +124,13 @@ public final class PostgresRewriter {
   }
 
   private String print(Parsed parsed, boolean namesResult) {
-    Translation translation = new Translation(parsed.dialect().query().text());
+    Translation translation = new Translation(parsed.dialect().query().text(), warnings);
     CaseConflicts conflicts = CaseConflicts.find(parsed.query());
     ExpressionRules expressions = new ExpressionRules(translation, conflicts, parsed.query());
-    SetOperationRules sets = new SetOperationRules(translation, conflicts, parsed.query());
+    AliasScopes scopes = new AliasScopes(translation);
+    SetOperationRules sets = new SetOperationRules(translation, conflicts, scopes, parsed.query());
     SelectRules selects =
-        new SelectRules(translation, conflicts, sets, parsed.query(), namesResult);
+        new SelectRules(translation, conflicts, scopes, sets, parsed.query(), namesResult);
     FromRules from = new FromRules(translation);
     for (Node node : parsed.query().findAll(Node.class).reversed()) {
       Fragment rebuilt = translation.rebuild(node);

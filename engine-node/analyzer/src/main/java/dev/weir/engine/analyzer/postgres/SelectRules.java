@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Rewrites the select list of a SELECT: the names and types of its columns, and their uses. */
 final class SelectRules {
   /** DuckDB's parser appends the sort keys of {@code ARRAY(SELECT …)} to the select list. */
-  private static final String ARRAY_KEY = "__array_internal_idx_";
+  static final String ARRAY_KEY = "__array_internal_idx_";
 
   private final Translation translation;
   private final CaseConflicts conflicts;
@@ -28,6 +28,7 @@ final class SelectRules {
   private final CharPadding padding;
   private final StarRules stars;
   private final AliasScopes scopes;
+  private final GroupedAliases groups;
   private final SetOperationRules sets;
   private final Query root;
   private final boolean namesResult;
@@ -38,6 +39,7 @@ final class SelectRules {
   SelectRules(
       Translation translation,
       CaseConflicts conflicts,
+      AliasScopes scopes,
       SetOperationRules sets,
       Query root,
       boolean namesResult) {
@@ -46,7 +48,8 @@ final class SelectRules {
     this.names = new ColumnNames(translation);
     this.padding = new CharPadding(translation);
     this.stars = new StarRules(translation, root);
-    this.scopes = new AliasScopes(translation);
+    this.scopes = scopes;
+    this.groups = new GroupedAliases(translation, scopes);
     this.sets = sets;
     this.root = root;
     this.namesResult = namesResult;
@@ -102,7 +105,6 @@ final class SelectRules {
     Set<String> groupReferences = groupReferences(select);
     Set<String> outerNames = scopes.listOuterNames(select);
     Map<String, String> temporary = new HashMap<>();
-    Map<String, String> restored = new HashMap<>();
     Map<String, List<Expr.Literal>> positionKeys =
         select.groupBy().stream()
             .filter(Expr.Literal.class::isInstance)
@@ -120,10 +122,13 @@ final class SelectRules {
         translation.set(item, Operand.of(key.sql().withAlias(item.alias())));
       } else if (!expands(item)) {
         Operand original = translation.get(item);
-        // DuckDB would group by the converted value, and then reject other uses of the original.
-        boolean grouped = groupReferences.contains(item.alias());
-        Operand value =
-            grouped && padding.length(item) == 0 ? original : convert(select, i, original);
+        Operand value = convert(select, i, original);
+        boolean grouped = groupReferences.contains(item.alias()) && padding.length(item) == 0;
+        if (grouped
+            && value != original
+            && !groups.prepareConversion(select, item, original.sql())) {
+          value = original;
+        }
         if (value != original) {
           positionKeys
               .getOrDefault(String.valueOf(i + 1), List.of())
@@ -135,9 +140,11 @@ final class SelectRules {
             item.alias().isEmpty() && (!named || (value == original && isSelfNamed(item, name)));
         if (!implied
             && outerNames.contains(CaseConflicts.fold(name))
-            && !groupReferences.contains(name)) {
-          restored.put("_item" + i, alias);
-          alias = "_item" + i;
+            && (!groupReferences.contains(name) || groups.needsRenaming(select, item, name))) {
+          alias = scopes.hide(select, i, alias);
+          if (groupReferences.contains(name)) {
+            scopes.addGroupKey(select, Fragment.column(List.of(alias)));
+          }
           temporary.putIfAbsent(name, alias);
         } else {
           implied |= item.alias().isEmpty() && hidesOuterColumn(select, item, name);
@@ -152,10 +159,8 @@ final class SelectRules {
     select.modifiers().stream()
         .filter(Query.OrderBy.class::isInstance)
         .forEach(order -> resolveKeys(select, (Query.OrderBy) order));
-    Fragment rewritten = stars.rewrite(select);
-    return restored.isEmpty() || outer.parent() instanceof Expr.Subquery
-        ? rewritten
-        : rewritten.selectRenamed(restored);
+    stars.warnOfRepeatedNames(select);
+    return scopes.complete(select, stars.rewrite(select));
   }
 
   /** A volatile result cannot be computed a second time as its own sort key. */

@@ -18,13 +18,16 @@ final class SetOperationRules {
   private final ColumnNames names;
   private final CaseConflicts conflicts;
   private final ColumnLiterals literals;
+  private final AliasScopes scopes;
 
   /** A converted star prunes no files, so stars are converted only if this shows the need. */
   private final boolean castsToWideDecimal;
 
   private final boolean combinesStars;
 
-  SetOperationRules(Translation translation, CaseConflicts conflicts, Query root) {
+  SetOperationRules(
+      Translation translation, CaseConflicts conflicts, AliasScopes scopes, Query root) {
+    this.scopes = scopes;
     this.translation = translation;
     this.names = new ColumnNames(translation);
     this.conflicts = conflicts;
@@ -66,7 +69,7 @@ final class SetOperationRules {
               .ifPresent(type -> convert(literal, type, operation.parent() == null));
         }
       }
-      translation.set(select, Operand.of(translation.rebuild(select)));
+      translation.set(select, Operand.of(scopes.complete(select, translation.rebuild(select))));
     }
     List<Node> nested = new ArrayList<>();
     operation.walk(node -> node instanceof Query.SetOperation && nested.add(node));
@@ -132,7 +135,8 @@ final class SetOperationRules {
     Fragment value =
         read.kind() == Kind.STRING ? ColumnLiterals.convert(written, type) : read.sql();
     String name = names.of(literal);
-    translation.set(literal, Operand.of(value.withAlias(result ? name : conflicts.rename(name))));
+    String alias = scopes.nameOf(literal, result ? name : conflicts.rename(name));
+    translation.set(literal, Operand.of(value.withAlias(alias)));
   }
 
   /** A time of day would be lost if the first operand has a date and a later one a timestamp. */
@@ -161,7 +165,7 @@ final class SetOperationRules {
         break;
       }
       Fragment sample =
-          item == null || !(select.from() instanceof FromItem.Empty)
+          item == null || ArrayRules.isUnnest(item) || !(select.from() instanceof FromItem.Empty)
               ? translation.get(select).sql().selectColumn(index)
               : translation.get(item).sql();
       return Optional.of(Operand.of(Fragment.call("pg_op_null_like", sample)));

@@ -59,6 +59,37 @@ final class StarRules {
     return rebuilt.withItems(items);
   }
 
+  /** Warns where a SELECT reads a name that its subquery repeats, which PostgreSQL refuses. */
+  void warnOfRepeatedNames(Query.Select select) {
+    select
+        .from()
+        .walk(
+            node -> {
+              if (node instanceof FromItem source) {
+                Set<String> seen = new HashSet<>();
+                listNames(source).stream()
+                    .filter(name -> !seen.add(name))
+                    .distinct()
+                    .filter(name -> reads(select, source, name))
+                    .map(
+                        "A subquery has several columns named %s, and the name means the first. Rename the others."
+                            ::formatted)
+                    .forEach(translation::warn);
+              }
+              return node instanceof FromItem.Join;
+            });
+  }
+
+  private static boolean reads(Query.Select select, FromItem source, String name) {
+    List<List<String>> paths = new ArrayList<>();
+    select.walk(
+        node ->
+            node instanceof Expr.Column column
+                ? paths.add(column.path())
+                : node == select || !(node instanceof Query));
+    return paths.contains(List.of(name)) || paths.contains(List.of(source.label(), name));
+  }
+
   private static boolean isPlainStar(Expr item) {
     return item instanceof Expr.Star star && star.isPlain() && star.qualifier().isEmpty();
   }

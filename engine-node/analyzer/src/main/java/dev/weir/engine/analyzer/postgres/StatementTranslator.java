@@ -20,8 +20,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -52,35 +54,42 @@ public final class StatementTranslator {
     }
     if (command.get() instanceof TableCommand.CreateTableAs create
         && !sql.startsWith(create.query().text(), create.query().offset())) {
-      return replaced(sql, translate(selectIntoAsCreate(sql)).sql());
+      TranslatedStatement created = translate(selectIntoAsCreate(sql));
+      return replaced(sql, created.sql(), created.warnings());
     }
     boolean definesExternalSystem =
         command.get() instanceof ConnectionCommand || command.get() instanceof StreamCommand;
     ColumnSizes sizes = new ColumnSizes(command.get());
+    Set<String> warnings = new LinkedHashSet<>();
     EditedText edited =
         definesExternalSystem
             ? EditedText.of(sql, List.of())
-            : translateCommand(sql, command.get(), parts, sizes);
+            : translateCommand(sql, command.get(), parts, sizes, warnings);
+    warnings.addAll(sizes.warnings());
     return new TranslatedStatement(
-        sql, edited, command.get().descriptor().execution().queryOnTrino(), sizes.warnings());
+        sql, edited, command.get().descriptor().execution().queryOnTrino(), List.copyOf(warnings));
   }
 
   private TranslatedStatement translateQuery(String sql) {
     List<Edit> edits =
         Stream.concat(names(sql).stream(), LockingClause.find(sql).stream()).toList();
     TranslatedStatement named = new TranslatedStatement(sql, EditedText.of(sql, edits), true);
+    Set<String> warnings = new LinkedHashSet<>();
     String rewritten;
     try {
-      rewritten = rewriter.rewriteQuery(named.sql());
+      rewritten = rewriter.reportingTo(warnings::add).rewriteQuery(named.sql());
     } catch (WeirException refusal) {
       throw named.explain(refusal);
     }
-    return rewritten.equals(named.sql()) ? named : replaced(sql, rewritten);
+    return rewritten.equals(named.sql()) && warnings.isEmpty()
+        ? named
+        : replaced(sql, rewritten, List.copyOf(warnings));
   }
 
-  private static TranslatedStatement replaced(String sql, String translated) {
+  private static TranslatedStatement replaced(
+      String sql, String translated, List<String> warnings) {
     Edit whole = new Edit(0, sql.length(), translated);
-    return new TranslatedStatement(sql, EditedText.of(sql, List.of(whole)), true);
+    return new TranslatedStatement(sql, EditedText.of(sql, List.of(whole)), true, warnings);
   }
 
   /** The query of {@code SELECT … INTO} surrounds the name, so it cannot be replaced in place. */
@@ -102,9 +111,13 @@ public final class StatementTranslator {
   }
 
   private EditedText translateCommand(
-      String sql, Command command, List<StatementPart> parts, ColumnSizes sizes) {
+      String sql,
+      Command command,
+      List<StatementPart> parts,
+      ColumnSizes sizes,
+      Set<String> warnings) {
     String folded = fold(sql);
-    FragmentRewriter fragments = new FragmentRewriter(rewriter, command);
+    FragmentRewriter fragments = new FragmentRewriter(rewriter.reportingTo(warnings::add), command);
     Deque<Edit> pending =
         new ArrayDeque<>(
             Stream.of(names(folded), numberParameters(folded), decodeUnicode(folded))

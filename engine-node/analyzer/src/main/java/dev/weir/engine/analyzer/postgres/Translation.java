@@ -12,6 +12,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * The rewritten nodes of one statement, and its text. A rule depends only on a node and its
@@ -21,8 +22,10 @@ final class Translation {
   private final byte[] text;
   private final TreeEditor editor = new TreeEditor();
   private final Map<Node, Operand> operands = new IdentityHashMap<>();
+  private final Consumer<String> warnings;
 
-  Translation(String text) {
+  Translation(String text, Consumer<String> warnings) {
+    this.warnings = warnings;
     this.text = text.getBytes(StandardCharsets.UTF_8);
   }
 
@@ -40,6 +43,11 @@ final class Translation {
         ErrorCode.VALUE_ERROR,
         new FunctionException(sqlState, message).withSqlState(message),
         hint);
+  }
+
+  /** Reports a possible difference from PostgreSQL that the syntax alone cannot decide. */
+  void warn(String message) {
+    warnings.accept(message);
   }
 
   String text() {

@@ -194,6 +194,16 @@ public final class Fragment {
     return new Fragment(copy().set("where_clause", condition.json));
   }
 
+  /** Adds a key to a SELECT whose GROUP BY is a plain list. */
+  public Fragment withGroupKey(Fragment key) {
+    ObjectNode copy = copy();
+    ArrayNode keys = copy.putArray("group_expressions");
+    json.path("group_expressions").forEach(keys::add);
+    keys.add(key.unaliased());
+    IntStream.range(0, keys.size()).forEach(copy.putArray("group_sets").addArray()::add);
+    return new Fragment(copy);
+  }
+
   /** Replaces the common table expressions of a query. */
   public Fragment withCtes(List<Fragment> ctes) {
     ObjectNode copy = copy();

@@ -25,8 +25,10 @@ CREATE MACRO justify_interval(duration) AS
     list_transform([duration::INTERVAL], lambda i: (weir_months(i) * 30 + datepart('day', i))::HUGEINT * 86400000000 + weir_micros(i)),
     lambda micros: weir_interval(micros // 2592000000000, micros % 2592000000000 // 86400000000, micros % 86400000000))[1];
 
--- Converts x to the timestamp type that also holds the other value.
-CREATE MACRO weir_instant(x, other) AS CASE WHEN false THEN NULL::TIMESTAMP WHEN false THEN other ELSE x END;
+-- Converts x to the timestamp type that also holds the other value. Without a TIMESTAMP, PostgreSQL prefers TIMESTAMPTZ.
+CREATE MACRO weir_instant(x, other) AS
+  CASE WHEN false THEN NULL::TIMESTAMP WHEN false THEN other
+    WHEN false THEN replace_type(pg_op_moment(CASE WHEN false THEN other ELSE x END), NULL::VARCHAR, NULL::TIMESTAMPTZ) ELSE x END;
 CREATE MACRO weir_stride(stride) AS
   CASE WHEN weir_months(stride) <> 0
       THEN weir_error('0A000', 'timestamps cannot be binned into intervals containing months or years')

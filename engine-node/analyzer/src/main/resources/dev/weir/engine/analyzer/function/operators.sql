@@ -43,6 +43,12 @@ CREATE MACRO pg_op_widen(x) AS replace_type(x, NULL::FLOAT, NULL::DOUBLE);
 CREATE MACRO pg_op_operand(x, other) AS
   replace_type(x, NULL::FLOAT, pg_op_null(CASE WHEN pg_op_type(other) = 'FLOAT' THEN 'FLOAT' ELSE 'DOUBLE' END));
 
+-- PostgreSQL compares a real with a decimal in double precision.
+CREATE MACRO pg_op_nullif(a, b) AS CASE WHEN pg_op_widen(a) = pg_op_widen(b) THEN NULL ELSE a END;
+
+-- Converts a number other than a real to double precision.
+CREATE MACRO pg_op_floating(x) AS cast_to_type(x, pg_op_operand(NULL::FLOAT, x));
+
 -- Lets DuckDB infer the type of a parameter from the other operand, without converting a value of another type.
 -- A decimal is narrowed, or the common type would have no room for the parameter's decimal places.
 CREATE MACRO pg_op_parameter(parameter, other) AS
@@ -187,7 +193,7 @@ CREATE MACRO pg_op_numeric(x) AS CAST(pg_op_digits(x) AS DECIMAL(38, 18));
 
 CREATE MACRO pg_op_unbounded_as(tag STRUCT(matches BOOL), x) AS x::DECIMAL(38, 18), (tag, x) AS x;
 
-CREATE MACRO pg_op_unbounded(x) AS invoke(lambda _pg_x: pg_op_unbounded_as(pg_op_tag_if(_pg_x, '^DECIMAL[^[]*\[\]$'), _pg_x), x);
+CREATE MACRO pg_op_unbounded(x) AS invoke(lambda _pg_x: pg_op_unbounded_as(pg_op_tag_if(_pg_x, '^(DECIMAL|HUGEINT)[^[]*\[\]$'), _pg_x), x);
 
 -- The argument of ceil, floor, round or trunc, which PostgreSQL defines only for double precision and numeric.
 CREATE MACRO pg_op_fractional(x) AS
@@ -234,6 +240,12 @@ CREATE MACRO pg_op_total_type(total, inputs) AS
 CREATE MACRO pg_op_total(total, inputs) AS
   CASE WHEN typeof(inputs) = 'INTERVAL[]' THEN cast_to_type(pg_op_interval_total(inputs), pg_op_total_type(total, inputs))
     ELSE cast_to_type(total, pg_op_total_type(total, inputs)) END;
+
+-- The result of string_agg, and its separator if that is a literal such as '\x0d0a'.
+CREATE MACRO pg_op_joined(joined, sample) AS
+  cast_to_type(joined, pg_op_null(CASE WHEN pg_op_type(sample) = 'BLOB' THEN 'BLOB' ELSE 'VARCHAR' END));
+
+CREATE MACRO pg_op_separator(written, x) AS CASE WHEN pg_op_type(x) = 'BLOB' THEN unhex(written[3:])::VARCHAR ELSE written END;
 
 -- The variance or deviation of exact numbers is a numeric.
 CREATE MACRO pg_op_statistic_as(tag STRUCT(matches BOOL), x) AS x, (tag, x) AS printf('%.15g', x)::DECIMAL(38, 18);
@@ -351,7 +363,8 @@ CREATE MACRO pg_op_unpadded(x, n) AS
 -- The operand of a cast to an integer type. DuckDB would round '2.5'.
 CREATE MACRO pg_op_integer_as(tag STRUCT(matches BOOL), x) AS
     CASE WHEN NOT regexp_matches(x, '^\s*[+-]?\d+\s*$') THEN weir_raise('22P02', 'invalid input syntax for type integer: "' || x || '"') ELSE x END,
-  (tag, x) AS x;
+  -- DuckDB would round a JSON number as a float.
+  (tag, x) AS replace_type(x, NULL::JSON, NULL::DECIMAL(38, 18));
 
 CREATE MACRO pg_op_integer(x) AS invoke(lambda _pg_x: pg_op_integer_as(pg_op_tag_if(_pg_x, '^VARCHAR\[\]$'), _pg_x), x);
 

@@ -14,6 +14,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +39,9 @@ class PostgresRewriterIT {
     List<String> differences = new ArrayList<>();
     for (String line : BundledResources.text(getClass(), "cases.sql").lines().toList()) {
       String mode =
-          line.matches("(FAILS|REFUSED|UNTYPED) .*") ? line.substring(0, line.indexOf(' ')) : "";
+          line.matches("(FAILS|REFUSED|UNTYPED|WARNS) .*")
+              ? line.substring(0, line.indexOf(' '))
+              : "";
       String text = line.substring(mode.length()).strip();
       if (text.isEmpty() || text.startsWith("--")) {
         continue;
@@ -49,7 +52,12 @@ class PostgresRewriterIT {
               : "SELECT " + text + " FROM t ORDER BY t.id";
       Result expected = engines.onPostgres(sql);
       Result actual = engines.onWeir(sql);
-      if (mode.isEmpty() || mode.equals("UNTYPED")) {
+      if (actual.error() == null && engines.warnings().isEmpty() == mode.equals("WARNS")) {
+        report(sql, List.of("warnings: " + engines.warnings()), differences);
+      }
+      if (mode.equals("WARNS")) {
+        report(sql, Stream.ofNullable(actual.error()).toList(), differences);
+      } else if (mode.isEmpty() || mode.equals("UNTYPED")) {
         report(sql, actual.differences(expected, mode.isEmpty()), differences);
       } else if (actual.error() == null || (expected.error() == null) == mode.equals("FAILS")) {
         report(sql, List.of(actual + "; PostgreSQL: " + expected), differences);
@@ -141,6 +149,10 @@ class PostgresRewriterIT {
 
     assertThat(ParameterTypes.find(engines.duck(), sql, Map.of()))
         .containsExactly("INTEGER", "DECIMAL(38,18)", "INTEGER", "VARCHAR");
+    String calls =
+        engines.prepare("SELECT date_bin($1, seen, $2), string_agg(label, $3) FROM t GROUP BY 1");
+    assertThat(ParameterTypes.find(engines.duck(), calls, Map.of()))
+        .containsExactly("INTERVAL", "TIMESTAMP", "VARCHAR");
     String documents =
         engines.prepare(
             "SELECT 1 FROM items, t WHERE doc @> $1 AND doc ? $2 AND tags @> $3 AND doc -> 'n' = $4");

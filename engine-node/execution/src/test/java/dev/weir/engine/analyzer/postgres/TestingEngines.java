@@ -101,7 +101,9 @@ final class TestingEngines implements AutoCloseable {
       DriverManager.getConnection("jdbc:duckdb:").unwrap(DuckDBConnection.class);
   private final FunctionInstaller installer = new FunctionInstaller(duck);
   private final SyntaxConverter converter = this::convert;
-  private final PostgresRewriter rewriter = new PostgresRewriter(converter);
+  private final List<String> warnings = new ArrayList<>();
+  private final PostgresRewriter rewriter =
+      new PostgresRewriter(converter).reportingTo(warnings::add);
   private final StatementParser parser = new StatementParser(converter, FunctionPolicy.standard());
 
   TestingEngines() throws SQLException {
@@ -117,9 +119,15 @@ final class TestingEngines implements AutoCloseable {
 
   /** Returns the SQL that Weir would pass to DuckDB, whose macros are then defined. */
   String prepare(String sql) throws SQLException {
+    warnings.clear();
     String rewritten = parser.parse(rewriter.rewriteQuery(sql)).text().text();
     installer.installFor(rewritten);
     return rewritten;
+  }
+
+  /** Returns the warnings of the last query on Weir. */
+  List<String> warnings() {
+    return List.copyOf(warnings);
   }
 
   DuckDBConnection duck() {

@@ -1,5 +1,5 @@
 -- One case a line: a query, or a select list over the table t. Values, names and types must equal PostgreSQL's.
--- FAILS: both engines fail. REFUSED: only Weir fails. UNTYPED: the types may differ.
+-- FAILS: both engines fail. REFUSED: only Weir fails. UNTYPED: the types may differ. WARNS: only these cases cause a warning, and the results may differ.
 
 -- Arithmetic
 qty / step, -qty / step, qty % step, (day2 - day1) / 7, views / 900 * 900, (qty / step)::int, qty / '2'
@@ -274,3 +274,45 @@ SELECT length(label) + 1, length(max(code)), extract(quarter FROM max(day1)) FRO
 
 -- Checks in a constant condition
 CASE WHEN sqrt(4) > 1 AND split_part('a,b', ',', 1) = 'a' AND extract(year FROM current_date) > 2020 AND 1.5 = '1.5' THEN id END
+
+-- Aliases that are also outer columns
+(SELECT max(step) FROM (SELECT i.id / 2 AS step FROM items i WHERE i.id < step GROUP BY step) q)
+SELECT id, l.* FROM t, LATERAL (SELECT i.id / 2 AS step, count(*) FROM items i WHERE i.id < step GROUP BY step ORDER BY step LIMIT 2) l ORDER BY 1, 2
+ARRAY(SELECT i.id / 2 AS id FROM items i WHERE id > 1 GROUP BY id ORDER BY 1), ARRAY(SELECT i.id / 2 AS half FROM items i GROUP BY half ORDER BY half), (SELECT sum(id) AS id FROM items GROUP BY id ORDER BY 1 LIMIT 1)
+(SELECT sum(step) FROM (SELECT i.id AS step FROM items i WHERE i.id < step UNION ALL SELECT -i.id * 10 AS step FROM items i WHERE i.id > step) q)
+(SELECT i.id AS step FROM items i WHERE i.id < step UNION SELECT 0 ORDER BY step DESC LIMIT 1)
+SELECT id, l.* FROM t, LATERAL (SELECT '7' AS step, NULL AS day WHERE step < 5 UNION ALL SELECT qty, day1) l ORDER BY 1, 2
+(WITH RECURSIVE r AS (SELECT i.id AS step FROM items i WHERE i.id < step UNION ALL SELECT r.step + 10 FROM r WHERE r.step < 10) SELECT sum(step) FROM r)
+(WITH RECURSIVE r(n) AS (SELECT 1 UNION ALL SELECT n + 1 AS step FROM r WHERE n < step AND n < 9) SELECT max(n) FROM r)
+WARNS (SELECT max(step) FROM (SELECT i.id / 2 AS step FROM items i WHERE i.id < step GROUP BY ROLLUP (step)) q)
+REFUSED (SELECT max(step) FROM (SELECT i.id / 2 + step AS step FROM items i GROUP BY step) q)
+(SELECT id FROM items UNION SELECT qty ORDER BY id LIMIT 1)
+(WITH RECURSIVE r AS (SELECT id, amount FROM items WHERE id = t.id UNION SELECT i.id, i.amount FROM items i JOIN r ON i.id = r.id + 1) SELECT sum(amount) FROM r)
+WARNS SELECT a FROM (SELECT 1 AS a, 2 AS a) q
+
+-- Decimal places in recursions and grouped operands
+WITH RECURSIVE r(n, total) AS (SELECT 1, sum(views) FROM t UNION ALL SELECT n + 1, total / 8 FROM r WHERE n < 3) SELECT * FROM r
+WITH RECURSIVE r AS (SELECT 1 AS n, price + 1 AS p FROM t GROUP BY p UNION ALL SELECT n + 1, p / 8 FROM r WHERE n < 3) SELECT * FROM r ORDER BY 1, 2
+WITH RECURSIVE r AS (SELECT 1 AS n, price + 1 AS p FROM t GROUP BY p HAVING price + 1 > 0 UNION ALL SELECT n + 1, p / 8 FROM r WHERE n < 3) SELECT * FROM r ORDER BY 1, 2
+SELECT amount AS a, amount > 2 FROM items GROUP BY a UNION ALL SELECT share, true FROM items ORDER BY 1, 2
+SELECT date_trunc('year', seen) AS y, upper(code) AS c, t.paid AS paid, count(seen) FROM t GROUP BY y, c, paid UNION ALL SELECT NULL, 'all', NULL, 4 ORDER BY 1, 4
+SELECT qty / 2 AS h, count(*) FROM t GROUP BY ROLLUP (h) UNION ALL SELECT 0, 0 ORDER BY 1, 2
+WARNS SELECT amount AS a, grouping(amount) FROM items GROUP BY ROLLUP (a) UNION ALL SELECT share, 0 FROM items
+scale(1.50), scale(1.50::numeric), scale('1.500'::numeric), scale(price::numeric(9, 3)), scale(trim_scale(1.50))
+WARNS SELECT scale(share) FROM items
+
+-- Enums in arrays
+SELECT size > ANY ('{m,l}'), size <= ALL ('{l,2xl}'), size < ANY ('{m,NULL}'), size > ANY ('{}'), id > ALL ('{2,3}') FROM items ORDER BY id
+label > ANY ('{f,x}'), price >= ALL ('{19.901,1}'), day1 < ANY ('{2025-01-01}')
+SELECT v::text AS label FROM (SELECT unnest(ARRAY['l'::size, 's'::size]) AS v UNION SELECT 'm') q ORDER BY v
+FAILS SELECT size > ANY ('{zz}') FROM items
+
+-- Functions and casts that depend on the type of a column
+SELECT d::bigint FROM (VALUES ('2.5'::jsonb), ('-0.5'::jsonb), ('9007199254740993'::jsonb), (NULL)) v(d)
+nullif(weight, 0.1), nullif(weight, 3.25), nullif(weight, 0.1::real), nullif(weight, 0.1::float8), nullif(qty, 0.1), nullif(price, 19.90), nullif(label, code), nullif(qty, 6::float8)
+SELECT nullif(weight, d), nullif(sum(qty), max(step)), nullif(n, n), (SELECT nullif(weight, d)) AS s FROM t, (SELECT 0.1 AS d, NULL::text AS n) q GROUP BY weight, d, n ORDER BY 1
+SELECT nullif(size, size)::text, nullif(tags, tags), nullif(seen, gone), nullif(weight, score) IS NULL, paid::int FROM t JOIN items USING (id) ORDER BY id
+SELECT string_agg(label, ',' ORDER BY id DESC) || '.', string_agg(DISTINCT code, ', '), string_agg(upper(code), chr(10) ORDER BY id) FROM t GROUP BY paid HAVING string_agg(code, '') <> '' ORDER BY 1
+SELECT string_agg(b, ',' ORDER BY b), string_agg(b, '\x0d0a' ORDER BY b), string_agg(DISTINCT b, '\xff'::bytea), length(string_agg(b, NULL)) FROM (VALUES ('\x00ff5c'::bytea), ('a'::bytea), (NULL)) v(b)
+string_agg(code, '\x0d0a') OVER (ORDER BY id), (SELECT string_agg(DISTINCT u.code, ',' ORDER BY u.code) FILTER (WHERE u.paid) FROM t u WHERE u.id <= t.id) AS codes
+date_bin('7 days', day1, DATE '2001-01-01'), date_bin('1 day', day1, '2001-01-01 10:00'), date_bin('7 days', day1, seen), date_bin('1 day', seen, day1), date_bin('1 day', seen, '2001-01-01'), date_bin('1 day', '2025-07-01', '2001-01-01')
