@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.command;
 
 import dev.weir.sql.Identity;
+import dev.weir.sql.StatementPart;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenCursor;
 import dev.weir.sql.TypeName;
@@ -29,10 +30,25 @@ final class IdentityParser {
 
   /** Consumes a SERIAL type and returns its integer type; null if another type follows. */
   static @Nullable TypeName acceptSerial(TokenCursor reader) {
-    return reader.peek().kind() == Token.Kind.WORD
-            && SERIAL_TYPES.containsKey(reader.peek().upper())
-        ? IcebergTypeMapping.parse(SERIAL_TYPES.get(reader.next().upper()))
-        : null;
+    Token first = reader.peek();
+    // PostgreSQL's dialect translates SMALLSERIAL to this name, which enforces the range.
+    if (first.isWord("PG_CATALOG")
+        && reader.peek(1).isSymbol('.')
+        && reader.peek(2).isWord("SERIAL2")) {
+      reader.next();
+      reader.expect('.');
+      reader.next();
+      return TypeName.parse("pg_catalog.int2");
+    }
+    String type = first.kind() == Token.Kind.WORD ? SERIAL_TYPES.get(first.upper()) : null;
+    if (type == null) {
+      return null;
+    }
+    reader.next();
+    if (type.equals("SMALLINT")) {
+      reader.report(StatementPart.Kind.TYPE, first.start());
+    }
+    return IcebergTypeMapping.parse(type);
   }
 
   /**

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class AssignmentCasts {
   private static final Pattern INTEGER = Pattern.compile("-?\\d+");
   private static final Pattern SCIENTIFIC = Pattern.compile("[\\d.]+[eE]");
+  private static final Pattern SIGNED_SCIENTIFIC =
+      Pattern.compile("[-+(\\s]*+[\\d.]++[eE][-+]?\\d++[)\\s]*+");
   private static final Pattern BOOLEAN = Pattern.compile("(?i)t|f|true|false|0|1");
 
   private static final Pattern ISO =
@@ -77,6 +79,15 @@ final class AssignmentCasts {
     boolean text =
         tokens.size() == 4 && (tokens.is(1, ":", ":", "TEXT") || tokens.is(1, ":", ":", "VARCHAR"));
     return !text;
+  }
+
+  /** Returns whether a value is a number with an exponent, which DuckDB rounds as a float. */
+  static boolean isScientific(String value) {
+    return SIGNED_SCIENTIFIC.matcher(value).matches();
+  }
+
+  static boolean isInteger(TypeName type) {
+    return SqlType.of(type).family() == SqlType.Family.INTEGER;
   }
 
   static boolean isDecimal(@Nullable TypeName type) {

@@ -218,6 +218,7 @@ public final class Assignments {
       TypeName target = type.get();
       if (target != null
           && (AssignmentCasts.isText(target)
+              || (AssignmentCasts.isInteger(target) && AssignmentCasts.isScientific(value.text()))
               || (AssignmentCasts.isDecimal(target) && AssignmentCasts.mayBeFloat(value)))) {
         enclose(value, "(", ")::" + AssignmentCasts.nameOf(target) + " ");
       }

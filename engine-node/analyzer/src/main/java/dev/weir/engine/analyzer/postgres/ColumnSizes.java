@@ -34,6 +34,9 @@ final class ColumnSizes {
     if (!declaresColumns) {
       return written;
     }
+    if (written.equals("smallserial") || written.equals("serial2")) {
+      return "pg_catalog.serial2";
+    }
     TypeName type = TypeName.parse(written);
     SizedType sized = SizedType.ofPostgres(type);
     if (sized == null) {

@@ -66,7 +66,7 @@ final class FragmentRewriter {
         requireNoJoinedStar(text);
         return listOf(rewriter.rewriteQuery("SELECT " + text + " FROM weir_rows"));
       }
-      if (isAtom(head)) {
+      if (isAtom(head) && !(isStored() && AssignmentCasts.isScientific(text))) {
         return text;
       }
       if (command instanceof DataCommand.Insert insert && insert.query().offset() == offset) {
