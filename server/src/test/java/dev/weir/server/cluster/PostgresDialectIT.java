@@ -180,7 +180,8 @@ class PostgresDialectIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"constraints.sql", "generated-rows.sql", "assignments.sql"})
+  @ValueSource(
+      strings = {"constraints.sql", "generated-rows.sql", "assignments.sql", "small-integers.sql"})
   void shouldAcceptAndRejectRowsLikePostgres(String script) throws Exception {
     SoftAssertions softly = new SoftAssertions();
     try (TestingPostgresDatabase database = TestingPostgresDatabase.create();
@@ -314,6 +315,50 @@ class PostgresDialectIT {
     }
     assertThat(failure(postgres, "SELECT i FROM n FOR UPDATE SKIP LOCKED").getSQLState())
         .isEqualTo("42601");
+  }
+
+  @Test
+  void shouldNotGenerateASmallSerialBeyondItsRange() throws SQLException {
+    run(postgres, "CREATE TABLE exhausted (id smallserial)");
+    run(postgres, "SELECT setval('exhausted_id_seq', 32767)");
+
+    assertThat(outcome(postgres, "INSERT INTO exhausted DEFAULT VALUES")).startsWith("22003");
+  }
+
+  @Test
+  void shouldWarnOnlyWhereAValueCanDifferFromPostgres() throws SQLException {
+    run(weir, "CREATE TABLE shirts (fit ENUM('s', 'm'), doc JSONB, p DECIMAL(38, 18))");
+    run(weir, "CREATE TABLE coats (fit VARCHAR)");
+
+    assertThat(warning("SELECT 1 FROM shirts WHERE fit = 'x'")).contains("not one of its labels");
+    assertThat(warning("DELETE FROM shirts WHERE fit NOT IN ('s', 'x')")).contains("its labels");
+    assertThat(warning("SELECT 1 FROM shirts s, coats c WHERE s.fit <> 'x'"))
+        .contains("its labels");
+    assertThat(warning("SELECT 1 FROM shirts s, coats c WHERE s.fit = 's' AND c.fit = 'x'"))
+        .isEmpty();
+    assertThat(warning("SELECT doc -> 0 FROM shirts")).contains("doc::jsonb");
+    assertThat(warning("SELECT doc ->> -1 FROM shirts")).contains("doc::jsonb");
+    assertThat(warning("SELECT doc::jsonb -> 0, doc -> 1, doc -> '0' FROM shirts")).isEmpty();
+    assertThat(warning("SELECT scale(p) FROM shirts")).contains("min_scale");
+    assertThat(warning("CREATE VIEW scales AS SELECT scale(p) FROM shirts")).contains("min_scale");
+    for (String value :
+        List.of(
+            "'0.0004'::numeric",
+            "CAST('abc' AS varchar(2))",
+            "substr('abc', -1)",
+            "(ARRAY[1])[-1]",
+            "to_hex(255)",
+            "1.0 / 3")) {
+      assertThat(warning("SELECT version(), " + value)).as(value).contains("DuckDB's rules");
+    }
+    assertThat(warning("SELECT upper(relname) AS date, NULL::numeric FROM pg_class")).isEmpty();
+  }
+
+  private static String warning(String sql) throws SQLException {
+    try (Statement statement = postgres.createStatement()) {
+      statement.execute(sql);
+      return statement.getWarnings() == null ? "" : statement.getWarnings().getMessage();
+    }
   }
 
   /** Returns a line with the result or the SQLSTATE, followed by the error's message. */

@@ -29,6 +29,7 @@ public final class StringComparisons {
       if (operation.operands().stream().noneMatch(StringComparisons::isUntyped)) {
         continue;
       }
+      UnknownLabels.warnings(operation, resolution).forEach(warnings::add);
       Operator operator = operation.operator();
       for (Expr operand : operation.operands()) {
         String name = operand instanceof Expr.Column column ? column.path().getLast() : "";
@@ -46,6 +47,15 @@ public final class StringComparisons {
       }
     }
     if (columns.containsValue(LogicalType.Kind.JSONB)) {
+      for (Expr.Call call : resolution.findAll(statement, Expr.Call.class)) {
+        if (mayIndexScalar(call)
+            && call.arguments().getFirst() instanceof Expr.Column column
+            && columns.get(column.path().getLast()) == LogicalType.Kind.JSONB) {
+          warnings.add(
+              "An index into a scalar of the JSONB column %1$s gives NULL, where PostgreSQL gives the scalar. Write %1$s::jsonb."
+                  .formatted(column.path().getLast()));
+        }
+      }
       resolution.findAll(statement, Node.class).stream()
           .flatMap(node -> listKeys(node).stream())
           .map(key -> key instanceof Expr.Column column ? column.path().getLast() : "")
@@ -122,6 +132,15 @@ public final class StringComparisons {
                 each ->
                     each instanceof Expr.Literal literal
                         && literal.text().chars().anyMatch(Character::isDigit));
+  }
+
+  /** PostgreSQL treats a scalar of jsonb as an array of one element. */
+  private static boolean mayIndexScalar(Expr.Call call) {
+    return call.name().matches("pg_op_json(_text)?")
+        && call.arguments().size() == 2
+        && call.arguments().getLast() instanceof Expr.Literal index
+        && index.kind() == Expr.LiteralKind.INTEGER
+        && index.text().matches("0|-1");
   }
 
   private static boolean isUntyped(Expr operand) {

@@ -86,6 +86,9 @@ public final class SystemCatalog implements AutoCloseable {
       public void execute(PgRequest request, BatchSink sink) throws IOException {
         Optional<CatalogQuery> query = find(request);
         if (query.isPresent()) {
+          if (request.session().dialect() == SqlDialect.POSTGRESQL) {
+            UntranslatedExpressions.findWarning(request.sql()).ifPresent(request.session()::warn);
+          }
           submit(query.get(), request, sink);
         } else {
           next.execute(request, sink);

@@ -102,6 +102,7 @@ class SystemCatalogIT {
   @MethodSource("queries")
   void shouldReturnTheSameResultAsPostgres(String sql) throws SQLException {
     assertThat(query(weir, sql)).isEqualTo(query(postgres, sql));
+    assertThat(UntranslatedExpressions.findWarning(sql)).isEmpty();
   }
 
   static Stream<String> lookups() throws IOException {
