@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef } from 'react';
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
 
 interface DialogProps {
   label: string;
@@ -10,7 +10,8 @@ interface DialogProps {
 /** A modal dialog. The browser traps the focus and restores it on close. */
 export function Dialog({ label, className, onClose, children }: DialogProps) {
   const box = useRef<HTMLDialogElement>(null);
-  useEffect(() => {
+  // A passive effect can run after the next key press, which would then miss the dialog.
+  useLayoutEffect(() => {
     const dialog = box.current;
     dialog?.showModal();
     return () => dialog?.close();

@@ -12,13 +12,22 @@ function Keys({ run }: { run: (name: string) => void }) {
   return <input aria-label="text" />;
 }
 
+const pressAt = (key: string, millis: number) =>
+  window.dispatchEvent(
+    Object.defineProperty(new KeyboardEvent('keydown', { key }), 'timeStamp', { value: millis }),
+  );
+
 afterEach(() => setSingleKeys(true));
 
 it('should handle sequences and single keys only outside inputs', async () => {
   const run = vi.fn();
   const { getByLabelText } = render(<Keys run={run} />);
   const user = userEvent.setup();
-  await user.keyboard('gd');
+  pressAt('g', 0);
+  pressAt('d', 1000);
+  expect(run).not.toHaveBeenCalled();
+  pressAt('g', 2000);
+  pressAt('d', 2100);
   await user.keyboard('r');
   expect(run.mock.calls.flat()).toEqual(['go', 'refresh']);
   await user.type(getByLabelText('text'), 'r');

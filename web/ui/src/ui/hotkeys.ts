@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 
 /** A keyboard shortcut of the current page, listed in the `?` dialog. */
 export interface Hotkey {
@@ -47,7 +47,8 @@ export function handleKey(event: KeyboardEvent) {
   if (event.defaultPrevented || event.altKey) return;
   const name = keyName(event);
   const modified = name.includes('+') && name.length > 1;
-  const now = Date.now();
+  // A busy page handles a key long after it was pressed.
+  const now = event.timeStamp;
   const sequence = now - firstAt < SEQUENCE_WINDOW_MILLIS ? `${first} ${name}` : '';
   const hotkey = (sequence && find(sequence)) || find(name);
   const single = !modified && name.length === 1 && name !== '?';
@@ -68,7 +69,7 @@ if (typeof window !== 'undefined') window.addEventListener('keydown', handleKey)
 export function useHotkeys(keys: Hotkey[]) {
   const holder = useRef(keys);
   holder.current = keys;
-  useEffect(() => {
+  useLayoutEffect(() => {
     active.add(holder);
     return () => {
       active.delete(holder);

@@ -1,4 +1,4 @@
-import { useEffect, useId, useRef, useState } from 'react';
+import { useId, useLayoutEffect, useRef, useState } from 'react';
 import { ChevronDown } from '../../ui/icons.ts';
 import { fieldLabel, type Titles } from '../../ui/labels.ts';
 import type { Position } from '../charts/mark.ts';
@@ -22,7 +22,7 @@ export function FieldChooser({ label, value, fields, titles, none, onChange }: F
   const [position, setPosition] = useState<Position | null>();
   const id = useId();
   const trigger = useRef<HTMLButtonElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (position === null) trigger.current?.focus();
   }, [position]);
   const field = fields.find(({ name }) => name === value);

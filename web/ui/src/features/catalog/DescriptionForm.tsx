@@ -1,5 +1,5 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 import { describeTable } from '../../api/index.ts';
 import type { TableColumnInfo, TableDescription, TableInfo } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
@@ -54,7 +54,7 @@ export function DescriptionForm({ info, column, first, onClose }: DescriptionFor
     },
     onSuccess: onClose,
   });
-  useEffect(() => {
+  useLayoutEffect(() => {
     const all = form.current?.elements;
     const field = all?.namedItem(first) ?? all?.item(0);
     if (field instanceof HTMLElement) field.focus();

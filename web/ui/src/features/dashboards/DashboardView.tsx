@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { ChartData, ChartSpec, DashboardResponse } from '../../api/types.ts';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { lazyComponent } from '../../ui/lazyComponent.tsx';
@@ -240,7 +240,7 @@ function useSelection() {
     if (next) opener.current = document.activeElement;
     setSelection(next);
   }, []);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!selection && opener.current instanceof HTMLElement) opener.current.focus({ preventScroll: true });
   }, [selection]);
   return [selection, select] as const;

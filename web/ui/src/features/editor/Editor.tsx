@@ -52,7 +52,8 @@ export function Editor(props: EditorProps) {
       replace: (text) => editor.dispatch({ changes: { from: 0, to: editor.state.doc.length, insert: text } }),
       focus: () => editor.focus(),
     };
-    editor.focus();
+    // The editor's code can arrive after the user has begun to type elsewhere.
+    if (!document.activeElement?.closest('input, textarea, .pop')) editor.focus();
     return () => {
       handle.current = null;
       editor.destroy();

@@ -5,7 +5,7 @@ import {
   closeBracketsKeymap,
   closeCompletion,
   completionKeymap,
-  completionStatus,
+  currentCompletions,
   moveCompletionSelection,
   selectedCompletion,
 } from '@codemirror/autocomplete';
@@ -166,7 +166,8 @@ const command = (run: () => void) => () => {
 
 /** Tab accepts the selected completion, or the first if none is selected. */
 function complete(view: EditorView): boolean {
-  if (completionStatus(view.state) !== 'active') return false;
+  // The list is usable while a slow source is still pending.
+  if (currentCompletions(view.state).length === 0) return false;
   if (selectedCompletion(view.state) === null) moveCompletionSelection(true)(view);
   return acceptCompletion(view);
 }

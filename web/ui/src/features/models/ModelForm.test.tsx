@@ -43,7 +43,7 @@ it('names the content that the draft breaks, until the change is undone', async 
   const title = await screen.findByLabelText('Title');
 
   fireEvent.change(title, { target: { value: 'Changed' } });
-  const warnings = await screen.findByRole('status', { name: 'Warnings' }, { timeout: 5000 });
+  const warnings = await screen.findByRole('status', { name: 'Warnings' });
   expect(warnings.textContent).toContain(WARNING);
 
   fireEvent.change(title, { target: { value: 'Orders' } });

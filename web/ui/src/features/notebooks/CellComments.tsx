@@ -1,5 +1,5 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { Fragment, useEffect, useRef, useState } from 'react';
+import { Fragment, useLayoutEffect, useRef, useState } from 'react';
 import {
   addNotebookComment,
   deleteNotebookComment,
@@ -131,7 +131,7 @@ function CommentBox({ slug, to, label, button, focused }: CommentBoxProps) {
   const box = useRef<HTMLTextAreaElement>(null);
   const [text, setText] = useState('');
   const [mention, setMention] = useState<string | null>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (focused) box.current?.focus();
   }, [focused]);
   const users = useQuery({

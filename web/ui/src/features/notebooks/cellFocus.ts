@@ -1,6 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useCallback, useEffect, useState } from 'react';
 import type { NotebookSpec } from '../../api/types.ts';
+import { focusAfterRender } from '../../ui/focus.ts';
 import { cellKey } from './cellKeys.ts';
 import { openThreads, type Thread } from './comments.ts';
 
@@ -19,7 +20,7 @@ export function useCell(slug: string, { cells }: NotebookSpec) {
 const linkedCell = () => window.location.hash.slice(1);
 
 export const focusCell = (name: string | undefined) =>
-  requestAnimationFrame(() => name && document.getElementById(name)?.focus());
+  focusAfterRender(() => (name ? document.getElementById(name) : null));
 
 /** Focuses the cell that the URL fragment names. Links from search results and mentions have such a fragment. */
 export function useLinkedCell(threadsOf: (name: string) => Thread[], showComments: (name: string) => void) {

@@ -1,6 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
+import { focusAfterRender } from '../../ui/focus.ts';
 import type { OpenEditor } from './activeEditor.ts';
 import { useBackground } from './background.ts';
 import type { Point } from './CodeEditor.tsx';
@@ -105,9 +106,7 @@ export function useCellActions(
     openEditor.current ? openEditor.current.insert(text) : addQuery(text);
   const addParameter = (name: string) => {
     change({ ...spec, parameters: [...(spec.parameters ?? []), { name, type: 'Text' }] });
-    requestAnimationFrame(() =>
-      document.querySelector<HTMLElement>(`[data-parameter="${name}"] input`)?.focus(),
-    );
+    focusAfterRender(() => document.querySelector<HTMLElement>(`[data-parameter="${name}"] input`));
   };
   /** Runs cells, after a confirmation if any but the `chosen` one may modify data. */
   const runConfirmed = (cells: NotebookCell[], chosen?: string) => {

@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { useEffect, useRef, useState } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import { searchDirectory } from '../../api/directory.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Mail, Users } from '../../ui/icons.ts';
@@ -35,7 +35,7 @@ export function RecipientSearch({ users, required, onAdd }: RecipientSearchProps
   const settled = !found.isFetching;
 
   // Text that was typed but not added must not be lost when the form is saved.
-  useEffect(() => {
+  useLayoutEffect(() => {
     const missing = required ? 'Add at least one recipient.' : '';
     input.current?.setCustomValidity(text ? 'Add this recipient with Enter, or clear the field.' : missing);
   }, [text, required]);

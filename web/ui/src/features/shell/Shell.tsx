@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
@@ -45,7 +45,7 @@ export function Shell({ children }: { children: ReactNode }) {
   ]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: close overlays when the page changes.
-  useEffect(close, [path]);
+  useLayoutEffect(close, [path]);
 
   return (
     <div className={`shell${rail ? ' rail' : ''}`}>

@@ -1,4 +1,4 @@
-import { useEffect, useId, useRef, useState } from 'react';
+import { useId, useLayoutEffect, useRef, useState } from 'react';
 import { fieldLabel, humanize, type Titles } from '../../ui/labels.ts';
 import type { Field } from './fields.ts';
 import './structured-query.css';
@@ -93,7 +93,7 @@ interface FieldPickerProps<T> {
 export function FieldPicker<T extends Pickable>({ entries, selected, onPick }: FieldPickerProps<T>) {
   const [text, setText] = useState('');
   const search = useRef<HTMLInputElement>(null);
-  useEffect(() => search.current?.focus(), []);
+  useLayoutEffect(() => search.current?.focus(), []);
   const found = text.trim() ? matching(entries, text) : entries;
   return (
     <>

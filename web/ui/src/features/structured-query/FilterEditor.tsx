@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 import type { QueryFilter } from '../../api/structured.ts';
 import { dataTime, toTime } from '../../ui/format.ts';
 import { PERIOD_UNITS, type Period, periodOf, rangeOf } from '../../ui/relativePeriods.ts';
@@ -22,7 +22,7 @@ interface FilterEditorProps {
 export function FilterEditor(props: FilterEditorProps) {
   const { filter, field, onChange } = props;
   const box = useRef<HTMLDivElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     (box.current?.querySelector('input') ?? box.current?.querySelector('select'))?.focus();
   }, []);
   return (

@@ -1,4 +1,5 @@
 import { type InputHTMLAttributes, type ReactNode, useEffect, useRef, useState } from 'react';
+import { focusAfterRender } from '../../ui/focus.ts';
 import { Plus, X } from '../../ui/icons.ts';
 import type { Field } from './fields.ts';
 import type { CatalogRelation } from './tables.ts';
@@ -173,9 +174,7 @@ export const RemoveButton = ({ noun, onClick }: { noun: string; onClick: () => v
       // The button disappears: keep the keyboard focus in its section.
       const section = event.currentTarget.closest('fieldset');
       onClick();
-      requestAnimationFrame(() =>
-        [...(section?.querySelectorAll<HTMLElement>('.add-button') ?? [])].at(-1)?.focus(),
-      );
+      focusAfterRender(() => [...(section?.querySelectorAll<HTMLElement>('.add-button') ?? [])].at(-1));
     }}
   >
     <X size={14} aria-hidden="true" />

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 
 interface TextFieldProps {
   label: string;
@@ -12,7 +12,7 @@ interface TextFieldProps {
 
 export function TextField({ label, value, placeholder, focused = false, onDone }: TextFieldProps) {
   const input = useRef<HTMLInputElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (focused) input.current?.focus();
   }, [focused]);
   return (

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useRef, useState } from 'react';
+import { useCallback, useLayoutEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { Upload } from '../../ui/icons.ts';
 import { canUpload, useUploadTargets } from './targets.ts';
@@ -40,7 +40,7 @@ export function FilePicker({
     [onFiles],
   );
 
-  useEffect(() => {
+  useLayoutEffect(() => {
     const drag = (event: DragEvent) => {
       if (!event.dataTransfer?.types.includes('Files')) return;
       event.preventDefault();

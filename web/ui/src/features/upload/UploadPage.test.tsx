@@ -1,5 +1,5 @@
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
-import { render, screen } from '@testing-library/react';
+import { render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { FilePreview } from '../../api/uploads.ts';
@@ -70,7 +70,7 @@ it('should create the table as configured, load the file and open the table', as
   await userEvent.clear(name);
   await userEvent.type(name, 'called{Enter}');
   await userEvent.click(screen.getByRole('button', { name: 'Load' }));
-  await vi.waitFor(() => expect(window.location.pathname).toBe('/catalog/default/people'));
+  await waitFor(() => expect(window.location.pathname).toBe('/catalog/default/people'));
   expect(onClose).toHaveBeenCalled();
   expect(requested).toEqual([
     'CREATE TABLE "default".people (\n  id BIGINT,\n  called VARCHAR,\n  PRIMARY KEY (id)\n)',
