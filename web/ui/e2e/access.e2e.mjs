@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, test } from 'node:test';
-import { allRendered, browserForTests, screenshot } from './browser.mjs';
+import { allRendered, browserForTests, resize, screenshot, settled } from './browser.mjs';
 
 const AXE = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 const SQL = encodeURIComponent('SELECT origin, count(*) AS flights FROM flights GROUP BY 1');
@@ -38,6 +38,7 @@ const EVERYTHING = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'bes
 /** Returns the serious axe violations of the given rules, with their locations. */
 async function findings(page, rules = EVERYTHING) {
   await page.evaluate(AXE);
+  await settled(page);
   // Without resultTypes, axe also works out a selector for every element that passes.
   const { violations } = await page.evaluate(
     (runOnly) => window.axe.run(document, { runOnly, resultTypes: ['violations'] }),
@@ -65,16 +66,17 @@ describe('accessibility', () => {
       const page = await open(path, { ...PHONE, signedIn });
       await ready(page);
       for (const size of [PHONE, ZOOMED]) {
-        await page.setViewportSize(size);
+        await resize(page, size);
         await screenshot(page, `${name}-${size.width}`);
         const wide = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
         assert.ok(wide <= 0, `${wide} px too wide at ${size.width} px`);
       }
-      await page.setViewportSize(DESK);
+      await resize(page, DESK);
       await screenshot(page, `${name}-light`);
       assert.deepEqual(await findings(page), []);
       // The dark theme changes only colors, so check only the color rules.
       await page.emulateMedia({ colorScheme: 'dark' });
+      await page.locator('html.dark').waitFor();
       await screenshot(page, `${name}-dark`);
       assert.deepEqual(await findings(page, ['color-contrast', 'link-in-text-block']), [], 'dark');
       if (signedIn) {

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { after, before, describe, test } from 'node:test';
 import { checkAccessibility } from './axe.mjs';
-import { browserForTests, eventually, screenshot, token, url } from './browser.mjs';
+import { browserForTests, eventually, resize, screenshot, token, url } from './browser.mjs';
 import { acceptInvitation, createRole, findAuditEntries, invite } from './team/inviting.mjs';
 
 const TABLE = 'default.admin_staff';
@@ -159,7 +159,8 @@ describe('administration', () => {
       /rowFilter: site IN \('North'/,
     );
     await page.keyboard.press('Escape');
-    await page.setViewportSize({ width: 320, height: 640 });
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    await resize(page, { width: 320, height: 640 });
     await screenshot(page, 'admin-role-320');
     assert.equal(await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth), 0);
     await page.setViewportSize({ width: 1440, height: 900 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { screenshot } from './browser.mjs';
+import { resize, screenshot, settled } from './browser.mjs';
 
 const AXE = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 const EVERYTHING = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
@@ -23,6 +23,8 @@ async function seriousViolations(page, rules) {
 /** Asserts that a page in the light theme has no serious axe violation in either theme, and fits a phone. */
 export async function checkAccessibility(page, name) {
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE);
+  // axe lists the elements once and then yields between its rules.
+  await settled(page);
   await screenshot(page, `${name}-light`);
   assert.deepEqual(await seriousViolations(page, EVERYTHING), [], name);
   await page.emulateMedia({ colorScheme: 'dark' });
@@ -32,7 +34,7 @@ export async function checkAccessibility(page, name) {
   await page.emulateMedia({ colorScheme: 'light' });
   await page.locator('html:not(.dark)').waitFor();
   const size = page.viewportSize();
-  await page.setViewportSize(PHONE);
+  await resize(page, PHONE);
   await screenshot(page, `${name}-phone`);
   const excess = await page.evaluate(() =>
     Math.max(
@@ -40,5 +42,5 @@ export async function checkAccessibility(page, name) {
     ),
   );
   assert.ok(excess <= 0, `${name} is ${excess} px too wide for a phone`);
-  await page.setViewportSize(size);
+  await resize(page, size);
 }

@@ -87,6 +87,30 @@ export async function eventually(read, isWanted) {
   }
 }
 
+/** Presses the keys of a shortcut such as `g d`, with one timestamp, so that no delay can separate them. */
+export async function pressSequence(page, ...keys) {
+  const session = await page.context().newCDPSession(page);
+  const timestamp = Date.now() / 1000;
+  for (const key of keys)
+    for (const type of ['keyDown', 'keyUp'])
+      await session.send('Input.dispatchKeyEvent', { type, key, timestamp });
+  await session.detach();
+}
+
+/** Locates an option of the editor's completion list. The list of an earlier keystroke stays visible, but disabled. */
+export const completion = (page, hasText) =>
+  page.locator('.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled) li', { hasText }).first();
+
+/** Resizes the viewport, and waits for the frame in which the page's observers see the new size. */
+export async function resize(page, size) {
+  await page.setViewportSize(size);
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
+}
+
+/** Waits until the page shows no loading state. */
+export const settled = (page) =>
+  page.locator('[aria-busy="true"], .skeleton').first().waitFor({ state: 'detached' });
+
 const SCREENS = new URL('./screens/', import.meta.url).pathname;
 
 /** Saves a screenshot if `WEIR_SCREENS` is set. */

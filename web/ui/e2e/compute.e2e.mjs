@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, test } from 'node:test';
 import { checkAccessibility } from './axe.mjs';
-import { browserForTests, screenshot, url } from './browser.mjs';
+import { browserForTests, screenshot, settled, url } from './browser.mjs';
 import { findQueriesOf, runSql } from './team/usage.mjs';
 
 const ENDLESS = 'SELECT count(*) FROM range(1000000000000000) WHERE hash(range) = 1';
@@ -86,6 +86,7 @@ describe('compute and cost', () => {
       const rows = page.getByRole('region', { name: 'Queries' }).locator('tbody tr');
       await page.getByRole('button', { name: 'Next' }).click();
       await page.getByText('101–102').waitFor();
+      await settled(page);
       assert.equal(await rows.count(), 2);
       await page.getByLabel('State').selectOption('Failed');
       await page.getByText('SELECT no_such_column').waitFor();
@@ -220,6 +221,7 @@ describe('compute and cost', () => {
       await page.goto(`${url}/catalog/default/${table}/profile`);
       await page.getByRole('list', { name: 'Histogram of day' }).waitFor();
       const tag = page.getByRole('region', { name: 'Profile of tag' });
+      await tag.getByRole('listitem').first().waitFor();
       assert.deepEqual(
         (await tag.getByRole('listitem').allInnerTexts()).map((text) => text.split('\n').slice(0, 2)),
         values.map((row) => [row.tag, String(row.n)]),

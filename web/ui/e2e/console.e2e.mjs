@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { browserForTests, screenshot, url } from './browser.mjs';
+import { browserForTests, completion, screenshot, url } from './browser.mjs';
 
 const at = (sql) => `/sql/new?sql=${encodeURIComponent(sql)}`;
 const editor = (page) => page.locator('.cm-content');
@@ -101,7 +101,7 @@ describe('console', () => {
     await screenshot(page, 'console-transaction-light');
     await bar.getByRole('button', { name: 'Commit' }).click();
     await page.getByText('Committed.').waitFor();
-    assert.equal(await bar.count(), 0);
+    await bar.waitFor({ state: 'detached' });
 
     await execute(`BEGIN; INSERT INTO till VALUES (2); ${count}`);
     await cell('2 in till');
@@ -112,6 +112,7 @@ describe('console', () => {
     await execute(count);
     await cell('1 in till');
     await execute('DROP TABLE till');
+    await page.locator('.ag-cell', { hasText: '1 in till' }).waitFor({ state: 'detached' });
     await page.getByText('edited since run').waitFor({ state: 'detached' });
     assert.deepEqual(page.problems, []);
   });
@@ -129,13 +130,13 @@ describe('console', () => {
 
   test('completes tables and columns of the catalog', async () => {
     const page = await open(at(''));
-    await page.getByRole('treeitem', { name: /flights/ }).waitFor();
+    await page.locator('[data-node="default.flights"]').waitFor();
     await editor(page).click();
     await page.keyboard.type('SELECT * FROM fligh');
-    await page.locator('.cm-tooltip-autocomplete li', { hasText: 'flights' }).first().waitFor();
+    await completion(page, 'flights').waitFor();
     await page.keyboard.press('Tab');
     await page.keyboard.type(' WHERE flights.dis');
-    await page.locator('.cm-tooltip-autocomplete li', { hasText: 'distance' }).first().waitFor();
+    await completion(page, 'distance').waitFor();
     await screenshot(page, 'console-complete-light');
   });
 

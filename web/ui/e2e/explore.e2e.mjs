@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, describe, test } from 'node:test';
 import { checkAccessibility } from './axe.mjs';
-import { allRendered, browserForTests, eventually, token, url } from './browser.mjs';
+import { allRendered, browserForTests, completion, eventually, token, url } from './browser.mjs';
 
 async function api(method, path, body) {
   const response = await fetch(`${url}/api/v1${path}`, {
@@ -181,6 +181,8 @@ describe('exploring', () => {
   test('filters exclude values, and have defaults, scope and required values', async () => {
     const page = await open('/d/explore-filters');
     await page.getByRole('button', { name: /^City/ }).click();
+    // The values move the buttons below them when they arrive.
+    await page.getByRole('checkbox', { name: /Reno/ }).waitFor();
     await page.getByRole('button', { name: 'Is not' }).click();
     await page.getByRole('checkbox', { name: /Reno/ }).check();
     await page.getByText('Rows without a value (null) are included.').waitFor();
@@ -237,16 +239,20 @@ describe('exploring', () => {
     const page = await open(
       `/sql/new?sql=${encodeURIComponent('SELECT id,city FROM explore_orders WHERE city=$city AND ')}`,
     );
-    await page.getByRole('treeitem', { name: /default/ }).waitFor();
+    await page.locator('[data-node="default.explore_orders"]').waitFor();
     await page.locator('.cm-content').click();
     await page.keyboard.press('Control+End');
     await page.keyboard.type('amo');
-    await page.getByRole('option', { name: /amount/ }).waitFor();
+    await completion(page, 'amount').waitFor();
     await page.keyboard.press('Tab');
     await page.keyboard.type('>=$least');
     await page.getByRole('button', { name: 'Format', exact: true }).click();
     await page.locator('.cm-line').getByText('amount >= $least').waitFor();
     await page.getByTestId('validity').getByText('Valid SELECT').waitFor();
+    await eventually(
+      () => page.getByLabel('Type of $least').inputValue(),
+      (type) => type === 'Number',
+    );
     await page.getByRole('button', { name: /^Run Ctrl/ }).click();
     await page.getByText('Enter a value for $city.').waitFor();
     await page.getByLabel('Value of $city').fill("O'Hare, IL");

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { allRendered, browserForTests, screenshot, url } from './browser.mjs';
+import { allRendered, browserForTests, pressSequence, screenshot, url } from './browser.mjs';
 
 const focused = (page) =>
   page.evaluate(
@@ -20,8 +20,7 @@ describe('keyboard only', () => {
       ['a', '/activity/queries'],
       ['h', '/'],
     ]) {
-      await page.keyboard.press('g');
-      await page.keyboard.press(character);
+      await pressSequence(page, 'g', character);
       await page.waitForURL(url + path);
     }
     await page.keyboard.press('[');
@@ -84,9 +83,12 @@ describe('keyboard only', () => {
     );
     await page.keyboard.press('/');
     assert.equal(await focused(page), 'Find a table or column');
+    const flights = page.locator('[data-node="default.flights"]');
+    // Tables of other tests may precede it.
+    const position = await flights.evaluate((node) => [...node.parentElement.children].indexOf(node));
     await page.keyboard.press('Tab');
-    await page.keyboard.press('ArrowDown');
+    for (let i = 0; i < position; i++) await page.keyboard.press('ArrowDown');
     await page.keyboard.press('ArrowRight');
-    await page.getByRole('treeitem', { name: /delay/ }).waitFor();
+    await page.getByRole('treeitem', { name: /^delay/, level: 3 }).waitFor();
   });
 });

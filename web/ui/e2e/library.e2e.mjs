@@ -20,6 +20,7 @@ describe('the first steps of an administrator', () => {
 
   test('sample data is generated, certified, listed and removed', async () => {
     const page = await open('/?start');
+    await page.getByRole('button', { name: 'Try sample data' }).waitFor();
     await checkAccessibility(page, 'home-offers');
     await page.getByRole('button', { name: 'Try sample data' }).click();
     await page.waitForURL('**/d/sample-sales');

@@ -23,9 +23,16 @@ const { orders, model } = names;
 /** Follows the builder's previews, and returns a function that waits until the latest equals a SQL result. */
 function watchPreviews(page) {
   let latest = null;
-  page.on('response', async (response) => {
-    if (response.ok() && response.url().endsWith('/structured-queries/data'))
-      latest = await response.json().catch(() => latest);
+  let newest;
+  page.on('request', async (request) => {
+    if (!request.url().endsWith('/structured-queries/data')) return;
+    newest = request;
+    const result = await request
+      .response()
+      .then((response) => response?.ok() && response.json())
+      .catch(() => null);
+    // The response to an earlier request can arrive later.
+    if (result && request === newest) latest = result;
   });
   return async (statement) => {
     const expected = JSON.stringify(comparable(await sql(statement)));

@@ -60,6 +60,7 @@ describe('a model', () => {
     await page.getByLabel('Label of customer.town').fill('City');
     await checkAccessibility(page, 'model-fields');
     await button(page, 'Save').click();
+    await page.waitForURL(`${url}/models/${id}`);
     await page.getByText(`FROM MODEL('${id}')`).waitFor();
     const { resource } = await json(`models/${id}`);
     assert.deepEqual(resource.spec.fields, [{ name: 'customer.town', title: 'City' }]);

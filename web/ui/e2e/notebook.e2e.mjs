@@ -1,7 +1,15 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
 import { checkAccessibility } from './axe.mjs';
-import { browserForTests, eventually, screenshot, token, url } from './browser.mjs';
+import {
+  browserForTests,
+  completion,
+  eventually,
+  pressSequence,
+  screenshot,
+  token,
+  url,
+} from './browser.mjs';
 
 const title = `Written in the browser ${Date.now()}`;
 const slug = title.toLowerCase().replaceAll(' ', '-');
@@ -88,6 +96,8 @@ describe('a notebook edited in the browser', () => {
   test('retains its results, and its cells move by mouse and keyboard', async () => {
     const page = await open(`/n/${slug}`, { theme: 'dark' });
     await cell(page, 'query').getByRole('cell', { name: '3,000,000' }).waitFor();
+    // The cells are read-only until the editing session has connected.
+    await page.getByLabel('Notebook title').waitFor();
     const [first, second, chart, textCell] = await names(page);
     await cell(page, second).focus();
     await page.keyboard.press('Alt+ArrowUp');
@@ -106,8 +116,7 @@ describe('a notebook edited in the browser', () => {
 
     // Removing a query also removes its chart, and undo restores both.
     await cell(page, first).focus();
-    await page.keyboard.press('d');
-    await page.keyboard.press('d');
+    await pressSequence(page, 'd', 'd');
     await cell(page, 'Flights by airport').waitFor({ state: 'detached' });
     await page.getByText(/Removed by-airport and 1/).waitFor();
     await button(page.locator('.toast'), 'Undo').click();
@@ -176,19 +185,23 @@ describe('a notebook edited in the browser', () => {
 
   test('has comment threads on its cells', async () => {
     const page = await open(`/n/${slug}`);
+    await page.getByLabel('Notebook title').waitFor();
     await button(page, 'Comment on query').click();
     await page.keyboard.type('Is that all, @adm');
     await button(page.getByRole('list', { name: 'Users' }), 'admin').waitFor();
     await page.keyboard.press('Tab');
     await page.keyboard.type('?');
     await button(page, 'Comment').click();
-    await page.getByText('Is that all, @admin ?').waitFor();
+    await page.locator('.comment-text', { hasText: 'Is that all, @admin ?' }).waitFor();
     await screenshot(page, 'notebook-comments-light');
     await button(page, 'Resolve').click();
     await button(page, 'Show 1 resolved').waitFor();
     await button(page, 'Notebook menu').click();
     await page.getByRole('menuitem', { name: 'Versions' }).click();
-    await page.getByRole('dialog', { name: 'Versions' }).getByText(/now/).first().waitFor();
+    await page
+      .getByRole('dialog', { name: 'Versions' })
+      .getByRole('button', { name: /(just now|min ago).* current$/ })
+      .waitFor();
     await screenshot(page, 'notebook-versions-light');
     assert.deepEqual(page.problems, []);
   });
@@ -215,6 +228,7 @@ describe('a notebook edited in the browser', () => {
       buffer: Buffer.from(JSON.stringify(file)),
     });
     await page.waitForURL(`${url}/n/${slug}-2`);
+    await page.getByLabel('Notebook title').waitFor();
     await button(page, 'Run all').click();
     await page.getByRole('cell', { name: '42' }).waitFor();
     assert.equal(await page.title(), `${title} · Weir`);
@@ -238,7 +252,6 @@ describe('a notebook edited in the browser', () => {
 describe('a notebook for exploring', () => {
   const open = browserForTests();
   const name = `exploring-${Date.now()}`;
-  const completion = (page, text) => page.locator('.cm-tooltip-autocomplete li', { hasText: text }).first();
   const choose = async (page, menu, item) => {
     await button(page, menu).click();
     await page.getByRole('menuitem', { name: item }).click();

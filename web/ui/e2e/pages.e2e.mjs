@@ -7,7 +7,10 @@ describe('catalog', () => {
 
   test('shows a table: columns, snapshots, files, sample, readers', async () => {
     const page = await open('/catalog');
-    await page.getByRole('link', { name: /flights/ }).click();
+    await page
+      .getByRole('navigation', { name: 'Tables' })
+      .locator('[href="/catalog/default/flights"]')
+      .click();
     await page.getByRole('heading', { name: 'At a glance' }).waitFor();
     await page.getByText('3,000,000').first().waitFor();
     await page.getByRole('region', { name: 'Columns' }).getByLabel('primary key').waitFor();
@@ -17,7 +20,7 @@ describe('catalog', () => {
       .waitFor();
     await screenshot(page, 'catalog-light');
     await page.getByRole('tab', { name: /Snapshots/ }).click();
-    await page.getByText('current').waitFor();
+    await page.getByRole('row').getByText('current').waitFor();
     await screenshot(page, 'catalog-snapshots-light');
     await page.getByRole('tab', { name: /Files/ }).click();
     await page
@@ -53,6 +56,7 @@ describe('catalog', () => {
       await page.getByLabel('Tags').fill(tags);
       await screenshot(page, `catalog-describing-${owner ? 'dark' : 'light'}`);
       await page.getByLabel('Tags').press('Enter');
+      await edit.waitFor();
     };
     await saveMetadata('ops', 'core, sky high');
     await page.getByText('Owner: ops').waitFor();
@@ -96,6 +100,9 @@ describe('activity', () => {
     const page = await open('/d/on-time');
     await page.locator('.chart-card[data-cache]').first().waitFor();
     await page.goto(`${url}/activity`);
+    await page.waitForURL(`${url}/activity/queries`);
+    // The queries of other tests can fill the first page.
+    await page.goto(`${url}/activity/queries?origin=DASHBOARD&name=default/on-time`);
     await page
       .getByRole('cell', { name: /on-time/ })
       .first()

@@ -88,7 +88,7 @@ describe('reports and scheduled notebooks', () => {
     await form.getByText('The values now range from 5 to 30.').waitFor();
     await form.getByLabel('Threshold').fill('20');
     const { mailConfigured } = await api('GET', 'reporting/settings');
-    assert.equal(await form.getByText('Email is not configured').isVisible(), !mailConfigured);
+    await form.getByText('Email is not configured').waitFor({ state: mailConfigured ? 'hidden' : 'visible' });
     await page.keyboard.press('Escape');
     await form.getByText('You have unsaved changes.').waitFor();
     await checkAccessibility(page, 'report-form');
@@ -141,7 +141,10 @@ describe('reports and scheduled notebooks', () => {
     await page.locator('.page-body > [role=alert]').getByText('was deleted').first().waitFor();
     await button(page, 'Report menu').click();
     await page.getByRole('menuitem', { name: 'YAML' }).click();
-    assert.match(await page.getByLabel('The report as YAML').inputValue(), /threshold: 25/);
+    assert.match(
+      await page.getByRole('textbox', { name: 'The report as YAML' }).inputValue(),
+      /threshold: 25/,
+    );
     await page.keyboard.press('Escape');
     await button(page, 'Report menu').click();
     await page.getByRole('menuitem', { name: 'Move to trash' }).click();
@@ -159,6 +162,7 @@ describe('reports and scheduled notebooks', () => {
       ],
     });
     const page = await open(`/n/${name}`);
+    await page.getByLabel('Notebook title').waitFor();
     const doubled = page.getByRole('article', { name: 'doubled' });
     await select(page, '$city').selectOption("O'Hare");
     await doubled.getByRole('cell', { name: '10', exact: true }).waitFor();

@@ -92,7 +92,8 @@ describe('working with others', () => {
 
     await page.getByRole('button', { name: 'Dashboard menu' }).click();
     await page.getByRole('menuitem', { name: 'Move to trash' }).click();
-    await page.getByText(`“${title}” was moved to the trash.`).waitFor();
+    // The toast does not expire under the pointer.
+    await page.getByText(`“${title}” was moved to the trash.`).hover();
     assert.equal(await statusFor(reader), 404);
     await page.getByRole('button', { name: 'Undo' }).click();
     await page.getByRole('link', { name: 'Open', exact: true }).click();
@@ -118,7 +119,9 @@ describe('working with others', () => {
     await page.getByRole('link', { name: 'Trash' }).first().click();
     await page.getByText('30 days left').waitFor();
     await page.getByRole('button', { name: `Restore ${title}` }).click();
-    await page.getByText(`with a new link, ${slug}-restored`).waitFor();
+    await page.getByText(`with a new link, ${slug}-restored`).hover();
+    await page.getByRole('button', { name: 'Dismiss', exact: true }).click();
+    await page.getByText('The trash is empty.').waitFor();
     await trash(slug);
     await page.getByRole('link', { name: 'Home' }).first().click();
     await page.getByRole('region', { name: 'Recent' }).getByText(title).first().waitFor();
