@@ -147,10 +147,16 @@ describe('three users on two web servers', () => {
     const [{ query, state }] = await call(other, `notebooks/${slug}/background`);
     assert.equal(state, 'QUEUED');
     assert.equal((await call(other, `queries/${query}`)).state, 'QUEUED');
+    // The run can begin and end between two polls of a locator.
+    await ben.locator('#query').evaluate((cell) => {
+      new MutationObserver(() => {
+        window.sawRun ||= cell.innerText.includes('Started by admin');
+      }).observe(cell, { subtree: true, childList: true, characterData: true });
+    });
     writeFileSync(process.env.WEIR_WORKER_GO, '');
 
     // All users see the run, and then its result.
-    await ben.locator('#query').getByText('Started by admin').waitFor();
+    await ben.waitForFunction(() => window.sawRun);
     await screenshot(ben, 'notebook-background-light');
     for (const page of pages) await page.locator('#query').getByRole('columnheader', { name: 'k' }).waitFor();
     await ada.getByRole('button', { name: 'All 25,000' }).waitFor();
