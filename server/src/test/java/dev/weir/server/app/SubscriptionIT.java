@@ -136,6 +136,39 @@ class SubscriptionIT {
   }
 
   @Test
+  void shouldSendTheDashboardOfADroppedAuthorOnlyToUsers() throws Exception {
+    // Given
+    prepare("bequest");
+    addUser("heir", "\"#\"");
+    addUser("coheir", "\"#\"");
+    access.put(addUser("testator", "\"#\""), "Dashboard", "#-own", DASHBOARD);
+    String spec =
+        TestingAccess.report(
+            CHART.replace("#", "#-own"),
+            "\"mail\": {\"users\": [\"heir\"], \"to\": [\"coheir@example.com\"]}");
+    String report = access.put(access.admin, "Report", "#", spec);
+
+    // When
+    access.sql("DROP USER testator");
+
+    // Then
+    JsonNode run = send(report);
+    assertThat(run.path("state").asText()).as(run.toString()).isEqualTo("SENT");
+    assertThat(rowsSentTo("heir@example.com")).containsExactly("2,20");
+    assertThat(rowsSentTo("coheir@example.com")).containsExactly("2,20");
+    for (String disclosing :
+        List.of(
+            spec.replace("coheir@", "outsider@"),
+            spec + ", \"failuresTo\": \"outsider@example.com\"",
+            spec
+                + """
+                , "condition": {"chart": "pay", "column": "pay", "operator": "Above", "threshold": 99}""")) {
+      assertThat(send(access.put(access.admin, "Report", "#", disclosing)).toString())
+          .contains("FAILED", "testator, who is no longer a user");
+    }
+  }
+
+  @Test
   void shouldLetASubscriberOptOutWithoutSeeingTheReport() throws Exception {
     // Given
     prepare("bonuses");

@@ -6,6 +6,8 @@ import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
+import dev.weir.crds.report.Recipient;
+import dev.weir.crds.report.ReportSpec;
 import dev.weir.worker.run.JobAuthorResolver;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -87,6 +89,19 @@ final class Audience {
   boolean maySee(String address, @Nullable OutputAccess access) {
     Caller user = findUser(address);
     return user == null ? isExternal(address) : guard.forViewer(user).allows(access);
+  }
+
+  /**
+   * Returns whether a run can disclose more of a dashboard or notebook than its recipients see
+   * there: as rows, in an error message or as the outcome of a condition.
+   */
+  boolean receivesAuthorsRows(ReportSpec spec) {
+    String failuresTo = spec.failuresTo();
+    return (spec.condition() != null && spec.condition().chart() != null)
+        || (failuresTo != null && isExternal(failuresTo))
+        || spec.recipients().stream()
+            .map(Recipient::mail)
+            .anyMatch(mail -> mail == null || mail.to().stream().anyMatch(this::isExternal));
   }
 
   private boolean isExternal(String address) {

@@ -131,7 +131,11 @@ public final class ReportRunner implements JobHandler {
       ContentSummary content = attempt.target.content().orElse(null);
       Caller author = authors.load(run, stored.summary(), Stream.ofNullable(content).toList());
       attempt.access = OutputAccess.personal(author);
-      attempt.audience = new Audience(authors, author);
+      Audience audience = new Audience(authors, author);
+      if (content != null && audience.receivesAuthorsRows(report.getSpec())) {
+        authors.requireAuthors(content);
+      }
+      attempt.audience = audience;
       AlertCondition condition = report.getSpec().condition();
       if (condition != null) {
         attempt.alert = alert(attempt, condition, author);

@@ -52,8 +52,9 @@ public final class JobAuthorResolver {
    * Returns the identity under which a notebook or report runs: its author. With several authors,
    * only the privileges that they all have apply.
    *
-   * @param referenced the dashboard or notebook that a report sends. Its authors limit the rows. If
-   *     it was changed after the report, they count as authors of the report
+   * @param referenced the dashboard or notebook that a report sends. Its authors limit the rows
+   *     while they are users; see {@link #requireAuthors}. If it was changed after the report, they
+   *     count as authors of the report
    * @throws WeirException PERMISSION_DENIED if an author was dropped or may no longer edit the
    *     object
    */
@@ -74,7 +75,7 @@ public final class JobAuthorResolver {
       } else {
         used.authorship().userIds().stream()
             .filter(id -> !content.authorship().userIds().contains(id))
-            .map(id -> author(used, id))
+            .flatMap(id -> users.findForJob(used.key().tenant(), id).stream())
             .filter(user -> !user.admin())
             .forEach(user -> earlier.add(user.id()));
       }
@@ -83,6 +84,16 @@ public final class JobAuthorResolver {
         authors.stream().reduce(Caller::limitedBy).orElseThrow().withLimits(earlier).asUnattended();
     run.errorAccess(OutputAccess.personal(caller));
     return caller;
+  }
+
+  /**
+   * Checks that no author of a report's dashboard or notebook was dropped, which lifts a limit.
+   * Call it after {@link #load}, so that it also detects a concurrent drop.
+   *
+   * @throws WeirException PERMISSION_DENIED
+   */
+  public void requireAuthors(ContentSummary referenced) {
+    referenced.authorship().userIds().forEach(id -> author(referenced, id));
   }
 
   /** Returns the directory used to look up users. */
