@@ -62,7 +62,10 @@ class ExportIT {
   }
 
   private JsonNode export(String sql, String format) throws InterruptedException {
-    HttpResponse<String> response = submit(sql, format);
+    return awaitExport(submit(sql, format));
+  }
+
+  private JsonNode awaitExport(HttpResponse<String> response) throws InterruptedException {
     assertThat(response.statusCode()).as(response.body()).isEqualTo(202);
     JsonNode job = TestingApi.json(response);
     while (List.of("QUEUED", "RUNNING").contains(job.path("state").asText())) {
@@ -93,6 +96,20 @@ class ExportIT {
         .isEqualTo(
             "9007199254740993,'=1+1,1.50,2026-03-01,2026-03-01 10:00:00+00,\"[1, 2]\",,"
                 + "\"é🙂,\"\"\"");
+  }
+
+  @Test
+  void shouldNotRoundParameters() throws InterruptedException {
+    String request =
+        """
+        {"sql": "SELECT ? AS a, signbit(?) AS b, ? = 1e300 AS c, ? = 1e-300 AS d, ? AS e, ?::INT AS f, ? AS g",
+         "parameters": [12345678901234567.891, -0.0, 1e300, 1e-300, 7, null, "x"],
+         "format": "CSV", "name": "Jahr/é"}""";
+
+    byte[] file = fetch(awaitExport(admin.post("/api/v1/exports", request)));
+
+    assertThat(new String(file, StandardCharsets.UTF_8).lines())
+        .endsWith("12345678901234567.891,true,true,true,7,,x");
   }
 
   @Test

@@ -74,7 +74,6 @@ final class ChartRunner {
     try {
       return step.get();
     } catch (WeirException e) {
-
       PreparedChart.Structured structured = chart.structured();
       throw structured == null
           ? e

@@ -1,6 +1,8 @@
 package dev.weir.web.api.job;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.weir.contracts.query.ExportFormat;
+import dev.weir.contracts.query.ParameterDeserializer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,5 +22,6 @@ public record ExportRequest(
     @Nullable String name,
     @Nullable String namespace,
     @Nullable String cluster,
-    @Nullable List<@Nullable Object> parameters,
+    @JsonDeserialize(contentUsing = ParameterDeserializer.class)
+        @Nullable List<@Nullable Object> parameters,
     @Nullable String timeZone) {}

@@ -1,22 +1,16 @@
 package dev.weir.web.server.query;
 
 import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +28,6 @@ final class RequestBodies {
       JsonMapper.builder()
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .addModule(new SimpleModule().addDeserializer(Number.class, new SignedZeroDeserializer()))
           .build();
 
   private RequestBodies() {}
@@ -86,25 +79,5 @@ final class RequestBodies {
 
   private static String position(@Nullable JsonLocation at) {
     return at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
-  }
-
-  /**
-   * Reads a negative zero as a Double, because a BigDecimal has none. Only a decimal is written
-   * with further zeros, as in {@code -0.00}, and it retains its type.
-   */
-  private static final class SignedZeroDeserializer extends JsonDeserializer<Number> {
-    private static final Pattern NEGATIVE_ZERO = Pattern.compile("-0\\.0|-0(\\.0+)?[eE].+");
-
-    @Override
-    public Number deserialize(JsonParser parser, DeserializationContext context)
-        throws IOException {
-      if (!parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
-        return parser.getNumberValue();
-      }
-      if (NEGATIVE_ZERO.matcher(parser.getText()).matches()) {
-        return -0.0;
-      }
-      return parser.getDecimalValue();
-    }
   }
 }

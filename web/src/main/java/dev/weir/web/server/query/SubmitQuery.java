@@ -1,5 +1,7 @@
 package dev.weir.web.server.query;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.weir.contracts.query.ParameterDeserializer;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 @Schema(description = "A statement to run")
 public record SubmitQuery(
     String sql,
-    @Nullable List<@Nullable Object> parameters,
+    @JsonDeserialize(contentUsing = ParameterDeserializer.class)
+        @Nullable List<@Nullable Object> parameters,
     @Nullable String namespace,
     @Nullable String cluster,
     @Schema(format = "date-time") @Nullable String asOf,
