@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Derives from a policy's subquery a query that does not use the filtered row. While its rows stay
- * the same, so does the subquery's result for every filtered row. Stateless.
+ * Derives from a policy's subquery a query that uses neither the filtered row nor the time. While
+ * its rows stay the same, so does the subquery's result for any given row and time. Stateless.
  */
 public final class UncorrelatedRows {
   /** With USING, {@code *} does not show which side of an outer join has the key. */
@@ -16,23 +16,23 @@ public final class UncorrelatedRows {
 
   /** Returns the query in parentheses; empty if the subquery has an unsupported form. */
   public static Optional<String> of(TokenSpan subquery) {
-    if (!isCorrelated(subquery)) {
+    if (!varies(subquery)) {
       return Optional.of(subquery.text());
     }
     TokenSpan query = subquery.inside(0);
-    int from = query.find(i -> query.is(i, "FROM") && !query.is(i - 1, "DISTINCT"));
+    int from = findFrom(query);
     List<TokenSpan> clauses = query.from(from).match("FROM _ WHERE _").orElse(null);
     if (clauses == null
         || query.is(0, "WITH")
         || PolicySubqueries.occurIn(query.slice(0, from).text())
         || clauses.stream().anyMatch(UncorrelatedRows::hasFurtherClause)
-        || isCorrelated(clauses.getFirst())
+        || varies(clauses.getFirst())
         || clauses.getFirst().containsWord(OUTER_JOINS)) {
       return Optional.empty();
     }
     StringBuilder sql = new StringBuilder("(FROM " + clauses.getFirst().text() + " WHERE true");
     for (TokenSpan condition : conjuncts(clauses.getLast())) {
-      if (!isCorrelated(condition)) {
+      if (!varies(condition)) {
         sql.append(" AND (").append(condition.text()).append(')');
       } else if (PolicySubqueries.occurIn(condition.text())) {
         return Optional.empty();
@@ -41,8 +41,33 @@ public final class UncorrelatedRows {
     return Optional.of(sql + ")");
   }
 
-  private static boolean isCorrelated(TokenSpan tokens) {
-    return tokens.stream().anyMatch(token -> token.is(PolicySubqueries.ROW));
+  /** Returns whether additional rows in the derived queries provably cannot hide a filtered row. */
+  public static boolean isMonotonic(String filter) {
+    return conjuncts(TokenSpan.of(filter)).stream()
+        .allMatch(each -> !PolicySubqueries.occurIn(each.text()) || isMembership(each));
+  }
+
+  /** Matches {@code column IN (query)} and {@code EXISTS (query)}. */
+  private static boolean isMembership(TokenSpan condition) {
+    int open = condition.is(0, "EXISTS") ? 1 : 2;
+    if ((open == 2 && !condition.is(1, "IN"))
+        || !PolicySubqueries.opensQuery(condition, open)
+        || condition.after(open) != condition.size()) {
+      return false;
+    }
+    TokenSpan query = condition.inside(open);
+    // A call in the select list may be an aggregate, which the derived query omits.
+    return !varies(query)
+        || query.slice(0, findFrom(query)).stream().noneMatch(token -> token.is("("));
+  }
+
+  private static int findFrom(TokenSpan query) {
+    return query.find(i -> query.is(i, "FROM") && !query.is(i - 1, "DISTINCT"));
+  }
+
+  private static boolean varies(TokenSpan tokens) {
+    return VolatileCalls.occurIn(tokens)
+        || tokens.stream().anyMatch(token -> token.is(PolicySubqueries.ROW));
   }
 
   private static boolean hasFurtherClause(TokenSpan tokens) {

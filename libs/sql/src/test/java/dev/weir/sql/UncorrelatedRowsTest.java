@@ -16,6 +16,9 @@ class UncorrelatedRowsTest {
       (FROM t WHERE @.a BETWEEN a AND b AND c) | (FROM t WHERE true AND (c))
       (FROM t WHERE c OR a = @.a AND b) | (FROM t WHERE true)
       (FROM t WHERE CASE WHEN @.a AND b AND c THEN @.b END) | (FROM t WHERE true)
+      (SELECT a FROM t WHERE b > NOW() AND age > 1) | (FROM t WHERE true AND (age > 1))
+      (FROM t JOIN u ON a > current_date WHERE b) |
+      (SELECT now()) |
       (FROM t WHERE @.a IN (FROM u)) |
       (SELECT (FROM u) FROM t WHERE @.a) |
       (FROM t WHERE @.a UNION FROM u) |
@@ -26,5 +29,19 @@ class UncorrelatedRowsTest {
     TokenSpan tokens = TokenSpan.of(subquery.replace("@", PolicySubqueries.ROW));
 
     assertThat(UncorrelatedRows.of(tokens).orElse(null)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "b > now() AND a IN (SELECT a FROM t WHERE b > now()), true",
+    "EXISTS (FROM t WHERE b > now()), true",
+    "a NOT IN (FROM t), false",
+    "NOT EXISTS (FROM t), false",
+    "a IN (FROM t) IS FALSE, false",
+    "a IN (SELECT now()), false",
+    "a IN (SELECT max(a) FROM t WHERE b > now()), false"
+  })
+  void shouldRecognizeFiltersThatAdditionalRowsCannotNarrow(String filter, boolean expected) {
+    assertThat(UncorrelatedRows.isMonotonic(filter)).isEqualTo(expected);
   }
 }

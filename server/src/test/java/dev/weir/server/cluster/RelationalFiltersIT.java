@@ -390,6 +390,37 @@ class RelationalFiltersIT {
     assertThat(guard.forFetch(ann).allows(stored, ann.id())).isFalse();
   }
 
+  /** The guard does not know when an entitlement expired, so the test need not wait for that. */
+  @Test
+  void shouldHideAnOwnResultWhenAnExpiredEntitlementIsDeleted() {
+    gateway.run(
+        "CREATE TABLE passes AS SELECT 1 AS id, unnest(['ann', 'bob']) AS name, DATE '2001-01-01' AS expiry");
+    grant(
+        on("items", "id IN (SELECT id FROM passes WHERE name = current_user AND expiry > now())"));
+    QueryStatus stored = requests.sql().run(TestingQueryRunner.request(ann, IDS)).status();
+    OutputGuard guard = new OutputGuard(warehouse.meta(), requests.sql(), InstantSource.system());
+
+    gateway.run("UPDATE passes SET id = 2, name = 'ann' WHERE name = 'bob'");
+    assertThat(guard.forFetch(ann).allows(stored, ann.id())).isTrue();
+
+    gateway.run("DELETE FROM passes WHERE id = 1");
+    assertThat(guard.forFetch(ann).allows(stored, ann.id())).isFalse();
+  }
+
+  @Test
+  void shouldNotCompareEntitlementsWithAMacro() throws InterruptedException {
+    gateway.run("CREATE TABLE badges AS SELECT 1 AS id");
+    gateway.rows(ann, "CREATE MACRO lab.same(x) AS x");
+    grant(on("items", "id IN (SELECT lab.same(id) FROM badges)"));
+    QueryStatus failed = requests.sql().submit(TestingQueryRunner.request(ann, IDS)).await();
+    OutputGuard guard = new OutputGuard(warehouse.meta(), requests.sql(), InstantSource.system());
+
+    gateway.run("INSERT INTO badges VALUES (2)");
+
+    assertThat(failed.access().hasPolicySources()).isTrue();
+    assertThat(guard.forFetch(ann).allows(failed, ann.id())).isFalse();
+  }
+
   @Test
   void shouldMaskReturnedRowsAtTheTimeOfTheStatement() {
     gateway.run("CREATE TABLE embargoed AS SELECT 1 AS id, 'secret' AS note");

@@ -9,6 +9,7 @@ import dev.weir.sql.PolicySubqueries;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.TokenSpan;
 import dev.weir.sql.UncorrelatedRows;
+import dev.weir.sql.VolatileCalls;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Generates queries that compare the effect of a policy now with its effect on a stored output. Any
- * one of them that returns no row proves that the user has lost no access. Immutable.
+ * one of them that returns no row proves that the user has lost no access through a commit.
+ * Immutable.
  */
 final class EntitlementSql {
   private final Policy policy;
@@ -52,7 +54,9 @@ final class EntitlementSql {
     EntitlementSql sql = new EntitlementSql(policy, scans);
     List<String> queries = new ArrayList<>();
     sql.changedEntitlements().ifPresent(queries::add);
-    if (read.table() != null) {
+    // At the current time, the earlier policy would not show the rows that have expired since.
+    if (read.table() != null
+        && expressions(policy).map(TokenSpan::of).noneMatch(VolatileCalls::occurIn)) {
       queries.add(sql.lostRows(scan(relation.getName(), read.table())));
     }
     return queries;
@@ -60,6 +64,9 @@ final class EntitlementSql {
 
   /** Finds a difference in the rows of a subquery, without reading the filtered relation. */
   private Optional<String> changedEntitlements() {
+    boolean monotonic =
+        policy.getRowFiltersList().stream().allMatch(UncorrelatedRows::isMonotonic)
+            && policy.getColumnMasksMap().values().stream().noneMatch(PolicySubqueries::occurIn);
     List<String> differences = new ArrayList<>();
     for (TokenSpan subquery :
         expressions(policy).flatMap(each -> PolicySubqueries.list(each).stream()).toList()) {
@@ -67,11 +74,16 @@ final class EntitlementSql {
       if (rows.isEmpty()) {
         return Optional.empty();
       }
-      differences.add(
-          "EXISTS (FROM %1$s EXCEPT ALL FROM %2$s) OR EXISTS (FROM %2$s EXCEPT ALL FROM %1$s)"
-              .formatted(earlier(rows.get()), rows.get()));
+      differences.add(hasExtraRows(earlier(rows.get()), rows.get()));
+      if (!monotonic) {
+        differences.add(hasExtraRows(rows.get(), earlier(rows.get())));
+      }
     }
     return Optional.of("SELECT 1 WHERE " + String.join(" OR ", differences));
+  }
+
+  private static String hasExtraRows(String query, String other) {
+    return "EXISTS (FROM %s EXCEPT ALL FROM %s)".formatted(query, other);
   }
 
   /** Finds a row that was visible, and is now hidden or masked differently. */

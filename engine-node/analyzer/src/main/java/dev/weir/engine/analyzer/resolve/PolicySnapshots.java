@@ -1,8 +1,13 @@
 package dev.weir.engine.analyzer.resolve;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.query.OutputAccess.Snapshots;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.sql.ColumnReferences;
 import java.util.HashMap;
@@ -11,14 +16,21 @@ import java.util.stream.Stream;
 import org.apache.iceberg.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Records the snapshots with which a policy's subqueries can be evaluated again. Stateless. */
+/** Records the snapshots with which a policy's subqueries can be evaluated again. Thread-safe. */
 final class PolicySnapshots {
-  private PolicySnapshots() {}
+  private static final int CACHED_MAX = 2_000;
 
-  /** Returns null if the policy of the relation with this key reads no table. */
-  static @Nullable Snapshots of(
+  private final LoadingCache<String, ParsedStatement> parsed;
+
+  PolicySnapshots(StatementParser parser) {
+    parsed = Caffeine.newBuilder().maximumSize(CACHED_MAX).build(parser::parse);
+  }
+
+  /** Returns null if the policy of the relation with this key reads no table or is invalid. */
+  @Nullable Snapshots of(
       Policy policy, RelationKey key, Map<RelationKey, ResolvedRelation> relations) {
-    if (policy.getSourcesCount() == 0) {
+    if (policy.getSourcesCount() == 0
+        || !PolicySources.expressions(policy).allMatch(each -> readsOnlySources(policy, each))) {
       return null;
     }
     Map<String, Long> sources = new HashMap<>();
@@ -30,6 +42,21 @@ final class PolicySnapshots {
       }
     }
     return new Snapshots(find(policy, relations.get(key)), Map.copyOf(sources));
+  }
+
+  /**
+   * A failed query records its permissions too, and the comparison runs as the administrator. It
+   * must not call a macro, which a user may have written.
+   */
+  private boolean readsOnlySources(Policy policy, String expression) {
+    try {
+      ParsedStatement query = parsed.get("SELECT (" + expression + "\n)");
+      return query.root().loneExpression() != null
+          && query.references().stream()
+              .allMatch(table -> PolicySources.find(policy, table) != null);
+    } catch (WeirException invalid) {
+      return false;
+    }
   }
 
   private static @Nullable Long find(Policy policy, @Nullable ResolvedRelation relation) {

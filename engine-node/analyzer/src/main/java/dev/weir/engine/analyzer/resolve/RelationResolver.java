@@ -46,6 +46,7 @@ public final class RelationResolver {
   private final RelationSource meta;
   private final IcebergMetadataCache metadata;
   private final StatementParser parser;
+  private final PolicySnapshots policySnapshots;
   private final ForeignCatalog foreignCatalog;
   private final EngineConfig.Statement limits;
   private final Cache<String, ViewDefinition> views =
@@ -82,6 +83,7 @@ public final class RelationResolver {
     this.meta = meta;
     this.metadata = metadata;
     this.parser = parser;
+    this.policySnapshots = new PolicySnapshots(parser);
     this.limits = limits;
   }
 
@@ -285,7 +287,7 @@ public final class RelationResolver {
             OutputAccess.Source.of(
                 relation,
                 schemaId(relation),
-                PolicySnapshots.of(relation.getPolicy(), key, relations)));
+                policySnapshots.of(relation.getPolicy(), key, relations)));
       }
     }
 
