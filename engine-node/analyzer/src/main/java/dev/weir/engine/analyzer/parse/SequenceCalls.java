@@ -28,7 +28,7 @@ public final class SequenceCalls {
   private static final String OF_COLUMN = "pg_get_serial_sequence";
 
   private static final List<String> REPEATING =
-      List.of("nullif", "split_part", "fmod", "round_even");
+      List.of("nullif", "pg_op_nullif", "split_part", "fmod", "round_even");
 
   /** The operators and functions that evaluate each argument once. Any other may be a macro. */
   private static final Pattern EVALUATING_ONCE =

@@ -29,11 +29,13 @@ public final class StringComparisons {
       if (operation.operands().stream().noneMatch(StringComparisons::isUntyped)) {
         continue;
       }
-      UnknownLabels.warnings(operation, resolution).forEach(warnings::add);
       Operator operator = operation.operator();
       for (Expr operand : operation.operands()) {
         String name = operand instanceof Expr.Column column ? column.path().getLast() : "";
         LogicalType.Kind kind = columns.get(name);
+        if (kind != null) {
+          UnknownLabels.warnings(operation, resolution).forEach(warnings::add);
+        }
         if (kind == LogicalType.Kind.ENUM && operator.isOrdering()) {
           warnings.add(
               "The enum column %1$s is compared with a string in string order. For the order of the enum, write cast_to_type(value, %1$s)."

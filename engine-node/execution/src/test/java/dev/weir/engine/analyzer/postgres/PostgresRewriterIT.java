@@ -161,6 +161,30 @@ class PostgresRewriterIT {
   }
 
   @Test
+  void shouldNotComputeTheAggregateThatTypesStringAgg() throws SQLException {
+    for (String window : List.of("", "OVER (ORDER BY id)")) {
+      String sql = engines.prepare("SELECT string_agg(label, ',') " + window + " AS s FROM t");
+      try (Statement statement = engines.duck().createStatement();
+          ResultSet plan = statement.executeQuery("EXPLAIN (FORMAT JSON) " + sql)) {
+        assertThat(plan.next()).isTrue();
+        assertThat(plan.getString(2)).contains("string_agg(").doesNotContain("min(");
+      }
+    }
+  }
+
+  @Test
+  void shouldInferParametersInConvertedExpressions() throws SQLException {
+    for (String sql :
+        List.of(
+            "SELECT string_agg(coalesce(label, $1), ',') FROM t",
+            "SELECT date_trunc($1, seen) AS d FROM t GROUP BY d UNION SELECT seen FROM t")) {
+      assertThat(ParameterTypes.find(engines.duck(), engines.prepare(sql), Map.of()))
+          .as(sql)
+          .containsExactly("VARCHAR");
+    }
+  }
+
+  @Test
   void shouldRewriteThePartsOfCommands() {
     PostgresRewriter rewriter = engines.rewriter();
 

@@ -316,3 +316,9 @@ SELECT string_agg(label, ',' ORDER BY id DESC) || '.', string_agg(DISTINCT code,
 SELECT string_agg(b, ',' ORDER BY b), string_agg(b, '\x0d0a' ORDER BY b), string_agg(DISTINCT b, '\xff'::bytea), length(string_agg(b, NULL)) FROM (VALUES ('\x00ff5c'::bytea), ('a'::bytea), (NULL)) v(b)
 string_agg(code, '\x0d0a') OVER (ORDER BY id), (SELECT string_agg(DISTINCT u.code, ',' ORDER BY u.code) FILTER (WHERE u.paid) FROM t u WHERE u.id <= t.id) AS codes
 date_bin('7 days', day1, DATE '2001-01-01'), date_bin('1 day', day1, '2001-01-01 10:00'), date_bin('7 days', day1, seen), date_bin('1 day', seen, day1), date_bin('1 day', seen, '2001-01-01'), date_bin('1 day', '2025-07-01', '2001-01-01')
+
+-- Operands that are grouped by an alias or expand an array
+SELECT code AS c, sum(qty) FROM t GROUP BY c HAVING code <> 'x' UNION ALL SELECT label AS c, count(label) FROM t GROUP BY c ORDER BY 1, 2
+SELECT unnest(tags) AS tag, count(*) FROM t GROUP BY tag UNION ALL SELECT 'x', 1 ORDER BY 1, 2
+SELECT unnest(tags) AS tag FROM t UNION SELECT 'x' ORDER BY 1
+SELECT unnest(tags) AS tag, count(*) FROM t GROUP BY tag ORDER BY 1
