@@ -1,5 +1,7 @@
 package dev.weir.meta.stream;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.raft.ConditionalWrite;
@@ -9,6 +11,7 @@ import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.StreamKeys;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
 
 /** Waits until a table contains the streamed rows that are acknowledged so far. Thread-safe. */
@@ -16,13 +19,23 @@ public final class BacklogBarrier {
   /** Twice the default commit interval, and below the read timeouts of Iceberg clients. */
   private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
-  /** Leaves HTTP threads for the applier, which commits through the same server. */
-  private static final int WAITERS_MAX = 32;
+  /**
+   * Half of {@code quarkus.thread-pool.max-threads}. Each waiter occupies a thread of that pool,
+   * which also serves the applier's commit and every other catalog request.
+   */
+  private static final int WAITERS_MAX = 8;
+
+  private static final int TIMED_OUT_LOGS_MAX = 1_000;
 
   /** With this time of the last commit, the commit interval counts as elapsed. */
   private static final long DUE = 0;
 
   private final Semaphore waiters = new Semaphore(WAITERS_MAX);
+
+  /** The applied sequence, by log ID, at which a wait has timed out without any progress. */
+  private final Cache<String, Long> timedOut =
+      Caffeine.newBuilder().maximumSize(TIMED_OUT_LOGS_MAX).build();
+
   private final MetaLog log;
   private final KeyWatches watches;
   private final Clock clock;
@@ -35,15 +48,20 @@ public final class BacklogBarrier {
 
   /**
    * Waits for the present backlog, unless it {@link #isStalled} by then. Later rows do not extend
-   * the wait.
+   * the wait. After a timeout, no call waits until the applier makes progress.
    *
    * @return whether the table has a log, and may therefore have changed
    */
   public boolean await(String tenant, String table) throws InterruptedException {
     TableLog first = log.read(view -> TableLog.read(view, tenant, table));
-    if (first.appended() > first.applied() && waiters.tryAcquire()) {
+    String logId = first.tail().value().getLogId();
+    if (first.appended() > first.applied()
+        && !Objects.equals(timedOut.getIfPresent(logId), first.applied())
+        && waiters.tryAcquire()) {
       try {
-        awaitApplied(tenant, table, first.appended());
+        if (!awaitOutcome(tenant, table, first.appended())) {
+          timedOut.put(logId, first.applied());
+        }
       } finally {
         waiters.release();
       }
@@ -51,7 +69,8 @@ public final class BacklogBarrier {
     return first.appended() > 0;
   }
 
-  private void awaitApplied(String tenant, String table, long sequence)
+  /** Returns whether the record was applied, or the applier failed, before the timeout. */
+  private boolean awaitOutcome(String tenant, String table, long sequence)
       throws InterruptedException {
     long deadline = System.nanoTime() + WAIT_MAX.toNanos();
     try (KeyWatches.Watch watch =
@@ -59,12 +78,13 @@ public final class BacklogBarrier {
       while (deadline - System.nanoTime() > 0) {
         TableLog state = log.read(view -> TableLog.read(view, tenant, table));
         if (state.applied() >= sequence || log.read(view -> hasError(view, state))) {
-          return;
+          return true;
         }
         markDue(state);
         watch.await(deadline - System.nanoTime());
       }
     }
+    return false;
   }
 
   private void markDue(TableLog state) {
