@@ -43,18 +43,17 @@ class MembershipChangerIT {
   void shouldLetTheLastMemberLeadTheRemovalOfTheLeader() {
     try (TestingGroup group =
         TestingGroup.startOne(folder, 2, SNAPSHOT_EVERY_ENTRIES, TIMEOUT_MILLIS)) {
+      long term = group.node(group.awaitLeader()).orElseThrow().status().term();
       grow(group, 2);
       int leader = group.awaitLeader();
       RaftNode departing = group.node(leader).orElseThrow();
       RaftNode survivor = group.node(1 - leader).orElseThrow();
-      long term = departing.status().term();
 
       survivor.changeMembers(List.of(group.first(2).get(1 - leader)), TIMEOUT_MILLIS);
 
-      // Only a departing leader has the final entry. A further election may have made it one again.
+      // The departing member learns of a later term only if it votes before its removal.
       assertThat(survivor.status().peerIds()).hasSize(1);
-      assertThat(departing.status())
-          .matches(status -> status.peerIds().size() == 2 || status.term() > term + 1);
+      assertThat(departing.status().term()).isGreaterThan(term);
     }
   }
 
