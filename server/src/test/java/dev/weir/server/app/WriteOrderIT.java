@@ -108,6 +108,20 @@ class WriteOrderIT {
   }
 
   @Test
+  void shouldApplyValidBatchesBesideOneThatViolatesANewConstraint() throws Exception {
+    TestingLog sender =
+        TestingLog.of(local.node().streams(), local.node().metaNode().catalog("default"), "t");
+    run("ALTER TABLE t ADD UNIQUE (v)");
+    sender.append("{'id':1,'v':2}", "{'id':2,'v':1}");
+    sender.append("{'id':3,'v':2}");
+
+    run("DELETE FROM t WHERE id = 0");
+
+    assertThat(rows()).isEqualTo("[[1,2],[2,1]]");
+    assertThat(table().properties()).containsEntry("weir.stream.rejected-rows", "1");
+  }
+
+  @Test
   void shouldLeaveTheBacklogsOfOtherTables() throws Exception {
     send("{'id':2}");
 

@@ -142,8 +142,9 @@ public final class ChangeExecutor {
     try {
       return prepareAndCommit(table, changes, false, budget, context, beforeCommit);
     } catch (WeirException failure) {
-      // A Stream stops instead, because its source retains the rows.
-      if (!changes.isFromLog() || !violatesConstraint(failure)) {
+      // A Stream stops instead, because its source retains the rows. A log's applier first splits
+      // the set, because the rejection is conservative and must spare the valid records.
+      if (!changes.isOneLogRecord() || !violatesConstraint(failure)) {
         throw failure;
       }
       return prepareAndCommit(table, changes, true, budget, context, beforeCommit);

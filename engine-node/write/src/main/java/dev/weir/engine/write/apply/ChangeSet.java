@@ -58,8 +58,10 @@ public record ChangeSet(
     return new ChangeSet(table, tableUuid, cluster, segments, expected, updates, caller);
   }
 
-  boolean isFromLog() {
-    return updates.containsKey(LOG_ID);
+  /** Returns whether the set is a single record of a table's log. Each record has its own file. */
+  boolean isOneLogRecord() {
+    return updates.containsKey(LOG_ID)
+        && segments.stream().map(SegmentRef::location).distinct().count() == 1;
   }
 
   /** Returns whether the properties have their expected values. */
