@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.build.HostCommand;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.testing.TestingPostgresDatabase;
-import dev.weir.e2e.cluster.build.PythonEnvironment;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -23,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,8 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 @OnFlights
 @Tag("long") // starts dbt many times
 class DbtIT {
-  private static final Path EXAMPLE = RunningWeir.repositoryRoot().resolve("examples/dbt");
-  private static final String TEST_PACKAGES = "dbt-tests-adapter==1.20.0\npytest==8.4.2\n";
 
   private static RunningWeir weir;
   private static HostCommand python;
@@ -44,8 +40,7 @@ class DbtIT {
   @BeforeAll
   static void prepare(RunningWeir running) throws IOException {
     weir = running;
-    String requirements = Files.readString(EXAMPLE.resolve("requirements.txt")) + TEST_PACKAGES;
-    python = HostCommand.of(PythonEnvironment.python(requirements).toString());
+    python = DbtExample.python();
   }
 
   @Test
@@ -210,23 +205,8 @@ class DbtIT {
     return weir.succeed("token", "--user", name).out().strip();
   }
 
-  /** Copies the example, and returns the command that runs dbt on the copy. */
   private HostCommand copyExample(String schema, String token) throws IOException {
-    try (Stream<Path> files = Files.walk(EXAMPLE)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Path copy = project.resolve(EXAMPLE.relativize(file));
-        Files.createDirectories(copy.getParent());
-        Files.copy(file, copy);
-      }
-    }
-    Path profiles = project.resolve("profiles.yml");
-    Files.writeString(profiles, Files.readString(profiles).replace("bike_shop", schema));
-    return python
-        .and("-c", "from dbt.cli.main import cli; cli()", "--no-use-colors")
-        .in(project)
-        .with("PGHOST", "127.0.0.1")
-        .with("PGPORT", String.valueOf(weir.postgresPort()))
-        .with("DBT_ENV_SECRET_WEIR_TOKEN", token);
+    return DbtExample.copy(project, weir, schema, token);
   }
 
   private void writeModel(String name, String sql) throws IOException {

@@ -11,22 +11,22 @@ import java.time.Duration;
 import java.util.List;
 
 /** A real mail server on the loopback interface. */
-final class Mailbox implements AutoCloseable {
+public final class Mailbox implements AutoCloseable {
   private final GreenMail server;
 
-  Mailbox() {
+  public Mailbox() {
     ServerSetup setup = new ServerSetup(0, "127.0.0.1", "smtp");
     setup.setServerStartupTimeout(Duration.ofMinutes(1).toMillis());
     server = new GreenMail(setup);
     server.start();
   }
 
-  String url() {
+  public String url() {
     return "smtp://127.0.0.1:" + server.getSmtp().getPort() + "?tls=none";
   }
 
   /** Returns the decoded text and attachments of each message to an address, oldest first. */
-  List<String> mailsTo(String address) {
+  public List<String> mailsTo(String address) {
     return server
         .findReceivedMessages(user -> user.getEmail().equals(address), message -> true)
         .map(Mailbox::decode)
