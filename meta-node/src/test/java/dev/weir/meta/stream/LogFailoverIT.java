@@ -7,6 +7,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.AppendLogRequest;
 import dev.weir.contracts.meta.v1.LogSegment;
 import dev.weir.contracts.meta.v1.LogTable;
+import dev.weir.contracts.testing.FaultReport;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.RaftNode;
 import dev.weir.meta.raft.TestingGroup;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,7 @@ class LogFailoverIT {
       LogTable.newBuilder().setTenant("t").setUuid("u").addNamespace("n").setName("rows").build();
 
   private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
+  private final AtomicInteger failed = new AtomicInteger();
   private final AtomicBoolean stopped = new AtomicBoolean();
 
   @Test
@@ -55,12 +58,18 @@ class LogFailoverIT {
               .toList();
 
       // When
+      FaultReport report = new FaultReport("the leader of meta stops");
       for (int kills = 0; kills < 3; kills++) {
         int before = acknowledged.size();
         TestingGroup.await(() -> acknowledged.size() > before + 20);
         int leader = group.awaitLeader();
+        report.startRecovery();
         group.stop(leader);
         group.awaitLeader();
+        // Each sender may still record one acknowledgment of the old leader.
+        int byOldLeader = acknowledged.size() + senders.size();
+        TestingGroup.await(() -> acknowledged.size() > byOldLeader);
+        report.endRecovery();
         group.start(leader);
       }
       stopped.set(true);
@@ -70,7 +79,13 @@ class LogFailoverIT {
       Map<Long, String> bySequence = new TreeMap<>();
       acknowledged.forEach((file, sequence) -> bySequence.put(sequence, file));
       RaftNode leader = group.node(group.awaitLeader()).orElseThrow();
-      assertThat(leader.read(view -> LogBackup.files(view, "t")).get("u"))
+      var stored = leader.read(view -> LogBackup.files(view, "t")).get("u");
+      long lost = acknowledged.keySet().stream().filter(file -> !stored.contains(file)).count();
+      report
+          .failedRequests(failed.get(), failed.get() + acknowledged.size())
+          .lostWrites(lost, acknowledged.size())
+          .print();
+      assertThat(stored)
           .hasSize(acknowledged.size())
           .containsExactlyElementsOf(bySequence.values());
     }
@@ -96,12 +111,13 @@ class LogFailoverIT {
     }
   }
 
-  private static Optional<Long> append(RaftNode node, AppendLogRequest request) {
+  private Optional<Long> append(RaftNode node, AppendLogRequest request) {
     try {
       return Optional.of(
           new LogAppender(node, Clock.systemUTC()).append(request).getResults(0).getSequence());
     } catch (WeirException e) {
       assertThat(e.code()).isIn(ErrorCode.UNAVAILABLE, ErrorCode.COMMIT_STATE_UNKNOWN);
+      failed.incrementAndGet();
       return Optional.empty();
     }
   }

@@ -13,6 +13,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.BackgroundQuery;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.testing.FaultReport;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.engine.protocol.grpc.GatewayRpcServer;
 import dev.weir.meta.rest.IcebergRestRouter;
@@ -166,8 +167,12 @@ class GatewayRestartIT {
     String job = submit(sql);
     sent.await();
 
+    FaultReport report = new FaultReport("a gateway is lost during a job's commit");
+    report.startRecovery();
     loseGateway();
     assertThat(result(job)).isEqualTo(count);
+    report.endRecovery();
+    report.print();
     release.countDown();
 
     awaitTrue(() -> old.sql().running() == 0);

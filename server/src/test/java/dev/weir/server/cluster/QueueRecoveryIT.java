@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.RedisConfig;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.testing.FaultReport;
 import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.jdbc.JdbcStatements;
@@ -89,6 +90,7 @@ class QueueRecoveryIT {
     Coordination coordination = closing(new DatabaseCoordination(database, LIMITS));
 
     assertRecovery(
+        "PostgreSQL restarts",
         database,
         coordination,
         () -> {
@@ -106,6 +108,7 @@ class QueueRecoveryIT {
     Coordination coordination = closing(new DatabaseCoordination(database, LIMITS));
 
     assertRecovery(
+        "PostgreSQL drops all packets",
         database,
         coordination,
         () -> {
@@ -121,7 +124,8 @@ class QueueRecoveryIT {
     TestingRedis redis = startRedis();
     MetadataDatabase database = open(port);
 
-    assertRecovery(database, open(redis.config(), database), redis::kill, redis::start);
+    assertRecovery(
+        "Redis is killed", database, open(redis.config(), database), redis::kill, redis::start);
   }
 
   @Test
@@ -131,7 +135,12 @@ class QueueRecoveryIT {
     MetadataDatabase database = open(port);
     RedisConfig config = RedisConfig.parse("redis://127.0.0.1:" + proxy.port());
 
-    assertRecovery(database, open(config, database), proxy::blackHole, proxy::restore);
+    assertRecovery(
+        "Redis drops all packets",
+        database,
+        open(config, database),
+        proxy::blackHole,
+        proxy::restore);
   }
 
   @Test
@@ -153,7 +162,7 @@ class QueueRecoveryIT {
   }
 
   private void assertRecovery(
-      MetadataDatabase database, Coordination coordination, Step outage, Step repair)
+      String fault, MetadataDatabase database, Coordination coordination, Step outage, Step repair)
       throws Exception {
     // Given a running job, a lock, a subscriber and a stream of new jobs
     startWorker(database, coordination);
@@ -174,6 +183,8 @@ class QueueRecoveryIT {
     until("claims have expired", () -> refused.get() > 0 && System.nanoTime() - claimsExpire > 0);
     assertThatThrownBy(lock::close).isInstanceOf(WeirException.class);
     repair.run();
+    FaultReport report = new FaultReport(fault);
+    report.startRecovery();
 
     // Then jobs, locks and messages all work again
     int before = acknowledged.size();
@@ -187,9 +198,17 @@ class QueueRecoveryIT {
           return heard.get();
         });
     until("the lock is free", () -> coordination.locks().tryLock("scheduler").isPresent());
-    for (String id : acknowledged) {
-      assertThat(awaitEnd(coordination, id).state()).isEqualTo(JobState.SUCCEEDED);
-    }
+    List<Job> lost =
+        acknowledged.stream()
+            .map(id -> awaitEnd(coordination, id))
+            .filter(job -> job.state() != JobState.SUCCEEDED)
+            .toList();
+    report.endRecovery();
+    report
+        .failedRequests(refused.get(), refused.get() + acknowledged.size())
+        .lostWrites(lost.size(), acknowledged.size())
+        .print();
+    assertThat(lost).isEmpty();
 
     // And the running job was not started again
     longJobMayEnd.countDown();

@@ -7,6 +7,7 @@ import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.testing.FaultReport;
 import dev.weir.meta.rest.RestResponse;
 import dev.weir.storage.s3.TestingS3Server;
 import java.nio.file.Files;
@@ -86,6 +87,14 @@ class StoreRestartIT {
     assertThat(write.await().state()).isEqualTo(QueryState.CANCELLED);
     assertThat(read.await().state()).isEqualTo(QueryState.CANCELLED);
     s3.restart();
+    FaultReport report = new FaultReport("the object store restarts");
+    report.startRecovery();
+    long failed = 0;
+    for (QueryHandle statement : waiting) {
+      failed += statement.await().error() == null ? 0 : 1;
+    }
+    report.endRecovery();
+    report.failedRequests(failed, waiting.size()).print();
 
     for (QueryHandle statement : waiting) {
       assertThat(statement.await().error()).isNull();
