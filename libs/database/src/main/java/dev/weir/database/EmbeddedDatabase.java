@@ -58,13 +58,18 @@ final class EmbeddedDatabase implements AutoCloseable {
       lock.readLock().lock();
       H2Instance used = instance;
       try (Connection connection = used.pool().getConnection()) {
-        return Transactions.run(
-            connection,
-            open -> {
-              T result = work.run(open);
-              committingChanges.set(H2Instance.hasChanges(open));
-              return result;
-            });
+        T committed =
+            Transactions.run(
+                connection,
+                open -> {
+                  T result = work.run(open);
+                  committingChanges.set(H2Instance.hasChanges(open));
+                  return result;
+                });
+        if (committingChanges.get()) {
+          used.compactAfterCommit();
+        }
+        return committed;
       } catch (SQLException e) {
         boolean refused = e.getErrorCode() == org.h2.api.ErrorCode.DATABASE_IS_READ_ONLY;
         if (refused && !hasSpace(used)) {

@@ -9,7 +9,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.h2.engine.Database;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
@@ -25,7 +28,11 @@ import org.slf4j.LoggerFactory;
  */
 final class H2Instance implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(H2Instance.class);
+  private static final int COMMITS_PER_COMPACTION = 100;
+  private static final int LIVE_PERCENT_MIN = 50;
+  private static final int COMPACTION_BYTES = 256 << 10;
 
+  private final AtomicLong commits = new AtomicLong();
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
   private final AgroalDataSource pool;
   private final Database engine;
@@ -68,6 +75,26 @@ final class H2Instance implements AutoCloseable {
 
   AgroalDataSource pool() {
     return pool;
+  }
+
+  /**
+   * Counts a commit, and periodically rewrites the live pages of sparse chunks, so that their space
+   * can be reused. H2 does this in a background thread, which {@code WRITE_DELAY=0} disables. The
+   * next commit stores the pages. Never fails, because the caller's commit has succeeded.
+   */
+  void compactAfterCommit() {
+    if (commits.incrementAndGet() % COMMITS_PER_COMPACTION != 0) {
+      return;
+    }
+    try {
+      // The caller can be interrupted, and H2 closes the file after any failure of a compaction.
+      CompletableFuture.runAsync(
+              () -> store.compact(LIVE_PERCENT_MIN, COMPACTION_BYTES),
+              Thread.ofPlatform().name("compact-metadata-db")::start)
+          .join();
+    } catch (CompletionException e) {
+      LOG.warn("cannot compact the metadata DB", e.getCause());
+    }
   }
 
   /** Returns whether H2 has closed the file, as it does after any failed write. */
