@@ -70,9 +70,8 @@ class SoakIT {
         new Gauge("open files", probe::openFiles, 0, 20, 0),
         // The logs of Raft and RocksDB grow until their next checkpoint.
         new Gauge("meta MiB", probe::metaMib, 0, 24, 0),
-        // The query history grows until it has 50,000 entries of each kind, and H2 stores it
-        // sparsely.
-        new Gauge("database MiB", probe::databaseMib, 0, 16, 1),
+        // The query history grows until it has 50,000 entries of each kind.
+        new Gauge("database MiB", probe::databaseMib, 0, 16, 0.2),
         // Thinning starts at 100 snapshots, and retains one per table and minute for an hour.
         new Gauge("snapshots", probe::snapshots, 9, 20, 2),
         // Files are deleted 15 minutes after their snapshot. Each retained snapshot has its own
