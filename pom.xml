@@ -89,8 +89,8 @@
     <!-- Options of the test JVMs. Arrow needs java.nio opened, and gRPC 1.79 breaks Flight's zero-copy reads. The C2 compiler would use 40%
          of the CPU time and finish too late for most tests. With the default heap sizes, unproductive garbage collection used another 10%.
          Huge pages (Linux only) and skipping bytecode verification save more; tests that start the packaged product use its own options,
-         which verify. -->
-    <weir.jvm.args>-XX:TieredStopAtLevel=1 -Xss8m -XX:+UseSerialGC -Xms768m -Xmn384m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=192m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --add-opens=java.base/java.nio=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Darrow.flight.enable_zero_copy_read=false</weir.jvm.args>
+         which verify. By default, each 15% of growth of the code cache causes a full collection, which can pause a busy JVM for seconds. -->
+    <weir.jvm.args>-XX:TieredStopAtLevel=1 -Xss8m -XX:+UseSerialGC -Xms768m -Xmn384m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=192m -XX:SweeperThreshold=100 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --add-opens=java.base/java.nio=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Darrow.flight.enable_zero_copy_read=false</weir.jvm.args>
   </properties>
 
   <dependencyManagement>
