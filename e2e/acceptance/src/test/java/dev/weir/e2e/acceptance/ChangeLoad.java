@@ -11,6 +11,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 
 /**
  * Sends seeded upserts and deletes from a background thread, and tracks the rows that must result.
@@ -65,6 +69,23 @@ final class ChangeLoad implements AutoCloseable {
     }
     batch.forEach(change -> rows.compute(change.id(), (id, before) -> change.amount()));
     batches.incrementAndGet();
+  }
+
+  /** Sends a batch to the topic {@code changes}. */
+  static void produce(Producer<String, String> producer, List<Change> batch) throws Exception {
+    List<Future<RecordMetadata>> sent = new ArrayList<>();
+    for (Change change : batch) {
+      sent.add(producer.send(new ProducerRecord<>("changes", "" + change.id(), change.json())));
+    }
+    for (Future<RecordMetadata> each : sent) {
+      each.get();
+    }
+  }
+
+  /** Sends a batch to the table {@code from_api}, on the channel {@code load}. */
+  static void post(AcceptanceRestClient web, long offset, List<Change> batch) throws Exception {
+    String body = batch.stream().map(Change::json).collect(Collectors.joining("\n"));
+    web.call("POST", "/api/v1/tables/default.from_api/rows?channel=load&offset=" + offset, body);
   }
 
   /** Returns the expected rows as {@code id|amount}. */

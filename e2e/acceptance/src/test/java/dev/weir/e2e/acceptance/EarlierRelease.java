@@ -15,32 +15,51 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Release {@code d04b7dca}, built once from the repository's history and cached. */
+/** An earlier release, built once from the repository's history and cached. */
 final class EarlierRelease {
-  static final String TAG = "d04b7dca";
   private static final Path CLONE = Path.of(System.getProperty("weir.root"));
 
-  /** Maps the release's files to the paths at which {@link TestImages} expects them. */
-  private static final Map<String, String> FILES =
-      Map.of(
-          "local/target/quarkus-app", "server/target/quarkus-app",
-          "local/src/main/image", "dist/src/main/image",
-          "operator/target/quarkus-app", "operator/target/quarkus-app",
-          "charts", "charts");
-
   private final ClusterBinaries binaries;
+  private final String tag;
   private final Path root;
 
-  EarlierRelease(ClusterBinaries binaries) {
+  /**
+   * @param serverModule the Maven module that packages the release's server
+   * @param imageModule the Maven module that contains the image's entry point
+   */
+  private EarlierRelease(
+      ClusterBinaries binaries, String tag, String serverModule, String imageModule) {
     this.binaries = binaries;
-    this.root = binaries.cache().require("release", new InputHash().add(TAG), this::build);
+    this.tag = tag;
+    this.root =
+        binaries
+            .cache()
+            .require(
+                "release",
+                new InputHash().add(tag),
+                target -> build(target, serverModule, imageModule));
   }
 
-  private void build(Path target) throws IOException {
-    binaries.progress().report("building release " + TAG + " (first run only)");
+  /** Returns release {@code d04b7dca}. */
+  static EarlierRelease oldest(ClusterBinaries binaries) {
+    return new EarlierRelease(binaries, "d04b7dca", "local", "local");
+  }
+
+  /** Returns release {@code 16d4d706}. */
+  static EarlierRelease previous(ClusterBinaries binaries) {
+    return new EarlierRelease(binaries, "16d4d706", "server", "dist");
+  }
+
+  /** Returns the release's commit, which is also the tag of its images. */
+  String tag() {
+    return tag;
+  }
+
+  private void build(Path target, String serverModule, String imageModule) throws IOException {
+    binaries.progress().report("building release " + tag + " (first run only)");
     Path sources = Files.createDirectory(target.resolve("sources"));
     Path archive = sources.resolve("sources.tar");
-    HostCommand.of("git", "archive", TAG).in(CLONE).writeTo(archive, "export release " + TAG);
+    HostCommand.of("git", "archive", tag).in(CLONE).writeTo(archive, "export release " + tag);
     HostCommand.of("tar", "-xf", archive.toString()).in(sources).run("unpack the release");
     HostCommand.of(
             "./mvnw",
@@ -48,7 +67,7 @@ final class EarlierRelease {
             "-q",
             "package",
             "-pl",
-            "local,operator",
+            serverModule + ",operator",
             "-am",
             "-DskipTests",
             "-Dweir.tests.uncompiled=true")
@@ -60,8 +79,15 @@ final class EarlierRelease {
         .with("JAVA_HOME", System.getProperty("java.home"))
         .in(sources)
         .within(Duration.ofMinutes(30))
-        .run("build release " + TAG);
-    for (Map.Entry<String, String> file : FILES.entrySet()) {
+        .run("build release " + tag);
+    // Maps the release's files to the paths at which TestImages expects them.
+    Map<String, String> files =
+        Map.ofEntries(
+            Map.entry(serverModule + "/target/quarkus-app", "server/target/quarkus-app"),
+            Map.entry(imageModule + "/src/main/image", "dist/src/main/image"),
+            Map.entry("operator/target/quarkus-app", "operator/target/quarkus-app"),
+            Map.entry("charts", "charts"));
+    for (Map.Entry<String, String> file : files.entrySet()) {
       Path moved = target.resolve(file.getValue());
       Files.createDirectories(moved.getParent());
       Files.move(sources.resolve(file.getKey()), moved);
@@ -71,19 +97,22 @@ final class EarlierRelease {
 
   /** Loads the release's images, and installs its chart with its CRDs. */
   void install(TestCluster cluster) {
-    install(cluster, images(false).server(), TAG);
+    install(
+        cluster,
+        images(false).server().withEnv("JAVA_TOOL_OPTIONS", OperatedCluster.SHORT_LIVED_JVM),
+        tag);
   }
 
   /** Like {@link #install}, with the AOT cache that the released data plane image has. */
   void installTrained(TestCluster cluster) {
-    install(cluster, images(true).server(), TAG + "-trained");
+    install(cluster, images(true).server(), tag + "-trained");
   }
 
   private void install(TestCluster cluster, ContainerImage server, String serverTag) {
     cluster.load(tagged(server, serverTag));
-    cluster.load(tagged(images(false).operator(), TAG));
+    cluster.load(tagged(images(false).operator(), tag));
     new WeirRelease(root, binaries)
-        .install(cluster.kubeconfig(), List.of("image.tag=" + TAG, "dataPlane.tag=" + serverTag));
+        .install(cluster.kubeconfig(), List.of("image.tag=" + tag, "dataPlane.tag=" + serverTag));
   }
 
   private TestImages images(boolean trained) {

@@ -44,7 +44,7 @@ final class OperatedCluster {
    * Options for pods that end before their optimizing compiler has repaid its CPU time. {@link
    * ArchiveAcceptanceIT} verifies the bytecode.
    */
-  private static final String SHORT_LIVED_JVM =
+  static final String SHORT_LIVED_JVM =
       "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
   private static OperatedCluster shared;

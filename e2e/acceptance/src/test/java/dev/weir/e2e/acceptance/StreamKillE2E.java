@@ -27,15 +27,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,9 +112,9 @@ class StreamKillE2E {
             .pgbench()
             .and("--no-vacuum", "--client=2", "--rate=100", "--time=7200")
             .startDetached(folder.resolve("pgbench.log"));
-    try (Producer<String, String> producer = producer(servers)) {
-      ChangeLoad kafka = new ChangeLoad((offset, batch) -> produce(producer, batch));
-      ChangeLoad api = new ChangeLoad((offset, batch) -> post(web, offset, batch));
+    try (Producer<String, String> producer = servers.producer()) {
+      ChangeLoad kafka = new ChangeLoad((offset, batch) -> ChangeLoad.produce(producer, batch));
+      ChangeLoad api = new ChangeLoad((offset, batch) -> ChangeLoad.post(web, offset, batch));
       try (kafka;
           api) {
         apply("stream-kill-streams.yaml");
@@ -227,30 +221,6 @@ class StreamKillE2E {
 
   private static long count(AcceptanceRestClient web, String table) throws Exception {
     return web.sql("SELECT count(*) FROM " + table).path(0).path(0).asLong();
-  }
-
-  private static Producer<String, String> producer(StreamSourceServers servers) {
-    return new KafkaProducer<>(
-        Map.of("bootstrap.servers", servers.kafkaAddress()),
-        new StringSerializer(),
-        new StringSerializer());
-  }
-
-  private static void produce(Producer<String, String> producer, List<ChangeLoad.Change> batch)
-      throws Exception {
-    List<Future<RecordMetadata>> sent = new ArrayList<>();
-    for (ChangeLoad.Change change : batch) {
-      sent.add(producer.send(new ProducerRecord<>("changes", "" + change.id(), change.json())));
-    }
-    for (Future<RecordMetadata> each : sent) {
-      each.get();
-    }
-  }
-
-  private static void post(AcceptanceRestClient web, long offset, List<ChangeLoad.Change> batch)
-      throws Exception {
-    String body = batch.stream().map(ChangeLoad.Change::json).collect(Collectors.joining("\n"));
-    web.call("POST", "/api/v1/tables/default.from_api/rows?channel=load&offset=" + offset, body);
   }
 
   private static String text(String columns, String table) {

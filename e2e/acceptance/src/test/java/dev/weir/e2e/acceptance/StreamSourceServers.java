@@ -15,6 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 /** A PostgreSQL server with logical replication and a Kafka broker, on pods. */
 final class StreamSourceServers {
@@ -77,8 +80,11 @@ final class StreamSourceServers {
         .formatted(postgresPort, USER, password);
   }
 
-  String kafkaAddress() {
-    return "127.0.0.1:" + kafkaPort;
+  Producer<String, String> producer() {
+    return new KafkaProducer<>(
+        Map.of("bootstrap.servers", "127.0.0.1:" + kafkaPort),
+        new StringSerializer(),
+        new StringSerializer());
   }
 
   HostCommand pgbench() {

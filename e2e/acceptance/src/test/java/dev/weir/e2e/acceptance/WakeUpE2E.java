@@ -184,15 +184,15 @@ class WakeUpE2E {
   void shouldResumeASuspendedClusterForAQuery() throws Exception {
     double current = print("this build", measure("wake-up"));
 
-    EarlierRelease release = new EarlierRelease(operated.binaries());
+    EarlierRelease release = EarlierRelease.oldest(operated.binaries());
     Installation.remove(operated.cluster(), operated.binaries(), client);
     try {
       release.installTrained(operated.cluster());
-      double earlier = print(EarlierRelease.TAG, measure("wake-up-earlier"));
+      double earlier = print(release.tag(), measure("wake-up-earlier"));
       System.out.printf(
           Locale.ROOT,
           "FIGURE suspended cluster to first row ÷ %s: %.2f%n",
-          EarlierRelease.TAG,
+          release.tag(),
           current / earlier);
     } finally {
       Installation.install(

@@ -1,11 +1,10 @@
-# Resources that release d04b7dca accepts. UpgradeE2E replaces the upper-case placeholders.
+# Resources that release d04b7dca accepts. UpgradedStack replaces the upper-case placeholders.
 apiVersion: weir.dev/v1alpha1
 kind: Warehouse
 metadata: {name: weir}
 spec:
   storage: {s3: {endpoint: "S3_URL", bucket: example-lake, secretRef: {name: lake-s3}}}
-  # The upgrade guide recommends this parameter for the earlier release.
-  database: {external: {url: "POSTGRES_URL?prepareThreshold=0", secretRef: {name: lake-postgres}}}
+  database: {external: {url: "POSTGRES_URL", secretRef: {name: lake-postgres}}}
   redis: {external: {url: "REDIS_URL", secretRef: {name: lake-redis}}}
   meta: {replicas: 3}
   worker: {replicasMin: 1, replicasMax: 1}
