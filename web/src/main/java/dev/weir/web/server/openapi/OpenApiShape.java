@@ -107,6 +107,7 @@ public class OpenApiShape implements OASFilter {
             "Source",
             "Version",
             "Producer",
+            "Snapshots",
             "FilterFinding",
             "Topic",
             "TableRoles")
