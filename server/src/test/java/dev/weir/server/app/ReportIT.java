@@ -22,6 +22,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -46,8 +48,12 @@ class ReportIT {
       spec:
         warehouseRef: { name: local }
         title: %s
-        schedule: { cron: "0 7 1 1 *" }
-      """;
+        schedule: { cron: "0 7 1 MONTH *" }
+      """
+          // The schedule must not become due during a test.
+          .replace(
+              "MONTH",
+              Integer.toString(YearMonth.now(ZoneOffset.UTC).plusMonths(6).getMonthValue()));
 
   private static TestingMailbox mails;
 
