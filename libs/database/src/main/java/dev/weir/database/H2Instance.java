@@ -80,7 +80,7 @@ final class H2Instance implements AutoCloseable {
   /**
    * Counts a commit, and periodically rewrites the live pages of sparse chunks, so that their space
    * can be reused. H2 does this in a background thread, which {@code WRITE_DELAY=0} disables. The
-   * next commit stores the pages. Never fails, because the caller's commit has succeeded.
+   * next commit stores the pages. A failure is only logged: the caller's commit has succeeded.
    */
   void compactAfterCommit() {
     if (commits.incrementAndGet() % COMMITS_PER_COMPACTION != 0) {
