@@ -45,7 +45,7 @@ class LimitedBucketIT {
       RunningWeir.Outcome limited = weir.run("doctor");
       assertThat(limited.exitCode()).isOne();
       assertThat(limited.out())
-          .contains("ignores If-None-Match; the locks of", "lacks multipart uploads");
+          .contains("ignores If-None-Match; the checkpoints of", "lacks multipart uploads");
 
       store.set(Deviation.IS_IN_IRELAND);
       assertThat(weir.run("doctor").out()).contains("Set WEIR_STORAGE_REGION to eu-west-1.");
