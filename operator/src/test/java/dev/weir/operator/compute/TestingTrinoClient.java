@@ -18,6 +18,15 @@ record TestingTrinoClient(String host, int port, Path ca) {
     return submit(sql).finish();
   }
 
+  /** Runs a statement and returns the name of its error, or an empty string if it succeeds. */
+  String errorName(String sql) throws IOException {
+    JsonNode page = submit(sql).page;
+    while (page.has("nextUri")) {
+      page = call(page.path("nextUri").asText());
+    }
+    return page.at("/error/errorName").asText();
+  }
+
   Query submit(String sql) throws IOException {
     return new Query(
         this, call("https://" + host + ":" + port + "/v1/statement", "--data-binary", sql));

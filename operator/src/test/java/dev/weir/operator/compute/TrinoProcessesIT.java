@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.component.TlsIdentity;
+import dev.weir.contracts.testing.FaultReport;
 import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.contracts.trino.TrinoProperties;
 import dev.weir.crds.warehouse.Warehouse;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,6 +67,7 @@ class TrinoProcessesIT {
   private static final String GATEWAY = "local-gateway.default.svc";
   private static final String STORE_KEY = "the-store's \"key\"";
   private static final int ROWS = 6000;
+  private static final int JOINED_ROWS = 10_000_000;
 
   /** A scan of 100 files whose result exceeds Trino's buffers, so that it waits for its client. */
   private static final String SCAN =
@@ -215,6 +218,44 @@ class TrinoProcessesIT {
 
   @Test
   @Order(4)
+  void shouldDistributeAJoinThatExceedsTheMemoryOfOneWorker() throws Exception {
+    // Given a join whose hash table exceeds limits.memory
+    trino.run("CREATE SCHEMA weir.large");
+    trino.run(
+        """
+        CREATE TABLE weir.large.links AS SELECT id, (7 * id + 1) %% %d AS target
+        FROM TABLE(sequence(start => 0, stop => %<d - 1)) AS s(id)"""
+            .formatted(JOINED_ROWS));
+    String join =
+        "SELECT sum(bitwise_xor(a.id, b.target)) FROM weir.large.links a JOIN weir.large.links b ON a.target = b.id";
+    assertThat(trino.errorName(join)).isEqualTo("EXCEEDED_LOCAL_MEMORY_LIMIT");
+    assertThat(trino.run("SELECT count_if(target >= 0) FROM weir.large.links"))
+        .as("the next query of the same worker")
+        .hasToString("[" + JOINED_ROWS + "]");
+
+    // When
+    FaultReport report = new FaultReport("a Trino join exceeds the memory of one worker");
+    report.startRecovery();
+    for (TestingTrinoPod added :
+        List.of(startPod(WORKER, "third", SPEC), startPod(WORKER, "fourth", SPEC))) {
+      added.awaitReady();
+    }
+    awaitHeartbeats(3);
+    awaitWorkers(3);
+    List<JsonNode> result = trino.run(join);
+    report.endRecovery();
+    report.print();
+
+    // Then
+    long expected =
+        LongStream.range(0, JOINED_ROWS)
+            .map(id -> id ^ ((7 * (7 * id + 1) + 1) % JOINED_ROWS))
+            .sum();
+    assertThat(result).hasToString("[" + expected + "]");
+  }
+
+  @Test
+  @Order(5)
   void shouldStopTheCoordinatorAfterItsQueries() throws Exception {
     // Given
     TestingTrinoClient.Query scan = trino.submit(SCAN);
@@ -233,7 +274,7 @@ class TrinoProcessesIT {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void shouldReportAnUnknownPropertyInTheTerminationMessage() throws Exception {
     TestingTrinoPod broken = startPod(WORKER, "broken", "trinoProperties: {task.misspelt: '1'}");
 
@@ -265,11 +306,13 @@ class TrinoProcessesIT {
     ObjectMapper json = new ObjectMapper();
     Eventually.holds(
         () -> {
+          JsonNode failed = json.readTree(coordinator.run("request.sh", "/v1/node/failed"));
+          assertThat(failed.isArray()).as("a node list").isTrue();
+          // A worker that has left may still be listed, as failed.
           assertThat(json.readTree(coordinator.run("request.sh", "/v1/node")))
+              .filteredOn(node -> !failed.findValues("uri").contains(node.required("uri")))
               .hasSize(workers)
               .allMatch(node -> node.path("recentSuccesses").asDouble() > 0);
-          assertThat(json.readTree(coordinator.run("request.sh", "/v1/node/failed")))
-              .hasToString("[]");
         });
   }
 
