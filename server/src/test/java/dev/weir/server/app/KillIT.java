@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.testing.FaultReport;
 import dev.weir.server.testing.TestingQueryRunner;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -127,9 +128,15 @@ class KillIT {
     }
     assertThat(process.waitFor()).isEqualTo(SIGKILL_EXIT);
 
+    FaultReport report = new FaultReport("the standalone process is killed");
+    report.startRecovery();
     try (TestingLocal node = new TestingLocal(folder.resolve("data"))) {
       String[] state = state(node, "t").split(",");
       int rows = Integer.parseInt(state[0]);
+      report.endRecovery();
+      report
+          .lostWrites(Math.max(0, acknowledged - rows / KilledProcess.BATCH_ROWS), acknowledged)
+          .print();
       assertThat(rows % KilledProcess.BATCH_ROWS).isZero();
       assertThat(state[1]).isEqualTo(state[0]);
       assertThat(rows / KilledProcess.BATCH_ROWS).isBetween(acknowledged, acknowledged + 1);
