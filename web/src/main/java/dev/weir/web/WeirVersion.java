@@ -7,7 +7,7 @@ import java.util.Properties;
 
 /** The Weir version of this build. */
 public final class WeirVersion {
-  /** The Maven project version, for example {@code 0.1.0-SNAPSHOT}. */
+  /** The Maven project version, for example {@code 0.2.0}. */
   public static final String CURRENT = load();
 
   private WeirVersion() {}

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the rendered Helm chart. */
 class HelmChartIT {
-  private static final String VERSION = "0.1.0-SNAPSHOT";
+  private static final String VERSION = "0.2.0";
   private static final Map<String, String> SELECTOR =
       Map.of("app.kubernetes.io/name", "weir-operator");
   private static final String[] MONITORING = {
