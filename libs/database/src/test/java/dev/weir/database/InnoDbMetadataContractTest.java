@@ -46,8 +46,10 @@ abstract class InnoDbMetadataContractTest extends MetadataContractTest {
   /** Deletes the rows, which is much faster than creating the tables again. */
   @AfterEach
   void clearDatabase() throws SQLException {
+    // MySQL truncates the list at 1,024 bytes by default, and MariaDB at 1 MiB.
     String tables =
-        "SELECT GROUP_CONCAT('DELETE FROM ', table_name SEPARATOR ';') FROM information_schema.tables"
+        "SELECT /*+ SET_VAR(group_concat_max_len = 1048576) */"
+            + " GROUP_CONCAT('DELETE FROM ', table_name SEPARATOR ';') FROM information_schema.tables"
             + " WHERE table_schema = DATABASE() AND table_name <> 'flyway_schema_history'";
     server.run(name, server.queryValue(name, tables));
   }
