@@ -38,9 +38,7 @@ record AuthorRule(UserDirectory users, ContentSummary old, ObjectNode before) {
   private Authorship decide(Caller caller, ObjectNode after, Sharing sharing, Authorship change) {
     Authorship stored = old.authorship();
     boolean byApplier = Teams.mayDeclare(caller) && change.userIds().equals(List.of(caller.id()));
-    // Any user can write the annotation, and an administrator's edit would carry it along.
-    boolean declared =
-        byApplier && isMarked(after) && (old.identity().declared() || !isMarked(before));
+    boolean declared = byApplier && isMarked(after);
     Difference difference = ExecutableSpec.compare(before, after);
     return switch (difference) {
       case NONE -> stored;

@@ -286,22 +286,12 @@ public final class ContentWriter {
 
   /**
    * Removes a {@code managed-by} annotation that a user wrote, because an administrator's edit
-   * would carry it along and declare the object. Earlier releases stored such annotations. An
-   * applier that adopts one of those objects finds the annotation missing, and stores the resource
-   * again.
+   * would carry it along and declare the object.
    */
   private static ObjectNode withoutUntrustedMark(
       Caller caller, ContentKey key, ObjectNode submitted, Optional<StoredContent> old) {
-    if (!ContentIdentity.isMarkedAsDeclared(submitted)) {
-      return submitted;
-    }
-    boolean carried =
-        old.filter(stored -> !stored.summary().identity().declared())
-            .map(stored -> ResourceDocument.read(stored.resource()))
-            .filter(ContentIdentity::isMarkedAsDeclared)
-            .isPresent();
-    if (!carried
-        && Referrer.ofDraft(caller, key, submitted, old.map(StoredContent::summary)).declared()) {
+    if (!ContentIdentity.isMarkedAsDeclared(submitted)
+        || Referrer.ofDraft(caller, key, submitted, old.map(StoredContent::summary)).declared()) {
       return submitted;
     }
     ObjectNode unmarked = submitted.deepCopy();

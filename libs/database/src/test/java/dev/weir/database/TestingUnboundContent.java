@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.database.content.ContentReferences;
 import dev.weir.database.content.ContentRepository;
 import dev.weir.database.content.Referrer;
+import dev.weir.database.content.StoredContent;
 import dev.weir.database.content.TrashRepository;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
@@ -33,6 +34,10 @@ public final class TestingUnboundContent {
     for (String name : List.of("kept", "taken", "gone", "reapplied")) {
       store(database, report(name, name));
     }
+    store(database, marked("applied", "admin", "admin"));
+    store(database, marked("edited", "admin", "ada"));
+    store(database, marked("forged", "ada", "admin"));
+    trash(database, marked("discarded", "ada", "ada"));
     trash(database, report("trashed", "kept"));
     store(database, row("model", "trips", 10, "", "{}"));
     store(
@@ -60,6 +65,23 @@ public final class TestingUnboundContent {
 
     assertThat(resolve(database, ContentKind.REPORT, "taken")).isEqualTo("ops~taken-2");
     assertThat(resolve(database, ContentKind.REPORT, "trashed-2")).isEqualTo("ops~kept");
+    for (String slug : List.of("applied", "edited", "forged", "discarded-2")) {
+      StoredContent stored =
+          new ContentRepository(database)
+              .find(new ContentKey("t", ContentKind.NOTEBOOK, slug))
+              .orElseThrow();
+      assertThat(stored.summary().identity().declared())
+          .as(slug)
+          .isEqualTo(slug.equals("applied"))
+          .isEqualTo(stored.resource().contains("managed-by"));
+    }
+  }
+
+  private static ObjectNode marked(String slug, String owner, String author) {
+    return row("notebook", slug, 10, DECLARED, "{}")
+        .put("owner", owner)
+        .put("authors", author)
+        .put("authored_at", 10);
   }
 
   private static String resolve(MetadataDatabase database, ContentKind kind, String name) {

@@ -259,7 +259,7 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
    * @throws WeirException RESOURCE_NOT_FOUND
    */
   public ObjectNode readVersion(Caller caller, Slug slug, long version) {
-    StoredContent unused = readWithoutVisit(caller, slug.text());
+    ContentSummary current = readWithoutVisit(caller, slug.text()).summary();
     return dependencies
         .versions()
         .find(key(caller, slug), version)
@@ -268,6 +268,7 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
                 find(caller, slug)
                     .filter(stored -> stored.version() == version)
                     .map(StoredContent::resource))
+        .map(current.identity()::withoutUntrustedMark)
         .map(ResourceDocument::read)
         .orElseThrow(
             () ->

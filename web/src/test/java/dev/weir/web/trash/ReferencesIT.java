@@ -14,6 +14,7 @@ import dev.weir.database.content.ContentSummary;
 import dev.weir.database.content.StoredContent;
 import dev.weir.database.identity.ContentKey;
 import dev.weir.database.identity.ContentKind;
+import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.web.WebNode;
 import dev.weir.web.api.content.TrashItem;
 import dev.weir.web.api.content.TrashRequest;
@@ -143,16 +144,36 @@ class ReferencesIT {
   @Test
   void shouldNotTrustAUsersAnnotationThatAnEarlierReleaseStored() {
     putNotebook(bob, "legacy", false);
-    ObjectNode marked = ResourceDocument.read(stored("legacy").resource());
-    marked.withObject("/metadata/annotations").put(ApiGroup.MANAGED_BY, "resource");
-    replaceStored(stored("legacy").summary(), marked.toString());
+    markAsEarlierRelease("legacy");
 
+    assertThatThrownBy(() -> putReport(ada, "inherited", "legacy", true))
+        .hasMessageContaining("is not declared");
     saveAgainAsAdministrator("legacy");
     assertThat(stored("legacy").summary().identity().declared()).isFalse();
+  }
+
+  @Test
+  void shouldDeclareAgainWhatAResourceAdoptedInAnEarlierRelease() {
+    putNotebook(bob, "readopted", false);
+    markAsEarlierRelease("readopted");
 
     // An applier finds the annotation missing, and stores the resource again.
-    putNotebook(ada, "legacy", true);
-    assertThat(stored("legacy").summary().identity().declared()).isTrue();
+    assertThat(stored("readopted").resource()).doesNotContain(ApiGroup.MANAGED_BY);
+    putNotebook(ada, "readopted", true);
+
+    assertThat(stored("readopted").summary().identity().declared()).isTrue();
+  }
+
+  @Test
+  void shouldNotDeclareANotebookByRestoringAVersion() {
+    putNotebook(bob, "restored", false);
+    markAsEarlierRelease("restored");
+    String version = node.content().notebooks().readVersion(ada, "restored", 1).toString();
+    putNotebook(bob, "restored", false);
+
+    node.content().notebooks().put(ada, "restored", version, ANY);
+
+    assertThat(stored("restored").summary().identity().declared()).isFalse();
   }
 
   @Test
@@ -270,6 +291,18 @@ class ReferencesIT {
     return new ContentRepository(ports.database())
         .find(new ContentKey("default", ContentKind.NOTEBOOK, notebook))
         .orElseThrow();
+  }
+
+  private static void markAsEarlierRelease(String notebook) {
+    ObjectNode marked = ResourceDocument.read(stored(notebook).resource());
+    marked.withObject("/metadata/annotations").put(ApiGroup.MANAGED_BY, "resource");
+    replaceStored(stored(notebook).summary(), marked.toString());
+    ports
+        .database()
+        .transact(
+            connection ->
+                JdbcStatements.update(
+                    connection, "UPDATE content SET uid = NULL WHERE slug = ?", notebook));
   }
 
   /** Bypasses the node and its caches, as another web server does. */

@@ -305,15 +305,17 @@ public final class ContentRepository {
     return JdbcStatements.find(
         connection,
         "SELECT resource, " + SUMMARY + " FROM content" + BY_KEY,
-        row ->
-            new StoredContent(
-                read(
-                    row,
-                    key.tenant(),
-                    key.kind(),
-                    relations,
-                    FolderRepository.load(connection, key.tenant(), row.getString("folder"))),
-                row.getString("resource")),
+        row -> {
+          ContentSummary summary =
+              read(
+                  row,
+                  key.tenant(),
+                  key.kind(),
+                  relations,
+                  FolderRepository.load(connection, key.tenant(), row.getString("folder")));
+          return new StoredContent(
+              summary, summary.identity().withoutUntrustedMark(row.getString("resource")));
+        },
         values);
   }
 
@@ -343,7 +345,10 @@ public final class ContentRepository {
   private static ContentIdentity identity(ResultSet row) throws SQLException {
     String id = row.getString("uid");
     return id == null
-        ? ContentIdentity.unbound(RowJson.parse(row.getString("unbound")))
+        ? ContentIdentity.unbound(
+            RowJson.parse(row.getString("unbound")),
+            row.getString("owner"),
+            row.getString("authors"))
         : new ContentIdentity(
             id,
             row.getInt("declared") == 1,

@@ -3,6 +3,9 @@ package dev.weir.database.identity;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.json.InternalJson;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.Ids;
 import dev.weir.database.jdbc.RowJson;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,10 +26,36 @@ public record ContentIdentity(String id, boolean declared, Map<ContentName, Stri
     references = Map.copyOf(references);
   }
 
-  /** Returns the identity that a resource states, with no name bound. */
-  public static ContentIdentity unbound(JsonNode resource) {
+  /**
+   * Returns the identity of a row that an earlier release wrote, with no name bound. Any user could
+   * write the annotation then, so it counts only if the built-in administrator, as whom appliers
+   * ran, is the owner and the only author. An applier declares its other objects again.
+   *
+   * @param authors the column {@code authors}, with one ID per line
+   */
+  public static ContentIdentity unbound(
+      JsonNode resource, String ownerId, @Nullable String authors) {
+    boolean applied =
+        ownerId.equals(Ids.BUILT_IN_ADMIN) && (authors == null || authors.equals(ownerId));
     return new ContentIdentity(
-        resource.at("/metadata/uid").asText(), isMarkedAsDeclared(resource), Map.of());
+        resource.at("/metadata/uid").asText(), applied && isMarkedAsDeclared(resource), Map.of());
+  }
+
+  /**
+   * Removes the {@code managed-by} annotation from a stored resource unless the object is declared.
+   * An administrator's edit would otherwise carry it along and declare the object, and an applier
+   * would consider the object up to date.
+   */
+  public String withoutUntrustedMark(String resource) {
+    if (declared || !resource.contains(MANAGED_BY)) {
+      return resource;
+    }
+    JsonNode document = InternalJson.readTree(JsonMappers.EXACT_DECIMALS, resource);
+    if (!isMarkedAsDeclared(document)) {
+      return resource;
+    }
+    document.withObject("/metadata/annotations").remove(MANAGED_BY);
+    return document.toString();
   }
 
   public static boolean isMarkedAsDeclared(JsonNode resource) {
