@@ -48,7 +48,7 @@ public final class DialectBenchmark implements Benchmark {
       ConformanceCheck.load(run, weir.rest(), duck, data, TpchData.PRIMARY_KEYS);
       ConformanceCheck.report(
           run,
-          "TPC-H results in PostgreSQL's dialect equal to DuckDB's",
+          "TPC-H in PostgreSQL's dialect: results equal to DuckDB's",
           statements.keySet(),
           name ->
               postgres

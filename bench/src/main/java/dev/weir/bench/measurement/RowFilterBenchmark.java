@@ -48,7 +48,7 @@ public final class RowFilterBenchmark implements Benchmark {
         new BenchFlightClient(run.allocator(), weir.process().flightPort(), token, Map.of())) {
       ConformanceCheck.report(
           run,
-          "results under a row filter equal to those of its condition",
+          "row filter: results equal to those of its condition",
           names,
           name -> member.query(filtered).differenceTo(weir.flight().query(written)));
       List<Quantity> medians =
