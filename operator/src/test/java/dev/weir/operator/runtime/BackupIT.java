@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.backup.BackupEnvironment;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.testing.TestingSchedule;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.attempt.BackupSummary;
 import dev.weir.crds.backup.Backup;
@@ -61,7 +62,7 @@ class BackupIT {
       // Given a running backup
       createSecret();
       create("Warehouse", "lake", "{}");
-      createBackup("schedule: {cron: '@yearly'}, keep: 2");
+      createBackup("schedule: {cron: '" + TestingSchedule.CRON + "'}, keep: 2");
       try (RunningOperator operator = operator(Duration.ZERO)) {
         awaitReady(backup(), "Unknown", "BackingUp", "Job nightly-backup-1");
       }
@@ -77,7 +78,7 @@ class BackupIT {
             .extracting(
                 BackupSummary::bytes, BackupSummary::filesCopied, BackupSummary::backupsRetained)
             .containsExactly(3456L, 3L, 2);
-        assertThat(status.nextRunTime()).endsWith("-01-01T00:00:00Z");
+        assertThat(status.nextRunTime()).isEqualTo(TestingSchedule.NEXT_RUN);
         assertThat(jobs.names()).containsExactly("nightly-backup-1");
       }
     }
@@ -88,7 +89,7 @@ class BackupIT {
   void shouldReportEachObstacleAndRecover() throws Exception {
     try (TestingKubelet unused = new TestingKubelet(client, namespace)) {
       try (RunningOperator operator = operator(Duration.ZERO)) {
-        createBackup("schedule: {cron: '@every 24h'}");
+        createBackup("schedule: {cron: '" + TestingSchedule.DAILY_CRON + "'}");
         awaitReady(backup(), "False", "ReferenceNotFound", "Warehouse \"lake\"");
         create("Warehouse", "lake", "{}");
         awaitReady(backup(), "False", "SecretNotFound", "spec.destination.s3.secretRef");

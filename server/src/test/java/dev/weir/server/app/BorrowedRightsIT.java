@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.ViewAuthors;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.testing.TestingSchedule;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -164,7 +165,11 @@ class BorrowedRightsIT {
     access.put(access.admin, "Report", "#", spec);
     access.put(editor, "Notebook", "#", cells);
 
-    access.put(access.admin, "Notebook", "#", "\"schedule\": {\"cron\": \"0 8 1 1 *\"}, " + cells);
+    access.put(
+        access.admin,
+        "Notebook",
+        "#",
+        "\"schedule\": {\"cron\": \"" + TestingSchedule.CRON + "\"}, " + cells);
     String report = access.put(access.admin, "Report", "#", spec.replace("0 7", "0 8"));
 
     assertThat(runNotebook()).isEqualTo(MASK);

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.testing.TestingGitServer;
+import dev.weir.contracts.testing.TestingSchedule;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -59,18 +60,18 @@ class ProposalsIT {
         warehouseRef: {name: local}
         title: Notebook
         folder: Tills
-        schedule: {cron: 0 7 29 2 *}
+        schedule: {cron: %2$s}
         cells: [{name: one, type: Query, sql: SELECT 1}]
       ---
       %1$skind: Report
       spec:
         warehouseRef: {name: local}
         title: Report
-        schedule: {cron: 0 7 29 2 *}
+        schedule: {cron: %2$s}
         content: {sql: SELECT 1}
         recipients: [{bucket: {prefix: reports/till}}]
       """
-          .formatted(HEADER);
+          .formatted(HEADER, TestingSchedule.CRON);
   private static final List<String> KINDS = List.of("Model", "Dashboard", "Notebook", "Report");
 
   @TestHTTPResource("/")

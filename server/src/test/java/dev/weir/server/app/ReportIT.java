@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.config.ServerSettings;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.testing.TestingSchedule;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -22,8 +23,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.YearMonth;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -41,19 +40,16 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 class ReportIT {
   private static final String HEAD =
-      """
+      TestingSchedule.fill(
+          """
       apiVersion: weir.dev/v1alpha1
       kind: Report
       metadata: { name: %s }
       spec:
         warehouseRef: { name: local }
         title: %s
-        schedule: { cron: "0 7 1 MONTH *" }
-      """
-          // The schedule must not become due during a test.
-          .replace(
-              "MONTH",
-              Integer.toString(YearMonth.now(ZoneOffset.UTC).plusMonths(6).getMonthValue()));
+        schedule: { cron: "DISTANT_CRON" }
+      """);
 
   private static TestingMailbox mails;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.testing.TestingSchedule;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -30,21 +31,22 @@ class ScheduledNotebookIT {
       """;
 
   private static final String NOTEBOOK =
-      """
+      TestingSchedule.fill(
+          """
       apiVersion: weir.dev/v1alpha1
       kind: Notebook
       metadata: { name: watcher }
       spec:
         warehouseRef: { name: local }
         title: Watcher
-        schedule: { cron: "0 7 1 1 *" }
+        schedule: { cron: "DISTANT_CRON" }
         after: [watched]
         parameters: [{ name: least, type: Number, default: "1" }]
         cells:
           - { name: why, type: Text, text: Why }
           - { name: rows, type: Query, sql: "SELECT min(id) AS first FROM watched WHERE id >= $least" }
           - { name: broken, type: Query, sql: "SELECT nothing FROM watched" }
-      """;
+      """);
 
   @TestHTTPResource("/")
   URI base;
@@ -78,7 +80,7 @@ class ScheduledNotebookIT {
     }
 
     // Then the resource's status shows the last and next run, and any failure
-    assertThat(notebook.path("nextRunTime").asText()).endsWith("-01-01T07:00:00Z");
+    assertThat(notebook.path("nextRunTime").asText()).isEqualTo(TestingSchedule.NEXT_RUN);
     assertThat(notebook.path("lastRunState").asText()).isEqualTo("Failed");
     assertThat(notebook.path("lastError").asText())
         .contains("COLUMN_NOT_FOUND", "/api/v1/notebooks/watcher/run");
@@ -167,12 +169,15 @@ class ScheduledNotebookIT {
   void shouldRejectInvalidFields() {
     TestingApi admin = new TestingApi(base, node.adminToken());
 
-    JsonNode hour = TestingApi.error(apply(admin, NOTEBOOK.replace("0 7 1 1 *", "0 25 * * *")));
+    JsonNode hour =
+        TestingApi.error(apply(admin, NOTEBOOK.replace(TestingSchedule.CRON, "0 25 * * *")));
     assertThat(hour.path("message").asText()).contains("spec.schedule.cron", "hour \"25\"");
 
     JsonNode text =
         TestingApi.error(
-            apply(admin, NOTEBOOK.replace("{ cron: \"0 7 1 1 *\" }", "\"*/1 * * * *\"")));
+            apply(
+                admin,
+                NOTEBOOK.replace("{ cron: \"" + TestingSchedule.CRON + "\" }", "\"*/1 * * * *\"")));
     assertThat(text.toString()).contains("spec.schedule", "use {cron: ");
   }
 

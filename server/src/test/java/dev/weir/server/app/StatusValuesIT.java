@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.testing.TestingSchedule;
 import dev.weir.storage.PutCondition;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -99,7 +100,10 @@ class StatusValuesIT {
     setUp("quotedruns");
     String cast = "SELECT person::INT AS n FROM #";
     String bucket = "bucket: {prefix: reports/#}";
-    apply("Notebook", "#", "title: T, schedule: {cron: '0 7 1 1 *'}, " + cell(cast));
+    apply(
+        "Notebook",
+        "#",
+        "title: T, schedule: {cron: '" + TestingSchedule.CRON + "'}, " + cell(cast));
     access.runNotebook("#");
     assertHidden("VALUE_ERROR");
 
@@ -118,7 +122,8 @@ class StatusValuesIT {
   void shouldNotKeepTheProblemOfANotebookThatPrecededItsTable() {
     setUp("earlynotebook");
     String stored = access.named("/api/v1/notebooks/#");
-    String spec = "title: T, schedule: {cron: '0 7 1 1 *'}, " + cell("FROM #_late");
+    String spec =
+        "title: T, schedule: {cron: '" + TestingSchedule.CRON + "'}, " + cell("FROM #_late");
     apply("Notebook", "#", spec);
     assertThat(status()).contains("QueryInvalid").doesNotContain("RunFailed");
     assertThat(access.admin.get(stored).body()).contains("lastError");
@@ -217,7 +222,10 @@ class StatusValuesIT {
   @Test
   void shouldChangeRevisionsWithActivity() {
     setUp("activerevisions");
-    apply("Notebook", "#", "title: T, schedule: {cron: '0 7 1 1 *'}, " + cell("SELECT 1"));
+    apply(
+        "Notebook",
+        "#",
+        "title: T, schedule: {cron: '" + TestingSchedule.CRON + "'}, " + cell("SELECT 1"));
     apply("Table", "#1", "tableName: #_d, dynamic: {targetLag: 1 day, query: 'FROM #'}");
     String spec = report("sql: SELECT 1", "bucket: {prefix: reports/#}").replace("true", "false");
     apply("Report", "#", "title: T, " + spec);

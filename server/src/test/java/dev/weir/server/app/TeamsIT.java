@@ -10,6 +10,7 @@ import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.TeamToken;
 import dev.weir.contracts.query.Teams;
+import dev.weir.contracts.testing.TestingSchedule;
 import dev.weir.queue.NewJob;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -391,8 +392,8 @@ class TeamsIT {
   }
 
   private static String report(String source, String recipient) {
-    return "title: R, schedule: {cron: '0 7 1 7 *'}, format: Csv, content: {sql: FROM %s.orders}, recipients: [{%s}]"
-        .formatted(source, recipient);
+    return "title: R, schedule: {cron: '%s'}, format: Csv, content: {sql: FROM %s.orders}, recipients: [{%s}]"
+        .formatted(TestingSchedule.CRON, source, recipient);
   }
 
   private static String chart(TestingApi viewer, String team) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.testing.TestingSchedule;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.NewJob;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -88,9 +89,9 @@ final class TestingAccess {
   /** Returns the spec of a suspended CSV report. */
   static String report(String content, String recipient) {
     return """
-        "suspend": true, "schedule": {"cron": "0 7 1 1 *"}, "format": "Csv",
+        "suspend": true, "schedule": {"cron": "%s"}, "format": "Csv",
         "content": {%s}, "recipients": [{%s}]"""
-        .formatted(content, recipient);
+        .formatted(TestingSchedule.CRON, content, recipient);
   }
 
   /** Runs a notebook as its schedule would and returns the finished job. */

@@ -8,6 +8,7 @@ import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.testing.TestingSchedule;
 import dev.weir.operator.runtime.Eventually;
 import java.awt.Color;
 import java.awt.image.BufferedImage;
@@ -18,7 +19,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -661,7 +661,8 @@ abstract class AcceptanceSuite implements ContentSteps, ExistingDataSteps, TeamS
   Path resource(String name) throws IOException {
     Path file = folder.resolve(name);
     try (InputStream content = AcceptanceSuite.class.getResourceAsStream("suite/" + name)) {
-      Files.copy(Objects.requireNonNull(content, name), file, StandardCopyOption.REPLACE_EXISTING);
+      byte[] yaml = Objects.requireNonNull(content, name).readAllBytes();
+      Files.writeString(file, TestingSchedule.fill(new String(yaml, StandardCharsets.UTF_8)));
     }
     return file;
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.config.AzureLocation;
+import dev.weir.contracts.testing.TestingSchedule;
 import dev.weir.e2e.cluster.local.LocalCluster;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.azure.TestingAzurite;
@@ -19,7 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 final class AzureContainers {
   private static final String SECRET = "backup-azure";
   private static final String BACKUP =
-      """
+      TestingSchedule.fill(
+          """
       apiVersion: weir.dev/v1alpha1
       kind: Backup
       metadata: { name: to-azure, namespace: default }
@@ -27,8 +29,8 @@ final class AzureContainers {
         warehouseRef: { name: shop }
         destination:
           azure: { account: %s, container: %s, prefix: %s, endpoint: "%s", secretRef: { name: %s } }
-        schedule: { cron: "@yearly" }
-      """;
+        schedule: { cron: "DISTANT_CRON" }
+      """);
 
   /** The address of each cluster's relay to Azurite, which runs until the cluster stops. */
   private static final Map<LocalCluster, String> RELAYS = new ConcurrentHashMap<>();

@@ -3,6 +3,7 @@ package dev.weir.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.testing.TestingSchedule;
 import dev.weir.storage.s3.TestingS3Server;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ final class BackupResources {
     assertThat(backup.path("location").asText()).isEqualTo("s3://backups/shop");
     assertThat(backup.path("filesCopied").asInt()).isGreaterThan(5);
     assertThat(backup.path("backupsRetained").asInt()).isEqualTo(1);
-    assertThat(status.path("nextRunTime").asText()).endsWith("-01-01T00:00:00Z");
+    assertThat(status.path("nextRunTime").asText()).isEqualTo(TestingSchedule.NEXT_RUN);
   }
 
   private static String decode(JsonNode base64) {

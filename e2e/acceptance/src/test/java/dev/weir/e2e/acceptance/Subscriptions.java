@@ -3,17 +3,19 @@ package dev.weir.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.testing.TestingSchedule;
 
 /** The acceptance step that checks that a worker honors what the web service stores of a user. */
 final class Subscriptions {
   private static final String PATH = "/api/v1/reports/subscribed";
   private static final String REPORT =
-      """
+      TestingSchedule.fill(
+          """
       {"apiVersion": "weir.dev/v1alpha1", "kind": "Report", "metadata": {"name": "subscribed"},
        "spec": {"warehouseRef": {"name": "shop"}, "title": "Subscribed", "format": "Csv",
-        "schedule": {"cron": "0 7 1 1 *"}, "content": {"sql": "SELECT 1"},
+        "schedule": {"cron": "DISTANT_CRON"}, "content": {"sql": "SELECT 1"},
         "recipients": [{"mail": {"users": ["subscriber"]}}]}}
-      """;
+      """);
 
   private Subscriptions() {}
 

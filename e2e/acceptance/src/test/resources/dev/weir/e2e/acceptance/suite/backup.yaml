@@ -5,5 +5,5 @@ spec:
   warehouseRef: { name: shop }
   destination:
     s3: { endpoint: "ENDPOINT", bucket: backups, prefix: shop, secretRef: { name: backup-s3 } }
-  schedule: { cron: "@yearly" }
+  schedule: { cron: "DISTANT_CRON" }
   keep: 3

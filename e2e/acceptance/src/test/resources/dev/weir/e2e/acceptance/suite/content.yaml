@@ -23,7 +23,7 @@ metadata: { name: weekly, namespace: default }
 spec:
   warehouseRef: { name: shop }
   title: Weekly sales
-  schedule: { cron: "@yearly" }
+  schedule: { cron: "DISTANT_CRON" }
   content: { dashboardRef: { name: sales } }
   format: Pdf
   recipients:

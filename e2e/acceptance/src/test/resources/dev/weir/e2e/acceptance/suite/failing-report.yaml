@@ -4,7 +4,7 @@ metadata: { name: broken, namespace: default }
 spec:
   warehouseRef: { name: shop }
   title: Fails when it runs
-  schedule: { cron: "@yearly" }
+  schedule: { cron: "DISTANT_CRON" }
   content: { sql: "SELECT CAST(city AS INTEGER) AS number FROM orders" }
   format: Csv
   recipients:
