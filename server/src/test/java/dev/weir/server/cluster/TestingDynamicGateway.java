@@ -205,12 +205,13 @@ final class TestingDynamicGateway implements AutoCloseable {
   }
 
   String rows(Caller caller, String sql) {
+    return rows(QueryRequest.of(caller, sql, Origin.of(Origin.Kind.CONSOLE)));
+  }
+
+  String rows(QueryRequest request) {
     ByteArrayOutputStream rows = new ByteArrayOutputStream();
     try {
-      engine
-          .gateway()
-          .run(QueryRequest.of(caller, sql, Origin.of(Origin.Kind.CONSOLE)))
-          .writeJsonRows(0, 10_000, rows);
+      engine.gateway().run(request).writeJsonRows(0, 10_000, rows);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }

@@ -15,6 +15,7 @@ import dev.weir.contracts.tracing.GrpcTracing;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.result.OverflowStore;
+import dev.weir.engine.task.AuthorSupport;
 import dev.weir.engine.task.StatementRunner;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
@@ -101,6 +102,7 @@ public final class ComputeServer implements AutoCloseable {
               // A direct executor is safe because the handlers pass each call to another thread and
               // never block.
               .directExecutor()
+              .intercept(AuthorSupport.serverInterceptor())
               .intercept(GrpcTracing.INTERNAL_SERVER)
               .maxInboundMessageSize(TASK_BYTES_MAX)
               .permitKeepAliveTime(KeepAlive.PING_INTERVAL_MIN.toSeconds(), TimeUnit.SECONDS)

@@ -7,6 +7,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.RollupUse;
 import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.resolve.PinnedRelations;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.command.WriteOutcome;
@@ -16,6 +17,7 @@ import dev.weir.engine.execution.duckdb.DuckErrors;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.task.AuthorSupport;
 import dev.weir.engine.task.ClusterLimits;
 import dev.weir.engine.task.NodeLostException;
 import dev.weir.engine.task.PlanTotals;
@@ -45,7 +47,10 @@ import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.util.PropertyUtil;
 import org.jspecify.annotations.Nullable;
 
-/** Runs queries and writes on the compute nodes of a cluster. Thread-safe. */
+/**
+ * Runs queries and writes on the compute nodes of a cluster. A statement that needs {@link
+ * AuthorSupport} moves to a node that has it, or else runs in the gateway. Thread-safe.
+ */
 final class RemoteRunner implements StatementRunner {
   /**
    * Time added to the query's deadline to form the gRPC deadline. The gateway normally cancels the
@@ -56,6 +61,7 @@ final class RemoteRunner implements StatementRunner {
   private final ComputeNodePool nodes;
   private final IntSupplier slots;
   private final DuckSessions sessions;
+  private final StatementRunner inGateway;
   private final Runnable onNodeLost;
   private final BufferAllocator allocator;
 
@@ -72,11 +78,13 @@ final class RemoteRunner implements StatementRunner {
       ComputeNodePool nodes,
       IntSupplier slots,
       DuckSessions sessions,
+      StatementRunner inGateway,
       Runnable onNodeLost,
       BufferAllocator allocator) {
     this.nodes = nodes;
     this.slots = slots;
     this.sessions = sessions;
+    this.inGateway = inGateway;
     this.onNodeLost = onNodeLost;
     this.allocator = allocator;
   }
@@ -88,10 +96,17 @@ final class RemoteRunner implements StatementRunner {
     if (assignment == null) {
       throw NodeLostException.none();
     }
-    try (assignment;
-        ResultReader result = new ResultReader(allocator, sink)) {
-      run(task, watcher, assignment, result);
+    while (assignment != null) {
+      try (ComputeNodePool.Assignment attempt = assignment;
+          ResultReader result = new ResultReader(allocator, sink)) {
+        run(task, watcher, attempt, result);
+        return;
+      } catch (AuthorSupport.MissingException outdated) {
+        assignment.markIgnoringAuthors();
+        assignment = nodes.chooseApplyingAuthors(key(task));
+      }
     }
+    inGateway.run(task.withCluster(null), watcher, sink);
   }
 
   @Override
@@ -106,6 +121,23 @@ final class RemoteRunner implements StatementRunner {
     if (assignment == null) {
       throw NodeLostException.none();
     }
+    while (assignment != null) {
+      try {
+        return writeOn(assignment, task, limits, progress);
+      } catch (AuthorSupport.MissingException outdated) {
+        assignment.markIgnoringAuthors();
+        assignment = nodes.chooseApplyingAuthors(task.placementKey());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<WriteOutcome> writeOn(
+      ComputeNodePool.Assignment assignment,
+      WriteTask task,
+      ClusterLimits limits,
+      CommandRunner.Progress progress)
+      throws NodeLostException, InterruptedException {
     RemoteWrite write = new RemoteWrite(task, new GatewayRequests(task, sessions), progress);
     try (assignment) {
       return Optional.of(
@@ -198,11 +230,18 @@ final class RemoteRunner implements StatementRunner {
     try {
       watcher.canceller().enterSession(() -> call.cancel(null));
       watcher.dispatched();
+      AuthorSupport authors = new AuthorSupport();
       Iterator<RunEvent> events =
           assignment
               .stub()
+              .withInterceptors(authors.clientInterceptor())
               .withDeadlineAfter(callMillis(task.context()), TimeUnit.MILLISECONDS)
               .run(TaskMessages.message(task, assignment.peer()));
+      if (events.hasNext()
+          && !authors.isConfirmed()
+          && PinnedRelations.dependOnAuthors(task.resolution())) {
+        throw new AuthorSupport.MissingException();
+      }
       if (!read(events, watcher, result, progress)) {
         throw nodeLost(
             assignment,
