@@ -1,44 +1,30 @@
 package dev.weir.sql;
 
-import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Finds uses of the current time and of random values, for components without a SQL parser. The
- * names are those of the volatile section in the analyzer's {@code functions.txt}. Stateless.
+ * The nondeterministic functions: the {@link TimeCalls} and random values. Results that use them
+ * are not cached. Stateless.
  */
 public final class VolatileCalls {
-  private static final List<String> KEYWORDS =
-      List.of("current_date", "current_time", "current_timestamp", "localtime", "localtimestamp");
-  private static final List<String> FUNCTIONS =
-      List.of(
-          "age",
-          "ago",
-          "clock_timestamp",
-          "current_localtime",
-          "current_localtimestamp",
-          "gen_random_uuid",
-          "get_current_time",
-          "get_current_timestamp",
-          "now",
-          "random",
-          "reservoir_quantile",
-          "statement_timestamp",
-          "today",
-          "transaction_timestamp",
-          "uuid",
-          "uuidv4",
-          "uuidv7");
+  private static final Set<String> RANDOM =
+      Set.of("gen_random_uuid", "random", "reservoir_quantile", "uuid", "uuidv4", "uuidv7");
 
   private VolatileCalls() {}
 
+  /** Returns whether a function or keyword is nondeterministic, ignoring case. */
+  public static boolean isVolatile(String name) {
+    String folded = name.toLowerCase(Locale.ROOT);
+    return RANDOM.contains(folded) || TimeCalls.isName(folded);
+  }
+
   /** Returns whether the expression's value can change although no row does. */
   public static boolean occurIn(TokenSpan tokens) {
-    return IntStream.range(0, tokens.size())
-        .anyMatch(
-            i ->
-                KEYWORDS.stream().anyMatch(tokens.get(i)::isNamed)
-                    || (tokens.is(i + 1, "(")
-                        && FUNCTIONS.stream().anyMatch(tokens.get(i)::isNamed)));
+    return TimeCalls.occurIn(tokens)
+        || IntStream.range(0, tokens.size())
+            .anyMatch(
+                i -> tokens.is(i + 1, "(") && RANDOM.stream().anyMatch(tokens.get(i)::isNamed));
   }
 }

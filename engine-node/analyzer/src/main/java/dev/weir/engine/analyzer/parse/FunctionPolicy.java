@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.parse;
 
 import dev.weir.contracts.files.BundledResources;
 import dev.weir.engine.analyzer.function.FunctionLibrary;
+import dev.weir.sql.VolatileCalls;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,7 +62,7 @@ public final class FunctionPolicy {
    * cached.
    */
   public boolean isVolatile(String name) {
-    return allows("volatile", name) || SequenceCalls.isFunction(name);
+    return VolatileCalls.isVolatile(name) || SequenceCalls.isFunction(name);
   }
 
   /** Returns whether a function is known and deliberately denied. */
