@@ -31,8 +31,10 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -405,6 +407,74 @@ class RelationalFiltersIT {
 
     gateway.run("DELETE FROM passes WHERE id = 1");
     assertThat(guard.forFetch(ann).allows(stored, ann.id())).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "leases | expiry > now() -- end | | true",
+        "leases | expiry > CURRENT_DATE AND expiry > ago(INTERVAL 1 HOUR) | | true",
+        "leases | age(expiry::TIMESTAMP) < INTERVAL 0 DAY | | true",
+        "leases | | if(expiry > localtimestamp, note, '*') | true",
+        "items | id IN (SELECT id FROM leases WHERE expiry > now()) | | true",
+        "leased | expiry > now() | | false"
+      })
+  void shouldHideOutputWhoseRowsHaveExpired(
+      String relation, String filter, String mask, boolean comparable) {
+    gateway.run(
+        "CREATE TABLE IF NOT EXISTS leases AS SELECT 1 AS id, 'x' AS note, now() + INTERVAL 10 DAY AS expiry",
+        "CREATE VIEW IF NOT EXISTS leased AS SELECT now() + INTERVAL 10 DAY AS expiry");
+    grant(mask == null ? on(relation, filter) : on(relation, "").putColumnMasks("note", mask));
+    QueryStatus stored =
+        requests.sql().run(TestingQueryRunner.request(ann, "FROM " + relation)).status();
+
+    OutputGuard expired = guardAfter(stored, Duration.ofDays(20));
+    assertThat(expired.forFetch(ann).allows(stored, ann.id())).isFalse();
+    assertThat(expired.forViewer(bob).allows(stored.access())).isFalse();
+    OutputGuard unexpired = guardAfter(stored, Duration.ofDays(2));
+    assertThat(unexpired.forFetch(ann).allows(stored, ann.id())).isEqualTo(comparable);
+    assertThat(unexpired.forViewer(bob).allows(stored, ann.id())).isEqualTo(comparable);
+  }
+
+  @Test
+  void shouldPageANewResultWhileRowsExpireContinually() {
+    gateway.run(
+        "CREATE TABLE ticks AS SELECT range AS id, now() + to_seconds(range) AS expiry FROM range(3600)");
+    grant(on("ticks", "expiry > now()"));
+    QueryStatus stored = requests.sql().run(TestingQueryRunner.request(ann, "FROM ticks")).status();
+
+    QueryGateway soon =
+        new GuardedGateway(requests.sql(), guardAfter(stored, Duration.ofMinutes(4)));
+    assertThat(TestingQueryRunner.json(soon.find(stored.id(), ann).orElseThrow()))
+        .contains("[3599,");
+    QueryGateway late =
+        new GuardedGateway(requests.sql(), guardAfter(stored, Duration.ofMinutes(20)));
+    assertThatThrownBy(() -> TestingQueryRunner.json(late.find(stored.id(), ann).orElseThrow()))
+        .hasMessageContaining("may no longer read");
+  }
+
+  @Test
+  void shouldShowOutputUntilTheDateChangesInItsTimeZone() {
+    gateway.run("CREATE VIEW daily AS SELECT current_date AS due");
+    grant(on("daily", "due >= current_date"));
+    ZoneOffset noon = ZoneOffset.ofHours(12 - Instant.now().atZone(ZoneOffset.UTC).getHour());
+    QueryStatus stored =
+        requests
+            .sql()
+            .run(TestingQueryRunner.request(ann, "FROM daily").withTimeZone(noon))
+            .status();
+
+    assertThat(guardAfter(stored, Duration.ofHours(10)).forViewer(ann).allows(stored, ann.id()))
+        .isTrue();
+    assertThat(guardAfter(stored, Duration.ofHours(12)).forViewer(ann).allows(stored, ann.id()))
+        .isFalse();
+  }
+
+  private OutputGuard guardAfter(QueryStatus query, Duration delay) {
+    Instant later = Instant.ofEpochMilli(query.submittedEpochMillis()).plus(delay);
+    return new OutputGuard(warehouse.meta(), requests.sql(), () -> later);
   }
 
   @Test

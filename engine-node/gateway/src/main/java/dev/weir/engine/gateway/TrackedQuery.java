@@ -220,7 +220,10 @@ final class TrackedQuery implements QueryHandle {
    * those relations to see the query's rows and errors; having submitted the query is not enough.
    */
   void resolved(Resolution resolution) {
-    access = resolution.access(context.caller());
+    access =
+        resolution
+            .access(context.caller())
+            .withStart(context.submitted(), context.request().timeZone());
     resolution.warnings().forEach(this::warn);
     reads(resolution);
   }

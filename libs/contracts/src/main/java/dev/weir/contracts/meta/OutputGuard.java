@@ -13,14 +13,18 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +48,9 @@ public final class OutputGuard {
    * opening a page does not resume a cluster.
    */
   private static final Duration LISTED_AGE_MAX = Duration.ofMinutes(1);
+
+  /** The time that one listing may spend on checks for expired rows. */
+  private static final Duration LISTING_TIMEOUT = Duration.ofSeconds(10);
 
   private final MetaServiceBlockingStub meta;
   private final @Nullable EntitlementComparison entitlements;
@@ -78,6 +85,7 @@ public final class OutputGuard {
     private final boolean listing;
     private final Map<TableName, Relation> resolved = new HashMap<>();
     private final Map<TableName, Optional<Relation>> withSchemas = new HashMap<>();
+    private final long createdMillis = clock.millis();
     private boolean clusterUnavailable;
 
     private Check(Caller viewer, boolean listing) {
@@ -94,16 +102,16 @@ public final class OutputGuard {
      * @throws WeirException UNAVAILABLE
      */
     public boolean allows(@Nullable OutputAccess access) {
-      return allows(access, false);
+      return allows(access, false, 0);
     }
 
     /** Like {@link #allows}, for a result or file that may be the viewer's own. */
     public boolean allows(@Nullable OutputAccess access, String producerId, long endEpochMillis) {
       boolean recent = clock.millis() - endEpochMillis < LISTED_AGE_MAX.toMillis();
-      return allows(access, (recent || !listing) && viewer.id().equals(producerId));
+      return allows(access, (recent || !listing) && viewer.id().equals(producerId), endEpochMillis);
     }
 
-    private boolean allows(@Nullable OutputAccess access, boolean compare) {
+    private boolean allows(@Nullable OutputAccess access, boolean compare, long endMillis) {
       if (viewer.admin()) {
         return true;
       }
@@ -111,7 +119,7 @@ public final class OutputGuard {
         return false;
       }
       resolve(access.sources().stream().map(OutputGuard::name).toList());
-      return access.sources().stream().allMatch(source -> mayRead(source, compare));
+      return access.sources().stream().allMatch(source -> mayRead(source, compare, endMillis));
     }
 
     /**
@@ -126,7 +134,7 @@ public final class OutputGuard {
         long endMillis = status.submittedEpochMillis() + status.stats().totalMicros() / 1_000;
         // A comparison could have to wait for the running query's slot.
         return listing && !status.state().isFinal()
-            ? allows(status.access())
+            ? allows(status.access(), false, clock.millis())
             : allows(status.access(), producerId, endMillis);
       }
       return viewer.id().equals(producerId)
@@ -151,7 +159,7 @@ public final class OutputGuard {
       return allows(access) ? error : hidden(error);
     }
 
-    private boolean mayRead(OutputAccess.Source source, boolean compare) {
+    private boolean mayRead(OutputAccess.Source source, boolean compare, long endMillis) {
       Relation relation = resolved.get(name(source));
       if (relation == null || !isSelectable(relation)) {
         return false;
@@ -161,7 +169,26 @@ public final class OutputGuard {
           && mayReadColumns(relation, source.version())
           && (restriction.isEmpty()
               || restriction.equals(source.restriction())
-              || (compare && retainsEntitlements(relation, source)));
+              || (compare && retainsEntitlements(relation, source)))
+          && isUnexpired(relation, source.snapshots(), endMillis);
+    }
+
+    private boolean isUnexpired(
+        Relation relation, OutputAccess.@Nullable Snapshots read, long endMillis) {
+      OutputAccess.Start start = read == null ? null : read.start();
+      Instant end =
+          Instant.ofEpochMilli(Math.max(endMillis, start == null ? 0 : start.epochMillis()));
+      Instant now = clock.instant();
+      if (!OutputExpiry.isPossible(relation.getPolicy(), start, end, now)) {
+        return true;
+      }
+      long remainingMillis = createdMillis + LISTING_TIMEOUT.toMillis() - now.toEpochMilli();
+      UnaryOperator<QueryRequest> limits =
+          query ->
+              listing ? query.withOnlyIfRunning(true).withTimeoutMillis(remainingMillis) : query;
+      return start != null
+          && (!listing || remainingMillis > 0)
+          && compare(check -> check.isUnexpired(viewer.tenant(), relation, read, end, now, limits));
     }
 
     private boolean retainsEntitlements(Relation relation, OutputAccess.Source source) {
@@ -169,11 +196,17 @@ public final class OutputGuard {
       String hash = relation.getPolicy().getHash();
       int slash = hash.indexOf('/');
       boolean samePolicy = slash > 0 && hash.regionMatches(0, source.restriction(), 0, slash + 1);
-      if (!samePolicy || entitlements == null || source.snapshots() == null || clusterUnavailable) {
+      return samePolicy
+          && source.snapshots() != null
+          && compare(check -> check.isRetained(viewer.tenant(), relation, source.snapshots()));
+    }
+
+    private boolean compare(Predicate<EntitlementComparison> comparison) {
+      if (entitlements == null || clusterUnavailable) {
         return false;
       }
       try {
-        return entitlements.isRetained(viewer.tenant(), relation, source.snapshots());
+        return comparison.test(entitlements);
       } catch (WeirException unavailable) {
         if (!listing) {
           throw unavailable;
@@ -253,7 +286,7 @@ public final class OutputGuard {
     return new WeirException(
         ErrorCode.PERMISSION_DENIED,
         "You may no longer read this result: your permissions have changed, or a table "
-            + "was dropped, was renamed or lost a column. A commit to a table that your row filter or mask reads can also count as a change of permissions.",
+            + "was dropped, was renamed or lost a column. A commit to a table that your row filter or mask reads can also count as a change of permissions, and so can the passing of time if it uses the clock.",
         HINT);
   }
 

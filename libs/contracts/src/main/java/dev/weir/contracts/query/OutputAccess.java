@@ -3,6 +3,8 @@ package dev.weir.contracts.query;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Relation;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +28,7 @@ public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
    * @param restriction hash of the access policy under which it was read; empty if the policy had
    *     no row filter and no column mask
    * @param version null in an output that an earlier release stored
-   * @param snapshots null unless the policy has subqueries that read tables
+   * @param snapshots null unless the policy reads tables or the current time
    */
   public record Source(
       List<String> namespace,
@@ -46,6 +48,18 @@ public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
           snapshots);
     }
 
+    private Source withStart(Start start) {
+      return snapshots == null
+          ? this
+          : new Source(
+              namespace,
+              name,
+              uuid,
+              restriction,
+              version,
+              new Snapshots(snapshots.table(), snapshots.policySources(), start));
+    }
+
     /** Returns the {@link #restriction} of a read under this policy. */
     public static String restrictionOf(Policy policy) {
       return policy.getRowFiltersCount() + policy.getColumnMasksCount() == 0
@@ -60,11 +74,18 @@ public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
    *
    * @param table of the filtered table; null for other kinds of relation
    * @param policySources of the subqueries' tables, by table UUID
+   * @param start null if it was not recorded
    */
-  public record Snapshots(@Nullable Long table, Map<String, Long> policySources) {
+  public record Snapshots(
+      @Nullable Long table,
+      Map<String, Long> policySources,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Start start) {
     /** Stands for a table that had no snapshot. */
     public static final long EMPTY = -1;
   }
+
+  /** The time at which a query was submitted, and the ID of its session's time zone. */
+  public record Start(long epochMillis, String timeZone) {}
 
   /**
    * The state of a source when it was read.
@@ -123,6 +144,15 @@ public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
         List.of(),
         new Producer(
             caller.id(), caller.admin(), caller.roleRevisions(), Producer.digestOf(caller)));
+  }
+
+  /** Returns a copy that records when its policies were evaluated. */
+  public OutputAccess withStart(Instant time, ZoneId zone) {
+    Start start = new Start(time.toEpochMilli(), zone.getId());
+    return sources.stream().allMatch(source -> source.snapshots() == null)
+        ? this
+        : new OutputAccess(
+            sources.stream().map(source -> source.withStart(start)).toList(), producer);
   }
 
   /**

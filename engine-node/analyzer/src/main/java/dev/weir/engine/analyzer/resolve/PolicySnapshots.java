@@ -10,13 +10,15 @@ import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.sql.ColumnReferences;
+import dev.weir.sql.TimeCalls;
+import dev.weir.sql.TokenSpan;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.iceberg.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Records the snapshots with which a policy's subqueries can be evaluated again. Thread-safe. */
+/** Records the snapshots with which a policy can be evaluated again. Thread-safe. */
 final class PolicySnapshots {
   private static final int CACHED_MAX = 2_000;
 
@@ -26,10 +28,13 @@ final class PolicySnapshots {
     parsed = Caffeine.newBuilder().maximumSize(CACHED_MAX).build(parser::parse);
   }
 
-  /** Returns null if the policy of the relation with this key reads no table or is invalid. */
+  /**
+   * Returns null if the policy of the relation with this key is invalid, or reads neither a table
+   * nor the time.
+   */
   @Nullable Snapshots of(
       Policy policy, RelationKey key, Map<RelationKey, ResolvedRelation> relations) {
-    if (policy.getSourcesCount() == 0
+    if ((policy.getSourcesCount() == 0 && !usesTime(policy))
         || !PolicySources.expressions(policy).allMatch(each -> readsOnlySources(policy, each))) {
       return null;
     }
@@ -41,7 +46,14 @@ final class PolicySnapshots {
         sources.put(source.getUuid(), snapshot);
       }
     }
-    return new Snapshots(find(policy, relations.get(key)), Map.copyOf(sources));
+    // A table has a separate key only if the authors of a view change its rows.
+    ResolvedRelation filtered =
+        relations.getOrDefault(key, relations.get(new RelationKey(key.name(), key.pin())));
+    return new Snapshots(find(policy, filtered), Map.copyOf(sources), null);
+  }
+
+  private static boolean usesTime(Policy policy) {
+    return PolicySources.expressions(policy).map(TokenSpan::of).anyMatch(TimeCalls::occurIn);
   }
 
   /**
@@ -61,6 +73,10 @@ final class PolicySnapshots {
 
   private static @Nullable Long find(Policy policy, @Nullable ResolvedRelation relation) {
     if (!(relation instanceof ResolvedTable table) || table.foreign() != null) {
+      return null;
+    }
+    // The comparison would take such a column for the time.
+    if (table.columns().stream().anyMatch(TimeCalls::isKeyword) && usesTime(policy)) {
       return null;
     }
     if (table.snapshot() == null) {
