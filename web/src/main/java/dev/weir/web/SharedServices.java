@@ -47,7 +47,7 @@ record SharedServices(
     MetadataDatabase database = ports.database();
     MetaServiceCalls meta = new MetaServiceCalls(ports.meta());
     UserDirectory users = new UserDirectory(ports.meta());
-    OutputGuard guard = new OutputGuard(ports.meta(), ports.gateway(), clock);
+    OutputGuard guard = ports.guard();
     OwnershipStore owners = new OwnershipStore(ports.meta());
     ContentRepository repository = new ContentRepository(database);
     FavoriteAndVisitRepository marks = new FavoriteAndVisitRepository(database);

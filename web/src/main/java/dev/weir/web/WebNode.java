@@ -2,6 +2,7 @@ package dev.weir.web;
 
 import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.QueryGateway;
@@ -37,6 +38,7 @@ public final class WebNode implements AutoCloseable {
    * The dependencies of the web component. The caller closes them.
    *
    * @param gateway runs queries with the calling user's privileges
+   * @param guard authorizes access to stored output
    * @param authenticator resolves tokens to users
    * @param meta the meta service, which determines what a principal can access
    * @param catalog reads table and view metadata with the service's own privileges
@@ -48,6 +50,7 @@ public final class WebNode implements AutoCloseable {
    */
   public record Ports(
       QueryGateway gateway,
+      OutputGuard guard,
       Authenticator authenticator,
       MetaServiceBlockingStub meta,
       CatalogAccess catalog,
@@ -60,6 +63,7 @@ public final class WebNode implements AutoCloseable {
     /** Creates the dependencies of a web component that sends no email. */
     public Ports(
         QueryGateway gateway,
+        OutputGuard guard,
         Authenticator authenticator,
         MetaServiceBlockingStub meta,
         CatalogAccess catalog,
@@ -68,7 +72,16 @@ public final class WebNode implements AutoCloseable {
         AuditLog audit,
         SharedCache cache) {
       this(
-          gateway, authenticator, meta, catalog, database, coordination, audit, cache, Mailer.NONE);
+          gateway,
+          guard,
+          authenticator,
+          meta,
+          catalog,
+          database,
+          coordination,
+          audit,
+          cache,
+          Mailer.NONE);
     }
   }
 

@@ -78,22 +78,28 @@ public class ServerBeans {
 
   @Produces
   @Singleton
-  QueryGateway gateway(ProcessComponents components) {
+  OutputGuard guard(ProcessComponents components) {
+    return new OutputGuard(components.meta(), components.gateway(), InstantSource.system());
+  }
+
+  @Produces
+  @Singleton
+  QueryGateway gateway(ProcessComponents components, OutputGuard guard) {
     MetadataComponent metadata = components.metadata();
     return new GuardedGateway(
         new BackgroundGateway(
             new HistoryGateway(components.gateway(), metadata.history()),
             () -> metadata.coordination().jobs(),
             components::store),
-        new OutputGuard(components.meta(), components.gateway(), InstantSource.system()));
+        guard);
   }
 
   @Produces
   @Singleton
-  ExportService exports(QueryGateway gateway, ProcessComponents components) {
+  ExportService exports(QueryGateway gateway, OutputGuard guard, ProcessComponents components) {
     return new ExportService(
         gateway,
-        new OutputGuard(components.meta(), components.gateway(), InstantSource.system()),
+        guard,
         () -> components.metadata().coordination().jobs(),
         components::store,
         components.cache());

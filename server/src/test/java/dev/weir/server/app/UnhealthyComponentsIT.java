@@ -7,6 +7,7 @@ import dev.weir.config.Role;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.web.WebNode;
 import java.nio.file.Path;
 import java.util.Map;
@@ -28,6 +29,7 @@ class UnhealthyComponentsIT {
               WebConfig.standard("http://127.0.0.1"),
               new WebNode.Ports(
                   node.engine().gateway(),
+                  new OutputGuard(node.meta()),
                   node.authenticator(),
                   node.meta(),
                   () -> node.metaNode().catalog("default"),

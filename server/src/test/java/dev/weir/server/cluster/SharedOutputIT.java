@@ -114,6 +114,7 @@ class SharedOutputIT {
             WebConfig.standard("http://127.0.0.1").withDedicatedWorkers(true),
             new WebNode.Ports(
                 cluster.sql(),
+                new OutputGuard(cluster.meta(), cluster.sql(), InstantSource.system()),
                 new MetaAuthenticator(cluster.meta()),
                 cluster.meta(),
                 cluster::catalog,

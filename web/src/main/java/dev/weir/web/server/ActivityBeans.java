@@ -81,13 +81,8 @@ public class ActivityBeans {
 
   @Produces
   @Singleton
-  ActivityService activity(
-      QueryGateway gateway, QueryHistory history, MetaServiceBlockingStub meta) {
-    return new ActivityService(
-        gateway,
-        history,
-        new OutputGuard(meta, gateway, InstantSource.system()),
-        InstantSource.system());
+  ActivityService activity(QueryGateway gateway, QueryHistory history, OutputGuard guard) {
+    return new ActivityService(gateway, history, guard, InstantSource.system());
   }
 
   @Produces

@@ -3,6 +3,7 @@ package dev.weir.web.server;
 import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.LiveConfig;
 import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.QueryGateway;
@@ -35,6 +36,7 @@ public class WebBeans {
   WebNode node(
       WebConfig config,
       QueryGateway gateway,
+      OutputGuard guard,
       Authenticator authenticator,
       MetaServiceBlockingStub meta,
       CatalogAccess catalog,
@@ -46,7 +48,16 @@ public class WebBeans {
     return WebNode.start(
         config,
         new WebNode.Ports(
-            gateway, authenticator, meta, catalog, database, coordination, audit, cache, mailer));
+            gateway,
+            guard,
+            authenticator,
+            meta,
+            catalog,
+            database,
+            coordination,
+            audit,
+            cache,
+            mailer));
   }
 
   void stop(@Disposes WebNode node) {

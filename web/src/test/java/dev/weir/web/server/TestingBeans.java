@@ -111,11 +111,16 @@ public class TestingBeans {
 
   @Produces
   @Singleton
-  ExportService exports(
-      QueryGateway gateway, Coordination coordination, MetaServiceBlockingStub meta) {
+  OutputGuard guard(WebNode.Ports ports) {
+    return ports.guard();
+  }
+
+  @Produces
+  @Singleton
+  ExportService exports(QueryGateway gateway, Coordination coordination, OutputGuard guard) {
     return new ExportService(
         gateway,
-        new OutputGuard(meta),
+        guard,
         coordination::jobs,
         () -> {
           throw new IllegalStateException("these tests do not write files");

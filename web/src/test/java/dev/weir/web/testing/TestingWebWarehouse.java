@@ -5,6 +5,7 @@ import dev.weir.contracts.cache.SharedCache;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.query.Authenticator;
@@ -102,6 +103,7 @@ public final class TestingWebWarehouse implements AutoCloseable {
     WebNode.Ports ports =
         new WebNode.Ports(
             gateway,
+            new OutputGuard(meta.stub(), gateway, InstantSource.system()),
             authenticator(),
             meta.stub(),
             () -> catalog,
