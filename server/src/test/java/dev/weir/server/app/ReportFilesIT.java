@@ -140,18 +140,89 @@ class ReportFilesIT {
         .isEqualTo("list: first 3 of 25,000 rows.");
   }
 
-  @Test
-  void shouldLetAGuestDownloadTheRowsOfTheRole() throws IOException {
-    admin.succeed("CREATE ROLE west_depot");
-    admin.succeed("GRANT SELECT ON parcels TO ROLE west_depot");
+  private TestingApi guest(String role, String table) {
+    admin.succeed("CREATE ROLE " + role);
+    admin.succeed("GRANT SELECT ON " + table + " TO ROLE " + role);
     String url =
         TestingApi.json(
                 admin.post(
                     DASHBOARD + "/guests",
-                    "{\"role\": \"west_depot\", \"sites\": [\"https://depot.example\"]}"))
+                    "{\"role\": \"" + role + "\", \"sites\": [\"https://depot.example\"]}"))
             .path("url")
             .asText();
-    TestingApi guest = new TestingApi(base, url.substring(url.lastIndexOf('/') + 1));
+    return new TestingApi(base, url.substring(url.lastIndexOf('/') + 1));
+  }
+
+  @Test
+  void shouldNotShowAGuestTheSqlOfAColumnWithoutAnAlias() throws IOException {
+    admin.succeed(
+        "CREATE TABLE tariffs AS SELECT 7 AS fee, 1 AS \"weight(kg)\", 2 AS \"Net (EUR)\", [1] AS l, {a: 1} AS s, 'x' AS t");
+    List<String> expressions =
+        List.of(
+            "(SELECT max(fee) FROM tariffs)",
+            "EXISTS (FROM tariffs)",
+            "(FROM tariffs SELECT fee)",
+            "to_json(tariffs)",
+            "tariffs.fee + 1",
+            "-tariffs.fee",
+            "tariffs.fee::TEXT",
+            "tariffs.l[1]",
+            "(tariffs.s).a",
+            "[tariffs.fee]",
+            "{b: tariffs.fee}",
+            "tariffs.fee IS NULL",
+            "tariffs.fee IN (1, 2)",
+            "tariffs.fee BETWEEN 1 AND 2",
+            "NOT tariffs.fee",
+            "tariffs.t LIKE 'a'",
+            "tariffs.t COLLATE nocase",
+            "CASE WHEN fee > 1 THEN tariffs.fee END",
+            "count(*) OVER (ORDER BY tariffs.fee)",
+            "'tariffs' = t");
+    put(
+        DASHBOARD,
+        """
+        {"apiVersion": "weir.dev/v1alpha1", "kind": "Dashboard", "metadata": {"name": "parcels"},
+         "spec": {"warehouseRef": {"name": "local"}, "title": "Parcels", "charts": [
+          {"name": "forms", "type": "Table", "sql": "FROM (SELECT *, abs(fee), 1 AS \\"f(a, b)\\", %s FROM tariffs)"},
+          {"name": "fees", "type": "Table", "columns": [{"name": "sum(tariffs.fee)"}],
+           "sql": "SELECT min(tariffs.fee), sum(tariffs.fee) FROM tariffs"},
+          {"name": "bars", "type": "Bar", "encoding": {"x": "upper(tariffs.t)", "y": ["abs(tariffs.fee)"]},
+           "sql": "SELECT abs(tariffs.fee), upper(tariffs.t) FROM tariffs"}]}}
+        """
+            .formatted(String.join(", ", expressions)));
+    TestingApi guest = guest("payers", "tariffs");
+
+    assertThat(columns(admin, "forms"))
+        .filteredOn(name -> name.contains("tariffs"))
+        .hasSameSizeAs(expressions);
+    assertThat(columns(guest, "forms"))
+        .doesNotHaveDuplicates()
+        .filteredOn(name -> !name.startsWith("Expression "))
+        .containsExactly("fee", "weight(kg)", "Net (EUR)", "l", "s", "t", "abs(fee)", "f(a, b)");
+    assertThat(columns(guest, "bars")).containsExactly("Expression 2", "Expression 1");
+    assertThat(guest.get(DASHBOARD).body())
+        .contains("\"y\":[\"Expression 2\"]")
+        .doesNotContain("tariffs");
+    assertThat(lines(download(admin, "/charts/fees/csv", "{}")).getFirst()).contains("tariffs");
+    assertThat(lines(download(guest, "/charts/fees/csv", "{}")).getFirst())
+        .endsWith("Expression 2,Expression 1");
+    assertThat(sheet(download(guest, "/charts/fees/excel", "{}"), "fees").getFirst().getCellText(1))
+        .isEqualTo("Expression 1");
+    assertThat(text(download(guest, "/pdf", "{}")))
+        .containsIgnoringCase("Expression 1")
+        .doesNotContainIgnoringCase("tariffs");
+  }
+
+  private static List<String> columns(TestingApi api, String chart) {
+    return TestingApi.json(api.post(DASHBOARD + "/charts/" + chart + "/data", "{}"))
+        .path("columns")
+        .findValuesAsText("name");
+  }
+
+  @Test
+  void shouldLetAGuestDownloadTheRowsOfTheRole() throws IOException {
+    TestingApi guest = guest("west_depot", "parcels");
 
     assertThat(lines(download(guest, "/charts/list/csv", "{}"))).hasSize(25_001);
     assertThat(text(download(guest, "/pdf", EAST)))

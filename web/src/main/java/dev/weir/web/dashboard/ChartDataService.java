@@ -3,7 +3,6 @@ package dev.weir.web.dashboard;
 import dev.weir.content.Slug;
 import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.ChartDataRequest;
-import dev.weir.content.dashboard.ChartQuery;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.PreparedChart;
@@ -52,8 +51,7 @@ public final class ChartDataService {
     PreparedChart prepared = compiler.view(caller, dashboard, request).chart(chart);
     ContentKey key = dashboards.key(caller, slug);
     try {
-      EncodedRows rows =
-          ChartRunner.run(gateway, prepared, ChartQuery.isPivot(dashboard.chart(chart)));
+      EncodedRows rows = ChartRunner.run(gateway, prepared, dashboard.chart(chart));
       health.succeeded(key, chart);
       return rows;
     } catch (WeirException e) {
@@ -80,8 +78,6 @@ public final class ChartDataService {
     ModelAccess.require(compiler.sources(), dashboards, caller, dashboard, dashboard.chart(chart));
     ModelAccess.requireForFilters(compiler.sources(), dashboards, caller, dashboard);
     return ChartRunner.run(
-        gateway,
-        compiler.view(caller, dashboard, null).chart(chart),
-        ChartQuery.isPivot(dashboard.chart(chart)));
+        gateway, compiler.view(caller, dashboard, null).chart(chart), dashboard.chart(chart));
   }
 }

@@ -7,11 +7,14 @@ import dev.weir.content.query.CompiledQuery;
 import dev.weir.content.query.QueryCompiler;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.GuestColumns;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStats;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.crds.dashboard.Chart;
 import dev.weir.report.rows.RowCounter;
 import dev.weir.web.model.ModelFailures;
 import dev.weir.web.rows.EncodedRows;
@@ -34,6 +37,16 @@ final class ChartRunner {
    * @throws WeirException RESULT_TOO_LARGE for such a result, or the query's failure
    */
   static EncodedRows run(QueryGateway gateway, PreparedChart chart, boolean pivot) {
+    return run(gateway, chart, pivot, GuestColumns.UNCHANGED);
+  }
+
+  /** Runs the query of a dashboard's chart. */
+  static EncodedRows run(QueryGateway gateway, PreparedChart chart, Chart definition) {
+    return run(gateway, chart, ChartQuery.isPivot(definition), columnNames(chart, definition));
+  }
+
+  private static EncodedRows run(
+      QueryGateway gateway, PreparedChart chart, boolean pivot, GuestColumns names) {
     QueryRequest query = request(chart, pivot);
     QueryHandle result = explained(gateway, chart, () -> gateway.runForJson(query));
     QueryStats stats = result.status().stats();
@@ -50,7 +63,17 @@ final class ChartRunner {
         Math.toIntExact(query.rowsMax()),
         totalRows,
         remarks(chart, result.status()),
-        query.caller());
+        query.caller(),
+        names);
+  }
+
+  /** Returns the names under which the caller sees the columns of a dashboard's chart. */
+  static GuestColumns columnNames(PreparedChart chart, Chart definition) {
+    QueryRequest query = chart.request();
+    return query.caller().hasGuestName()
+        ? GuestColumns.redact(
+            query.caller(), JsonMappers.STRICT.valueToTree(definition), query.sql())
+        : GuestColumns.UNCHANGED;
   }
 
   private static ChartRemarks remarks(PreparedChart chart, QueryStatus status) {

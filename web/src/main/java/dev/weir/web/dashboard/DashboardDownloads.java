@@ -14,6 +14,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.GuestColumns;
 import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
@@ -78,12 +79,9 @@ public final class DashboardDownloads {
       @Nullable ChartDataRequest request) {
     LoadedDashboard dashboard = library.load(caller, slug).parsed();
     Chart chart = dashboard.chart(name);
+    PreparedChart prepared = compiler.view(caller, dashboard, request).chartForFile(name);
     return write(
-        name,
-        chart.title(),
-        compiler.view(caller, dashboard, request).chartForFile(name),
-        request,
-        format);
+        name, chart.title(), prepared, request, format, ChartRunner.columnNames(prepared, chart));
   }
 
   /**
@@ -111,6 +109,16 @@ public final class DashboardDownloads {
       PreparedChart prepared,
       @Nullable ChartDataRequest request,
       ReportFormat format) {
+    return write(name, title, prepared, request, format, GuestColumns.UNCHANGED);
+  }
+
+  private Document write(
+      String name,
+      @Nullable String title,
+      PreparedChart prepared,
+      @Nullable ChartDataRequest request,
+      ReportFormat format,
+      GuestColumns names) {
     QueryRequest limited = prepared.request();
     QueryRequest query =
         request == null || request.rowsMax() == null ? limited.withRowsMax(0) : limited;
@@ -131,7 +139,7 @@ public final class DashboardDownloads {
             ChartRemarks.of(prepared, result.status()).notices());
     Caller owner = query.caller();
     if (!jobs.isAvailable(owner)) {
-      return writer.write(file.toRows(result), format);
+      return writer.write(file.toRows(result, names), format);
     }
     NewJob job =
         NewJob.of(

@@ -125,8 +125,8 @@ public final class DashboardService {
   private DashboardResponse toResponse(Caller caller, StoredContent stored) {
     String slug = stored.key().slug();
     ObjectNode document = store.document(stored);
-    GuestDisclosure.redactDashboard(caller, document);
     LoadedDashboard dashboard = LoadedDashboard.parse(stored);
+    GuestDisclosure.redactDashboard(caller, document, dashboard.statements());
     return new DashboardResponse(
         slug,
         document,

@@ -9,6 +9,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.GuestColumns;
 import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.QueryHandle;
@@ -40,7 +41,7 @@ public final class RowsEncoder {
 
   /** Encodes rows whose total was not counted. */
   public static EncodedRows encode(QueryHandle handle, int rowsMax) {
-    return encode(handle, rowsMax, null, ChartRemarks.NONE, null);
+    return encode(handle, rowsMax, null, ChartRemarks.NONE, null, GuestColumns.UNCHANGED);
   }
 
   /**
@@ -58,14 +59,15 @@ public final class RowsEncoder {
       int rowsMax,
       @Nullable Long totalRows,
       ChartRemarks remarks,
-      @Nullable Caller viewer) {
+      @Nullable Caller viewer,
+      GuestColumns names) {
     QueryStatus status = handle.status();
     QueryStats stats = status.stats();
     LimitedBytes out = new LimitedBytes(RESPONSE_BYTES_MAX);
     try (JsonGenerator json = MAPPER.createGenerator(out)) {
       json.writeStartObject();
       json.writeFieldName("columns");
-      COLUMNS.writeValue(json, status.columns().toArray(ResultColumn[]::new));
+      COLUMNS.writeValue(json, names.apply(status.columns()).toArray(ResultColumn[]::new));
       json.writeFieldName("rows");
       // An empty raw value stands for the rows, which bypass the generator.
       json.writeRawValue("");

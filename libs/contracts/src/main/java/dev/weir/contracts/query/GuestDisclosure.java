@@ -7,6 +7,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.hash.Sha256;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +23,13 @@ public final class GuestDisclosure {
 
   private GuestDisclosure() {}
 
-  /** Removes SQL, sources, links, grants and annotations from a Dashboard resource, in place. */
-  public static void redactDashboard(Caller caller, ObjectNode document) {
+  /**
+   * Removes SQL, sources, links, grants and annotations from a Dashboard resource, in place.
+   *
+   * @param statements the SQL of its charts, by name
+   */
+  public static void redactDashboard(
+      Caller caller, ObjectNode document, Map<String, String> statements) {
     if (!caller.hasGuestName()) {
       return;
     }
@@ -32,6 +38,9 @@ public final class GuestDisclosure {
     spec.remove(List.of("namespace", "queries", "visibility", "grants"));
     spec.path("filters").forEach(filter -> ((ObjectNode) filter).putArray("targets"));
     for (JsonNode chart : spec.path("charts")) {
+      var unused =
+          GuestColumns.redact(
+              caller, chart, statements.getOrDefault(chart.path("name").asText(), ""));
       redactChart(
           caller, ((ObjectNode) chart).remove(List.of("sql", "query", "links", "filterJoins")));
     }

@@ -2,6 +2,7 @@ package dev.weir.report.document;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.query.GuestColumns;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.crds.report.ReportFormat;
 import dev.weir.report.rows.ChartRows;
@@ -36,13 +37,19 @@ public record ChartFileRequest(
 
   /** Returns the input of {@link DocumentWriter}, given the query's result. */
   public ReportRows toRows(QueryHandle result) {
+    return toRows(result, GuestColumns.UNCHANGED);
+  }
+
+  /** Like {@link #toRows(QueryHandle)}, for a viewer who may be a guest. */
+  public ReportRows toRows(QueryHandle result, GuestColumns names) {
     // The writer names a sheet after its chart's title.
     ObjectNode spec = JsonNodeFactory.instance.objectNode();
     ObjectNode described =
         spec.putArray("charts").addObject().put("name", chart).put("title", title);
     FilterNotices.add(described, Objects.requireNonNullElse(notices, List.of()));
     ChartRows rows =
-        new ChartRows(result.status().columns(), "[]", truncated, totalRows, null, result);
+        new ChartRows(result.status().columns(), "[]", truncated, totalRows, null, result)
+            .renamed(names);
     return new ReportRows(
         Objects.requireNonNullElse(title, chart),
         "",

@@ -11,6 +11,7 @@ import dev.weir.report.file.ResultFile;
 import dev.weir.report.rows.ChartRows;
 import dev.weir.report.rows.ReportRows;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -57,7 +58,7 @@ final class TabularDocumentWriter {
     return run(
         () -> {
           try (ResultFile file = ResultFile.create(FileOptions.report(report.zone()))) {
-            file.writeCsv(result(chart)::writeArrow);
+            file.writeCsv(new ChartSource(chart));
             return new Document(name, "text/csv; charset=UTF-8", read(file), listNotices(report));
           }
         });
@@ -74,7 +75,7 @@ final class TabularDocumentWriter {
                 String title = sheetTitle(report, chartName);
                 sheets.put(
                     sheets.containsKey(title) ? title + " (" + chartName + ")" : title,
-                    result(chart)::writeArrow);
+                    new ChartSource(chart));
               }
             });
     List<String> notices = new ArrayList<>(listNotices(report));
@@ -125,6 +126,19 @@ final class TabularDocumentWriter {
       chart.path("notices").forEach(notice -> notices.add(title + ": " + notice.asText()));
     }
     return notices;
+  }
+
+  /** A stored result under the chart's column names, which can differ for a guest. */
+  private record ChartSource(ChartRows chart) implements ArrowResultSource {
+    @Override
+    public void writeArrow(OutputStream out) throws IOException {
+      result(chart).writeArrow(out);
+    }
+
+    @Override
+    public String header(int index, String name) {
+      return index < chart.columns().size() ? chart.columns().get(index).name() : name;
+    }
   }
 
   private static QueryHandle result(ChartRows chart) {

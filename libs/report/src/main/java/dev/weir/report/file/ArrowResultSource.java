@@ -9,4 +9,9 @@ public interface ArrowResultSource {
 
   /** Writes all rows as an Arrow IPC stream. */
   void writeArrow(OutputStream out) throws IOException;
+
+  /** Returns the header of the column that has this position and name in the stream. */
+  default String header(int index, String name) {
+    return name;
+  }
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
@@ -65,7 +66,11 @@ final class ArrowStreamScanner {
         DuckDBConnection engine = start(spill);
         Statement statement = engine.createStatement()) {
       statement.execute("SET TimeZone = " + SqlText.string(TimeZones.engineName(zone)));
-      List<Field> columns = reader.getVectorSchemaRoot().getSchema().getFields();
+      List<Field> columns = new ArrayList<>();
+      for (Field field : reader.getVectorSchemaRoot().getSchema().getFields()) {
+        String header = source.header(columns.size(), field.getName());
+        columns.add(new Field(header, field.getFieldType(), field.getChildren()));
+      }
       Data.exportArrayStream(allocator, reader, stream);
       engine.registerArrowStream(TABLE, stream);
       scan.run(statement, columns);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.weir.contracts.json.InternalJson;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.GuestColumns;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.ResultColumn;
 import java.util.List;
@@ -33,6 +34,11 @@ public record ChartRows(
   /** Creates the result of a chart whose query failed. */
   public static ChartRows failed(String error) {
     return new ChartRows(List.of(), "[]", false, null, error, null);
+  }
+
+  /** Returns a copy with the column names that its viewer sees. */
+  public ChartRows renamed(GuestColumns names) {
+    return new ChartRows(names.apply(columns), rows, truncated, totalRows, error, result);
   }
 
   /** Returns a copy without the last column, if it has this name. */

@@ -8,6 +8,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ClientDisconnect;
+import dev.weir.contracts.query.GuestColumns;
 import dev.weir.contracts.query.GuestDisclosure;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.OutputAccess;
@@ -199,9 +200,10 @@ public final class ReportReader {
                 status.access() == null
                     ? OutputAccess.personal(request.caller())
                     : status.access());
+        GuestColumns names = redactColumns(spec, query.getKey(), request);
         ErrorBody.Detail error = GuestDisclosure.error(request.caller(), status);
         if (status.state() == QueryState.SUCCEEDED) {
-          rows.put(query.getKey(), rowsOf.apply(request, query.getValue()));
+          rows.put(query.getKey(), rowsOf.apply(request, query.getValue()).renamed(names));
           FilterNotices.complete(spec, query.getKey(), status, request.caller());
           status.stats().tables().forEach(table -> tables.add(table.name()));
           continue;
@@ -234,6 +236,15 @@ public final class ReportReader {
         List.copyOf(tables),
         local.getZone(),
         access);
+  }
+
+  private static GuestColumns redactColumns(JsonNode spec, String name, QueryRequest request) {
+    for (JsonNode chart : spec.path("charts")) {
+      if (chart.path("name").asText().equals(name)) {
+        return GuestColumns.redact(request.caller(), chart, request.sql());
+      }
+    }
+    return GuestColumns.UNCHANGED;
   }
 
   /**
