@@ -19,9 +19,12 @@ import dev.weir.storage.ObjectInfo;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -59,18 +62,33 @@ class ConnectionFilesIT {
   }
 
   @Test
-  void shouldWaitForAnotherExportToTheSameFile() throws Exception {
-    String file = "connection:lake/contended.csv";
-    FutureTask<?> second = new FutureTask<>(() -> weir.run("COPY people TO '" + file + "'"), null);
+  void shouldWaitForAnExportToTheSameFileThroughAnyConnection() throws Exception {
+    weir.run(bucket.createSql("twin", false));
+    FutureTask<?> second =
+        new FutureTask<>(() -> weir.run("COPY people TO 'connection:twin/contended.csv'"), null);
 
-    try (ExportLease _ =
-        ExportLease.acquire(new MetaStreamCalls(warehouse.meta()), "default", file)) {
+    try (ExportLease _ = lease("contended.csv", InstantSource.system())) {
       Thread.ofPlatform().start(second);
       weir.run("COPY people TO 'connection:lake/uncontended.csv'");
       bucket.put("contended.csv", "first\n");
     }
 
     assertThatThrownBy(second::get).hasMessageContaining("already exists");
+  }
+
+  @Test
+  void shouldNoticeThatAnExportHasOutlastedItsLease() throws Exception {
+    AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
+    try (ExportLease lease = lease("stalled.csv", now::get)) {
+      assertThat(lease.hasLapsed()).isFalse();
+      now.set(Instant.EPOCH.plusSeconds(30));
+      assertThat(lease.hasLapsed()).isTrue();
+    }
+  }
+
+  private static ExportLease lease(String key, InstantSource clock) throws InterruptedException {
+    return ExportLease.acquire(
+        new MetaStreamCalls(warehouse.meta()), "default", bucket.locationOf(key), clock);
   }
 
   @Test

@@ -33,6 +33,10 @@ public final class TestingBucketConnection implements AutoCloseable {
     return bucket.store().list("", "", 1_000);
   }
 
+  public String locationOf(String key) {
+    return bucket.store().locationOf(PREFIX + "/" + key);
+  }
+
   public void put(String key, String content) {
     bucket.put(PREFIX + "/" + key, content.getBytes(StandardCharsets.UTF_8));
   }

@@ -6,6 +6,8 @@ import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.v1.RenewLeasesRequest;
 import dev.weir.contracts.task.PeriodicTask;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,30 +21,57 @@ public final class ExportLease implements AutoCloseable {
   private static final Duration TTL = Duration.ofSeconds(30);
   private static final Duration PAUSE = Duration.ofMillis(250);
 
+  /** Meta does not extend a lease that has more than this left. */
+  private static final Duration HELD_MIN = TTL.multipliedBy(3).dividedBy(4);
+
   private final MetaStreamCalls meta;
   private final RenewLeasesRequest request;
+  private final InstantSource clock;
   private final PeriodicTask renewals;
 
-  private ExportLease(MetaStreamCalls meta, RenewLeasesRequest request) {
+  /** No later than the expiry in meta. It stops advancing once it has passed. */
+  private volatile Instant heldUntil;
+
+  private ExportLease(
+      MetaStreamCalls meta, RenewLeasesRequest request, InstantSource clock, Instant requested) {
     this.meta = meta;
     this.request = request;
-    this.renewals =
-        PeriodicTask.every("export-lease", TTL.dividedBy(3), () -> renew(meta, request)).start();
+    this.clock = clock;
+    this.heldUntil = requested.plus(HELD_MIN);
+    this.renewals = PeriodicTask.every("export-lease", TTL.dividedBy(6), this::extend).start();
   }
 
-  /** Waits until no other statement exports to the destination. */
-  public static ExportLease acquire(MetaStreamCalls meta, String tenant, String destination)
+  /**
+   * Waits until no other statement exports to a file.
+   *
+   * @param location the file's URI, which is the same for all connections to its bucket
+   */
+  public static ExportLease acquire(
+      MetaStreamCalls meta, String tenant, String location, InstantSource clock)
       throws InterruptedException {
     RenewLeasesRequest request =
         RenewLeasesRequest.newBuilder()
             .setHolder(UUID.randomUUID().toString())
             .setTtlMillis(Math.toIntExact(TTL.toMillis()))
-            .addNames("export/" + Sha256.hex(tenant + "/" + destination))
+            .addNames("export/" + Sha256.hex(tenant + "/" + location))
             .build();
-    while (!renew(meta, request)) {
+    while (true) {
+      Instant requested = clock.instant();
+      if (renew(meta, request)) {
+        return new ExportLease(meta, request, clock, requested);
+      }
       Thread.sleep(PAUSE);
     }
-    return new ExportLease(meta, request);
+  }
+
+  /** Returns whether another export may have held the lease since it was acquired. */
+  public boolean hasLapsed() {
+    return !clock.instant().isBefore(heldUntil);
+  }
+
+  private void extend() {
+    Instant requested = clock.instant();
+    heldUntil = renew(meta, request) && !hasLapsed() ? requested.plus(HELD_MIN) : Instant.MIN;
   }
 
   private static boolean renew(MetaStreamCalls meta, RenewLeasesRequest request) {

@@ -17,8 +17,8 @@ import dev.weir.engine.write.apply.ChangeApplier;
 import dev.weir.engine.write.file.WriteResult;
 import dev.weir.engine.write.maintenance.Compaction;
 import dev.weir.engine.write.table.TableAccess;
-import dev.weir.storage.ObjectStore;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -62,18 +62,25 @@ public final class ScheduledWrites {
   WriteResult export(
       ExportCommand export, MetaStreamCalls leases, QueryContext context, Progress progress)
       throws InterruptedException {
-    ObjectStore unused = executor.exporter().authorize(export, context);
-    try (ExportLease _ =
-        ExportLease.acquire(leases, context.caller().tenant(), export.destination())) {
-      return scheduler
-          .run(
-              context,
-              Workload.EXPORT,
-              null,
-              () -> Optional.of(planner.plan(export, context)),
-              progress,
-              cluster -> executor.execute(export, false, cluster, context, progress))
-          .result();
+    String location = executor.exporter().authorize(export, context).locationOf(export.key());
+    try (ExportLease lease =
+        ExportLease.acquire(leases, context.caller().tenant(), location, InstantSource.system())) {
+      WriteResult result =
+          scheduler
+              .run(
+                  context,
+                  Workload.EXPORT,
+                  null,
+                  () -> Optional.of(planner.plan(export, context)),
+                  progress,
+                  cluster -> executor.execute(export, false, cluster, context, progress))
+              .result();
+      if (lease.hasLapsed()) {
+        progress.warn(
+            "The lock on %s could not be renewed in time. If the store ignores conditional writes and another export wrote the same file, only one of the results remains: check the file."
+                .formatted(export.destination()));
+      }
+      return result;
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.weir.storage.s3;
 
 import dev.weir.storage.ObjectInfo;
+import dev.weir.storage.PreconditionFailedException;
 import dev.weir.storage.PutCondition;
 import dev.weir.storage.remote.MultipartUpload;
 import io.minio.messages.Part;
@@ -39,6 +40,10 @@ final class S3UploadTarget implements MultipartUpload.Target<Part> {
 
   @Override
   public ObjectInfo complete(List<Part> parts, long size) throws IOException {
+    // Some stores ignore the condition, and the upload may have taken hours.
+    if (condition.kind() == PutCondition.Kind.IF_ABSENT && writer.head(key) != null) {
+      throw new PreconditionFailedException(key.key(), condition);
+    }
     return writer.complete(Objects.requireNonNull(multipart), parts, size, condition);
   }
 

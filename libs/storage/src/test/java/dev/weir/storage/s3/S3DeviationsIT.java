@@ -109,6 +109,18 @@ class S3DeviationsIT {
   }
 
   @Test
+  void shouldNotReplaceAnObjectThatAppearsDuringAnUpload() throws IOException {
+    proxy.set(Deviation.IGNORES_CONDITIONS);
+    ObjectStore.Upload upload = store.create("export", PutCondition.IF_ABSENT);
+    upload.write(new byte[bucket.partBytes() + 1]);
+
+    store.put("export", new byte[] {1}, PutCondition.IF_ABSENT);
+
+    assertThatThrownBy(upload::close).isInstanceOf(PreconditionFailedException.class);
+    assertThat(store.readRange("export", 0, 9)).containsExactly(1);
+  }
+
+  @Test
   void shouldWriteToAStoreThatRejectsChecksumHeaders() throws IOException {
     proxy.set(Deviation.REJECTS_CHECKSUMS);
 
