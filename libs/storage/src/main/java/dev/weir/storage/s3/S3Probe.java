@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class S3Probe {
   private static final String FENCED_FEATURES =
-      "the checkpoints of PostgreSQL Streams cannot stop two simultaneous writers";
+      "the checkpoints of PostgreSQL Streams need additional requests";
 
   private final S3Writer writer;
   private final String keyPrefix;

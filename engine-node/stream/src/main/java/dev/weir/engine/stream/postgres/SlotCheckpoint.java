@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A table's own position moves only with its commits, while the slot must also advance when the
  * table is idle. The checkpoint is written before each confirmation, and states that the listed
  * tables have no changes between their positions and the confirmed one. A slot beyond it was moved
- * by something else. Writes are conditional, which fences an earlier reader of the same Stream.
+ * by something else. Writes are conditional, which fences an earlier reader of the same Stream. On
+ * a store that ignores conditions, {@link CheckpointCopies} make its writes harmless.
  */
 final class SlotCheckpoint {
   /** Loads and external engines have no access below {@code connections/}. */
@@ -33,6 +34,7 @@ final class SlotCheckpoint {
 
   private final ObjectStore store;
   private final String key;
+  private final CheckpointCopies copies;
   private @Nullable Content content;
   private @Nullable ServerIdentity nextServer;
   private List<SourceTable> nextSources = List.of();
@@ -72,6 +74,7 @@ final class SlotCheckpoint {
   private SlotCheckpoint(ObjectStore store, String slot) {
     this.store = store;
     this.key = KEY_PREFIX + slot;
+    this.copies = new CheckpointCopies(store, key);
   }
 
   /** Reads the checkpoint of a slot, which does not have to exist. */
@@ -80,15 +83,21 @@ final class SlotCheckpoint {
     try {
       Optional<ObjectInfo> object = store.head(checkpoint.key);
       if (object.isPresent()) {
-        try (InputStream in = store.open(checkpoint.key, 0)) {
-          checkpoint.content = JsonMappers.LENIENT.readValue(in, Content.class);
-          checkpoint.replayMark = checkpoint.content.replayMark();
-        }
+        Content stored = read(store, checkpoint.key);
+        Optional<String> copy = checkpoint.copies.findBeyond(stored.confirmed());
+        checkpoint.content = copy.isPresent() ? read(store, copy.get()) : stored;
+        checkpoint.replayMark = checkpoint.content.replayMark();
         checkpoint.condition = PutCondition.ifMatch(object.get().etag());
       }
       return checkpoint;
     } catch (IOException e) {
       throw StorageFailures.toWeirException("reading the checkpoint of the slot " + slot, e);
+    }
+  }
+
+  private static Content read(ObjectStore store, String key) throws IOException {
+    try (InputStream in = store.open(key, 0)) {
+      return JsonMappers.LENIENT.readValue(in, Content.class);
     }
   }
 
@@ -157,6 +166,7 @@ final class SlotCheckpoint {
     try {
       byte[] json = JsonMappers.LENIENT.writeValueAsBytes(next);
       condition = PutCondition.ifMatch(store.put(key, json, condition).etag());
+      copies.write(confirmed, json);
       content = next;
     } catch (PreconditionFailedException e) {
       throw new WeirException(
@@ -168,6 +178,7 @@ final class SlotCheckpoint {
 
   void delete() {
     try {
+      copies.deleteAll();
       store.delete(List.of(key));
     } catch (IOException e) {
       throw StorageFailures.toWeirException("deleting the checkpoint " + key, e);
