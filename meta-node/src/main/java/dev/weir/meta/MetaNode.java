@@ -17,6 +17,7 @@ import dev.weir.meta.catalog.TablePurger;
 import dev.weir.meta.catalog.WeirCatalog;
 import dev.weir.meta.raft.RaftNode;
 import dev.weir.meta.raft.RaftStatus;
+import dev.weir.meta.rest.ExternalWriteOrder;
 import dev.weir.meta.rest.IcebergRestRouter;
 import dev.weir.meta.rest.TableCredentials;
 import dev.weir.meta.service.ComputeNodeStore;
@@ -39,6 +40,7 @@ import dev.weir.meta.stream.BacklogBarrier;
 import dev.weir.meta.stream.LogBackup;
 import dev.weir.meta.stream.LogPurger;
 import dev.weir.meta.stream.MetaStreamEndpoint;
+import dev.weir.meta.stream.WriteAttempts;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.EncryptionProperties;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
@@ -115,7 +117,10 @@ public final class MetaNode implements AutoCloseable {
             this::context,
             EncryptionProperties.of(store),
             new TableCredentials(store),
-            new BacklogBarrier(raft, raft.store().watches(), clock));
+            new ExternalWriteOrder(
+                new BacklogBarrier(raft, raft.store().watches()),
+                new WriteAttempts(raft, clock),
+                config.listen() == null ? null : config.listen().token()));
     this.servers =
         MetaGrpcServers.open(
             config,

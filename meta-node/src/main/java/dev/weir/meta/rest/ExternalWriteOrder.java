@@ -1,85 +1,209 @@
 package dev.weir.meta.rest;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Expiry;
 import dev.weir.contracts.component.ComponentToken;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.meta.stream.BacklogBarrier;
+import dev.weir.meta.stream.WriteAttempts;
+import dev.weir.storage.iceberg.StreamOptions;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.apache.iceberg.DataOperations;
 import org.apache.iceberg.MetadataUpdate;
 import org.apache.iceberg.SnapshotRef;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.CommitFailedException;
-import org.apache.iceberg.exceptions.ServiceUnavailableException;
-import org.apache.iceberg.rest.RESTCatalogProperties;
 import org.apache.iceberg.rest.requests.UpdateTableRequest;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Orders another engine's write after the streamed rows that were acknowledged before it loaded the
- * table. The load waits for them. Refusing every commit that meets a backlog would starve writers
- * beside a continuous stream, and break clients that do not retry. Stateless.
+ * Orders another engine's write after the streamed rows that were acknowledged before its first
+ * attempt to commit. That attempt waits until they are applied. It then conflicts with their
+ * commit, and the client validates and retries as it does beside any other writer. Thread-safe.
  */
-final class ExternalWriteOrder {
-  private ExternalWriteOrder() {}
+public final class ExternalWriteOrder {
+  private static final int WRITERS_MAX = 10_000;
 
-  /** Waits for the backlog if a write may follow. Returns whether to load the table again. */
-  static boolean awaitBacklog(RestCall call, TableMetadata table) {
-    if (isFromComponent(call.request())
-        || isRefresh(call.request())
+  /** A write is presumed to be under way for this time, plus the commit interval, after a load. */
+  private static final Duration WRITER_IDLE = Duration.ofMinutes(1);
+
+  private final BacklogBarrier backlogs;
+  private final WriteAttempts attempts;
+  private final @Nullable ComponentToken components;
+
+  /** The users who may be in the middle of a write, each with the table's commit interval. */
+  private final Cache<Writer, Duration> writing =
+      Caffeine.newBuilder()
+          .maximumSize(WRITERS_MAX)
+          .expireAfter(
+              Expiry.<Writer, Duration>writing((_, interval) -> WRITER_IDLE.plus(interval)))
+          .build();
+
+  private record Writer(String table, String user) {}
+
+  /**
+   * @param components identifies Weir's components, which order their own writes; null if they do
+   *     not use REST
+   */
+  public ExternalWriteOrder(
+      BacklogBarrier backlogs, WriteAttempts attempts, @Nullable ComponentToken components) {
+    this.backlogs = backlogs;
+    this.attempts = attempts;
+    this.components = components;
+  }
+
+  /**
+   * Lets a write read the acknowledged rows, which saves it a conflict. Only the user's first load
+   * waits: clients load the table again before they commit, and would then always conflict.
+   *
+   * @return whether to load the table again
+   */
+  boolean awaitBacklog(RestCall call, TableMetadata table) {
+    if (isFromComponent(call)
         || Stream.of(Privilege.INSERT, Privilege.UPDATE, Privilege.DELETE)
             .noneMatch(privilege -> call.authorizer().has(privilege, call.relation()))) {
       return false;
     }
-    try {
-      return call.backlogs().await(call.authorizer().subject().tenant(), table.uuid());
-    } catch (InterruptedException stopping) {
-      Thread.currentThread().interrupt();
-      throw new ServiceUnavailableException(
-          stopping, "The catalog is stopping: load the table again");
+    long appended = backlogs.appended(tenant(call), table.uuid());
+    if (appended == 0) {
+      return false;
     }
-  }
-
-  /** Refuses to change stored rows while older rows, which could undo the change, are stalled. */
-  static void check(RestCall call, UpdateTableRequest commit) {
-    if (!isFromComponent(call.request())
-        && changesStoredRows(commit.updates())
-        && call.backlogs()
-            .isStalled(
-                call.authorizer().subject().tenant(),
-                call.catalog().loadTable(commit.identifier()).uuid().toString())) {
-      throw new CommitFailedException(
-          "Earlier streamed rows are not applied yet, and could undo this commit: check SHOW BACKLOG FROM %s, and write again",
-          commit.identifier());
-    }
-  }
-
-  /** Gateways order their own writes. A client that imitates the header gains no access. */
-  private static boolean isFromComponent(RestRequest request) {
-    return request.header(ComponentToken.HTTP_HEADER) != null;
+    Writer writer = new Writer(table.uuid(), user(call));
+    return writing.asMap().put(writer, commitInterval(table.properties())) == null
+        && backlogs.await(tenant(call), table.uuid(), appended);
   }
 
   /**
-   * Iceberg's Java client refreshes a table within each commit, and only then omits the parameter.
-   * Waiting would put a conflicting commit of the stream into every write.
+   * Commits authorized changes.
+   *
+   * @throws CommitFailedException if earlier streamed rows could undo them
    */
-  private static boolean isRefresh(RestRequest request) {
-    return String.valueOf(request.header("X-Client-Version")).startsWith("Apache Iceberg")
-        && !request.query().containsKey(RESTCatalogProperties.SNAPSHOTS_QUERY_PARAMETER);
+  List<TableMetadata> commit(RestCall call, List<UpdateTableRequest> changes) {
+    if (isFromComponent(call)) {
+      return call.committer().commit(changes);
+    }
+    Map<TableIdentifier, WriteAttempts.Write> writes = new LinkedHashMap<>();
+    for (UpdateTableRequest change : changes) {
+      findWrite(call, change).ifPresent(write -> writes.put(change.identifier(), write));
+    }
+    boolean conflicts = false;
+    try {
+      awaitEarlierRows(call, writes);
+      return call.committer().commit(changes);
+    } catch (CommitFailedException conflict) {
+      conflicts = true;
+      throw conflict;
+    } finally {
+      for (WriteAttempts.Write write : writes.values()) {
+        Writer writer = new Writer(write.table(), write.user());
+        if (conflicts) {
+          writing.put(writer, write.commitInterval());
+        } else {
+          attempts.finish(write);
+          writing.invalidate(writer);
+        }
+      }
+    }
   }
 
-  private static boolean changesStoredRows(List<MetadataUpdate> updates) {
-    List<String> operations =
+  private void awaitEarlierRows(RestCall call, Map<TableIdentifier, WriteAttempts.Write> writes) {
+    Map<TableIdentifier, Long> sequences = new LinkedHashMap<>();
+    writes.forEach(
+        (name, write) -> attempts.begin(write).ifPresent(last -> sequences.put(name, last)));
+    sequences.forEach(
+        (name, last) -> {
+          if (!backlogs.await(tenant(call), writes.get(name).table(), last)) {
+            throw new CommitFailedException(
+                "Earlier streamed rows are not applied yet, and could undo this commit: check SHOW BACKLOG FROM %s, and write again",
+                name);
+          }
+        });
+    // The authorization may be outdated by now, so even a commit that could succeed is repeated.
+    if (!sequences.isEmpty()) {
+      throw new CommitFailedException(
+          "Earlier streamed rows were applied to %s before this commit: load the table and write again",
+          sequences.keySet());
+    }
+  }
+
+  /** Returns empty if the result is the same before and after any streamed row. */
+  private static Optional<WriteAttempts.Write> findWrite(RestCall call, UpdateTableRequest change) {
+    List<MetadataUpdate> updates = change.updates();
+    OptionalLong snapshot = findMainSnapshot(updates);
+    boolean clears =
         updates.stream()
-            .filter(MetadataUpdate.AddSnapshot.class::isInstance)
-            .map(
-                update ->
-                    String.valueOf(((MetadataUpdate.AddSnapshot) update).snapshot().operation()))
-            .toList();
-    return updates.stream()
             .anyMatch(
                 update ->
-                    update instanceof MetadataUpdate.SetSnapshotRef ref
-                        && ref.name().equals(SnapshotRef.MAIN_BRANCH))
-        && (operations.isEmpty()
-            || !List.of(DataOperations.APPEND, DataOperations.REPLACE).containsAll(operations));
+                    update instanceof MetadataUpdate.RemoveSnapshotRef ref
+                        && ref.name().equals(SnapshotRef.MAIN_BRANCH));
+    if (TableRoutes.creates(change)
+        || (!clears && (snapshot.isEmpty() || addsOnly(updates, DataOperations.REPLACE)))) {
+      return Optional.empty();
+    }
+    Table table = call.catalog().loadTable(change.identifier());
+    boolean appends = !clears && addsOnly(updates, DataOperations.APPEND);
+    if (appends && table.schema().identifierFieldIds().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new WriteAttempts.Write(
+            tenant(call),
+            table.uuid().toString(),
+            user(call),
+            snapshot.orElse(0),
+            appends,
+            commitInterval(table.properties())));
+  }
+
+  private static OptionalLong findMainSnapshot(List<MetadataUpdate> updates) {
+    for (MetadataUpdate update : updates) {
+      if (update instanceof MetadataUpdate.SetSnapshotRef ref
+          && ref.name().equals(SnapshotRef.MAIN_BRANCH)) {
+        return OptionalLong.of(ref.snapshotId());
+      }
+    }
+    return OptionalLong.empty();
+  }
+
+  /** Returns whether the updates add snapshots, and all of them have the operation. */
+  private static boolean addsOnly(List<MetadataUpdate> updates, String operation) {
+    return updates.stream()
+        .filter(MetadataUpdate.AddSnapshot.class::isInstance)
+        .map(update -> String.valueOf(((MetadataUpdate.AddSnapshot) update).snapshot().operation()))
+        .distinct()
+        .toList()
+        .equals(List.of(operation));
+  }
+
+  /** A client can store an invalid interval, and must still be able to correct it. */
+  private static Duration commitInterval(Map<String, String> properties) {
+    try {
+      return StreamOptions.commitInterval(properties);
+    } catch (WeirException invalid) {
+      return StreamOptions.COMMIT_INTERVAL_DEFAULT;
+    }
+  }
+
+  private boolean isFromComponent(RestCall call) {
+    String presented = call.request().header(ComponentToken.HTTP_HEADER);
+    return components != null && presented != null && components.matches(presented);
+  }
+
+  private static String tenant(RestCall call) {
+    return call.authorizer().subject().tenant();
+  }
+
+  private static String user(RestCall call) {
+    return call.authorizer().subject().principal().getId();
   }
 }

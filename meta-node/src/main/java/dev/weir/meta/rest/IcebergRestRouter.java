@@ -12,7 +12,6 @@ import dev.weir.meta.state.RecordParser;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.Request;
-import dev.weir.meta.stream.BacklogBarrier;
 import dev.weir.storage.OutageWait;
 import dev.weir.storage.StorageFailures;
 import java.time.Duration;
@@ -60,7 +59,7 @@ public final class IcebergRestRouter {
   private final Function<String, CatalogContext> tenants;
   private final Map<String, String> overrides;
   private final TableCredentials credentials;
-  private final BacklogBarrier backlogs;
+  private final ExternalWriteOrder order;
 
   /**
    * Creates the router.
@@ -76,13 +75,13 @@ public final class IcebergRestRouter {
       Function<String, CatalogContext> tenants,
       Map<String, String> overrides,
       TableCredentials credentials,
-      BacklogBarrier backlogs) {
+      ExternalWriteOrder order) {
     this.log = log;
     this.directory = directory;
     this.tenants = tenants;
     this.overrides = overrides;
     this.credentials = credentials;
-    this.backlogs = backlogs;
+    this.order = order;
   }
 
   /** Handles a request. Never throws: failures are returned as error responses. */
@@ -140,7 +139,7 @@ public final class IcebergRestRouter {
             context,
             new CatalogAuthorizer(subject, new CatalogPolicies(context)),
             credentials,
-            backlogs,
+            order,
             changes);
     String key = request.header("Idempotency-Key");
     Function<RestCall, CatalogResponse> replay = route.replay();
@@ -195,7 +194,7 @@ public final class IcebergRestRouter {
               call.context().forRequest(id),
               call.authorizer(),
               credentials,
-              backlogs,
+              order,
               call.changes()));
     }
     if (!committed.equals(id.fingerprint())) {

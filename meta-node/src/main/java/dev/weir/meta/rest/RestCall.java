@@ -7,7 +7,6 @@ import dev.weir.meta.catalog.CatalogListing;
 import dev.weir.meta.catalog.NamespaceStore;
 import dev.weir.meta.catalog.TableCommitter;
 import dev.weir.meta.catalog.WeirCatalog;
-import dev.weir.meta.stream.BacklogBarrier;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
@@ -23,7 +22,7 @@ import org.apache.iceberg.rest.RESTUtil;
  * @param context the tenant's catalog context for this request
  * @param authorizer authorizes the caller
  * @param credentials vends credentials for the files of tables
- * @param backlogs waits for streamed rows
+ * @param order orders commits after streamed rows
  * @param changes receives the request's entries for the audit log
  */
 record RestCall(
@@ -32,7 +31,7 @@ record RestCall(
     CatalogContext context,
     CatalogAuthorizer authorizer,
     TableCredentials credentials,
-    BacklogBarrier backlogs,
+    ExternalWriteOrder order,
     List<CatalogChange> changes) {
   private static final String LEVEL_SEPARATOR = "%1F";
 

@@ -118,7 +118,7 @@ final class TableRoutes {
     call.authorizer().requireUnrestricted(call.relation());
     SnapshotMode mode = snapshotMode(call.request().query());
     LoadTableResponse table = CatalogHandlers.loadTable(call.catalog(), call.relation(), mode);
-    if (ExternalWriteOrder.awaitBacklog(call, table.tableMetadata())) {
+    if (call.order().awaitBacklog(call, table.tableMetadata())) {
       LoadTableResponse newer = CatalogHandlers.loadTable(call.catalog(), call.relation(), mode);
       // The caller is not authorized for a table that has taken the name meanwhile.
       if (newer.tableMetadata().uuid().equals(table.tableMetadata().uuid())) {
@@ -202,7 +202,7 @@ final class TableRoutes {
     UpdateTableRequest request =
         UpdateTableRequest.create(call.relation(), body.requirements(), body.updates());
     authorizeCommit(call, request);
-    TableMetadata committed = call.committer().commit(List.of(request)).getFirst();
+    TableMetadata committed = call.order().commit(call, List.of(request)).getFirst();
     return tagged(LoadTableResponse.builder().withTableMetadata(committed).build());
   }
 
@@ -210,15 +210,12 @@ final class TableRoutes {
     CommitTransactionRequest request = call.body(CommitTransactionRequest.class);
     request.validate();
     request.tableChanges().forEach(change -> authorizeCommit(call, change));
-    call.committer().commit(request.tableChanges());
+    call.order().commit(call, request.tableChanges());
     return CatalogResponse.NO_CONTENT;
   }
 
   private static void authorizeCommit(RestCall call, UpdateTableRequest request) {
     TableIdentifier table = request.identifier();
-    boolean creates =
-        request.requirements().stream()
-            .anyMatch(UpdateRequirement.AssertTableDoesNotExist.class::isInstance);
     for (MetadataUpdate update : request.updates()) {
       if (update instanceof MetadataUpdate.SetProperties set) {
         StreamClusterCheck.authorize(call, set.updated());
@@ -227,12 +224,16 @@ final class TableRoutes {
         requireOwnLocation(call, table, move.location());
       }
     }
-    if (creates) {
+    if (creates(request)) {
       call.authorizer().require(Privilege.CREATE, table.namespace());
     } else {
       call.authorizer().requireUpdates(table, request.updates());
-      ExternalWriteOrder.check(call, request);
     }
+  }
+
+  static boolean creates(UpdateTableRequest request) {
+    return request.requirements().stream()
+        .anyMatch(UpdateRequirement.AssertTableDoesNotExist.class::isInstance);
   }
 
   /**

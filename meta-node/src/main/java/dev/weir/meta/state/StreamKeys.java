@@ -15,6 +15,7 @@ public final class StreamKeys {
   private static final char CHANNEL = 'C';
   private static final char ERROR = 'E';
   private static final char REJECTIONS = 'J';
+  private static final char WRITE_ATTEMPT = 'W';
   static final char RECORD = 'M';
 
   private StreamKeys() {}
@@ -60,6 +61,21 @@ public final class StreamKeys {
   /** Returns the key of the rejections of recently applied records. */
   public static byte[] rejections(String tenant, String uuid) {
     return StateKeys.key(tenant, REJECTIONS, uuid);
+  }
+
+  /** Returns the key of a copy of the log's tail, taken when an external write met a backlog. */
+  public static byte[] writeAttempt(String tenant, String uuid, String principalId, String write) {
+    return StateKeys.key(tenant, WRITE_ATTEMPT, uuid, principalId, write);
+  }
+
+  /** Returns the prefix of one user's {@link #writeAttempt} keys. */
+  public static byte[] writeAttempts(String tenant, String uuid, String principalId) {
+    return StateKeys.prefix(tenant, WRITE_ATTEMPT, uuid, principalId);
+  }
+
+  /** Returns the prefix of a log's {@link #writeAttempt} keys. */
+  public static byte[] writeAttempts(String tenant, String uuid) {
+    return StateKeys.prefix(tenant, WRITE_ATTEMPT, uuid);
   }
 
   /** Returns the table UUID encoded in any key of a log. */

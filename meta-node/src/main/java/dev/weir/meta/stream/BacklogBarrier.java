@@ -9,7 +9,6 @@ import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.KeyWatches;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.StreamKeys;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
@@ -38,52 +37,63 @@ public final class BacklogBarrier {
 
   private final MetaLog log;
   private final KeyWatches watches;
-  private final Clock clock;
+  private final Duration waitMax;
 
-  public BacklogBarrier(MetaLog log, KeyWatches watches, Clock clock) {
+  public BacklogBarrier(MetaLog log, KeyWatches watches) {
+    this(log, watches, WAIT_MAX);
+  }
+
+  BacklogBarrier(MetaLog log, KeyWatches watches, Duration waitMax) {
     this.log = log;
     this.watches = watches;
-    this.clock = clock;
+    this.waitMax = waitMax;
+  }
+
+  /** Returns the sequence of the table's last acknowledged record; 0 if it has no log. */
+  public long appended(String tenant, String table) {
+    return log.read(view -> TableLog.read(view, tenant, table)).appended();
   }
 
   /**
-   * Waits for the present backlog, unless it {@link #isStalled} by then. Later rows do not extend
-   * the wait. After a timeout, no call waits until the applier makes progress.
+   * Makes the applier due, and waits for a record. Does not wait if the applier fails, if it has
+   * made no progress since a timeout, or if too many calls are waiting.
    *
-   * @return whether the table has a log, and may therefore have changed
+   * @return whether the record is applied
    */
-  public boolean await(String tenant, String table) throws InterruptedException {
+  public boolean await(String tenant, String table, long sequence) {
     TableLog first = log.read(view -> TableLog.read(view, tenant, table));
-    String logId = first.tail().value().getLogId();
-    if (first.appended() > first.applied()
-        && !Objects.equals(timedOut.getIfPresent(logId), first.applied())
-        && waiters.tryAcquire()) {
-      try {
-        if (!awaitOutcome(tenant, table, first.appended())) {
-          timedOut.put(logId, first.applied());
-        }
-      } finally {
-        waiters.release();
-      }
+    if (first.applied() >= sequence) {
+      return true;
     }
-    return first.appended() > 0;
+    markDue(first);
+    if (Objects.equals(timedOut.getIfPresent(first.tail().value().getLogId()), first.applied())
+        || !waiters.tryAcquire()) {
+      return false;
+    }
+    try {
+      return awaitApplied(first, sequence);
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      return false;
+    } finally {
+      waiters.release();
+    }
   }
 
-  /** Returns whether the record was applied, or the applier failed, before the timeout. */
-  private boolean awaitOutcome(String tenant, String table, long sequence)
-      throws InterruptedException {
-    long deadline = System.nanoTime() + WAIT_MAX.toNanos();
+  private boolean awaitApplied(TableLog first, long sequence) throws InterruptedException {
+    long deadline = System.nanoTime() + waitMax.toNanos();
     try (KeyWatches.Watch watch =
-        watches.watch(StreamKeys.logHead(tenant, table), StreamKeys.logError(tenant, table))) {
+        watches.watch(first.headKey(), StreamKeys.logError(first.tenant(), first.uuid()))) {
       while (deadline - System.nanoTime() > 0) {
-        TableLog state = log.read(view -> TableLog.read(view, tenant, table));
+        TableLog state = log.read(view -> TableLog.read(view, first.tenant(), first.uuid()));
         if (state.applied() >= sequence || log.read(view -> hasError(view, state))) {
-          return true;
+          return state.applied() >= sequence;
         }
         markDue(state);
         watch.await(deadline - System.nanoTime());
       }
     }
+    timedOut.put(first.tail().value().getLogId(), first.applied());
     return false;
   }
 
@@ -102,20 +112,6 @@ public final class BacklogBarrier {
     } catch (WeirException expected) {
       // A concurrent change wakes the caller, and a full disk must not fail a read.
     }
-  }
-
-  /** Returns whether the table's backlog fails, or has outlasted a wait. */
-  public boolean isStalled(String tenant, String table) {
-    return log.read(
-        view -> {
-          TableLog state = TableLog.read(view, tenant, table);
-          if (state.appended() <= state.applied()) {
-            return false;
-          }
-          long lagMillis =
-              clock.millis() - state.record(view, state.applied() + 1).getAppendedMillis();
-          return hasError(view, state) || (isDue(state) && lagMillis >= WAIT_MAX.toMillis());
-        });
   }
 
   private static boolean isDue(TableLog state) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.weir.contracts.component.ComponentToken;
 import dev.weir.meta.rest.RestRequest;
 import dev.weir.meta.rest.RestResponse;
 import dev.weir.server.testing.TestingQueryRunner;
@@ -15,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.Catalog;
 import org.apache.iceberg.catalog.SessionCatalog;
@@ -24,6 +27,7 @@ import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.rest.HTTPClient;
 import org.apache.iceberg.rest.RESTSessionCatalog;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,6 +39,7 @@ class ExternalWriterIT {
   private static TestingLocal local;
   private static HttpServer http;
   private static RESTSessionCatalog client;
+  private static volatile Callable<?> beforeCommit = () -> null;
 
   @BeforeAll
   static void start(@TempDir Path root) throws IOException {
@@ -42,13 +47,20 @@ class ExternalWriterIT {
     http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     http.createContext("/", ExternalWriterIT::handle);
     http.start();
-    local.run("CREATE TABLE t (id INT PRIMARY KEY) WITH (commit_interval = '1 hour')");
+    local.run("CREATE TABLE t (id INT PRIMARY KEY)");
     String uri = "http://127.0.0.1:" + http.getAddress().getPort();
     client =
         new RESTSessionCatalog(
             properties -> HTTPClient.builder(properties).uri(uri).build(),
             (_, _) -> internal().loadTable(TableIdentifier.of("default", "t")).io());
-    client.initialize("external", Map.of("uri", uri));
+    // The header exempts only a client that has the component token.
+    client.initialize(
+        "external", Map.of("uri", uri, "header." + ComponentToken.HTTP_HEADER, "gateway"));
+  }
+
+  @AfterEach
+  void stopStreaming() {
+    beforeCommit = () -> null;
   }
 
   @AfterAll
@@ -59,37 +71,93 @@ class ExternalWriterIT {
   }
 
   @Test
-  void shouldWriteAfterTheRowsBeforeTheLoadAndWithoutWaitingForLaterRows() throws Exception {
-    TestingLog sender = TestingLog.of(local.node().streams(), internal(), "t");
-    sender.awaitVisible(sender.append("{'id':1}"));
-    var earlier = sender.append("{'id':2}");
+  void shouldDeleteTheRowsThatArriveAfterTheTableWasLoaded() throws Exception {
+    TestingLog sender = create("cached");
+    Table table = load("cached");
+    sender.append("{'id':1}");
+    table.refresh();
 
-    long start = System.nanoTime();
-    Table table = load("t");
-    if (Duration.ofNanos(System.nanoTime() - start).toSeconds() >= 10) {
-      // On an overloaded machine the load gives up, but it has still cut the interval short.
-      sender.awaitVisible(earlier);
-    }
-    sender.append("{'id':3}");
-    table.newDelete().deleteFromRowFilter(Expressions.alwaysTrue()).commit();
+    // Every attempt meets a backlog, as it does beside a continuous stream.
+    AtomicInteger id = new AtomicInteger();
+    beforeCommit = () -> sender.append("{'id':" + id.incrementAndGet() + "}");
+    deleteAll(table);
 
-    local.run("DELETE FROM t WHERE id = 0");
-    assertThat(TestingQueryRunner.json(local.run("FROM t"))).isEqualTo("[[3]]");
+    assertThat(rows("cached")).doesNotContain("[1]").contains("[" + id + "]");
   }
 
   @Test
-  void shouldReadAndAppendButNotDeleteWhileTheBacklogFails() throws Exception {
-    local.run("CREATE TABLE u PRIMARY KEY (id) AS SELECT 1 AS id");
+  void shouldAcceptOneRepetitionByAClientThatDoesNotRetry() throws Exception {
+    TestingLog sender = create("repeated");
+    local.run(
+        "ALTER TABLE repeated SET (stream_cluster = 'missing', 'commit.retry.num-retries' = '0')");
+    beforeCommit = () -> sender.append("{'id':1}");
+    assertRefused(() -> deleteAll(load("repeated")));
+    local.run("ALTER TABLE repeated SET (stream_cluster = '')");
+    assertThat(rows("repeated")).isEqualTo("[[1]]");
+
+    local.run("ALTER TABLE repeated SET (stream_cluster = 'missing')");
+    beforeCommit = () -> sender.append("{'id':2}");
+    assertRefused(() -> load("repeated").newAppend().commit());
+    deleteAll(load("repeated"));
+
+    assertThat(TestingQueryRunner.json(local.run("FROM repeated"))).isEqualTo("[]");
+    assertRefused(() -> deleteAll(load("repeated")));
+  }
+
+  @Test
+  void shouldApplyTheBacklogForTheFirstLoadOfAWriter() throws Exception {
+    TestingLog sender = create("loaded");
+    local.run("ALTER TABLE loaded SET (commit_interval = '1 hour')");
+    sender.awaitVisible(sender.append("{'id':3}"));
+    var earlier = sender.append("{'id':2}");
+
+    long start = System.nanoTime();
+    Table table = load("loaded");
+    if (Duration.ofNanos(System.nanoTime() - start).toSeconds() >= 10) {
+      // On an overloaded machine the load gives up.
+      sender.awaitVisible(earlier);
+      table.refresh();
+    }
+
+    assertThat(table.currentSnapshot().summary()).containsEntry("total-records", "3");
+  }
+
+  @Test
+  void shouldAppendWithoutAKeyButNotDeleteWhileTheBacklogFails() throws Exception {
+    local.run("CREATE TABLE u AS SELECT 1 AS id");
     local.run("ALTER TABLE u SET (stream_cluster = 'missing', 'commit.retry.num-retries' = '0')");
     TestingLog.of(local.node().streams(), internal(), "u").append("{'id':1}");
 
     Table table = load("u");
     table.newAppend().commit();
+    table.updateProperties().set("comment", "changes no rows").commit();
 
-    assertThatThrownBy(
-            () -> table.newDelete().deleteFromRowFilter(Expressions.alwaysTrue()).commit())
+    assertRefused(() -> deleteAll(table));
+    assertRefused(() -> deleteAll(table));
+  }
+
+  private static TestingLog create(String table) throws Exception {
+    local.run("CREATE TABLE " + table + " PRIMARY KEY (id) AS SELECT 1 AS id");
+    local.run(
+        "ALTER TABLE %s SET (commit_interval = '1 second', 'commit.retry.num-retries' = '200', 'commit.retry.max-wait-ms' = '300')"
+            .formatted(table));
+    return TestingLog.of(local.node().streams(), internal(), table);
+  }
+
+  /** Applies the backlog, and returns the table's rows. */
+  private static String rows(String table) throws Exception {
+    local.run("DELETE FROM " + table + " WHERE id = 0");
+    return TestingQueryRunner.json(local.run("FROM " + table));
+  }
+
+  private static void deleteAll(Table table) {
+    table.newDelete().deleteFromRowFilter(Expressions.alwaysTrue()).commit();
+  }
+
+  private static void assertRefused(Runnable write) {
+    assertThatThrownBy(write::run)
         .isInstanceOf(CommitFailedException.class)
-        .hasMessageContaining("SHOW BACKLOG FROM default.u");
+        .hasMessageContaining("SHOW BACKLOG FROM default.");
   }
 
   private static Catalog internal() {
@@ -105,7 +173,10 @@ class ExternalWriterIT {
     try (exchange) {
       Map<String, String> headers = new HashMap<>();
       exchange.getRequestHeaders().forEach((name, values) -> headers.put(name, values.getFirst()));
-      String query = exchange.getRequestURI().getQuery();
+      if (exchange.getRequestMethod().equals("POST")
+          && !exchange.getRequestURI().getPath().endsWith("/metrics")) {
+        beforeCommit.call();
+      }
       RestResponse response =
           local
               .node()
@@ -114,7 +185,7 @@ class ExternalWriterIT {
                   new RestRequest(
                       exchange.getRequestMethod(),
                       exchange.getRequestURI().getRawPath().substring(1),
-                      "snapshots=all".equals(query) ? Map.of("snapshots", "all") : Map.of(),
+                      Map.of(),
                       headers,
                       exchange.getRequestBody().readAllBytes(),
                       TestingQueryRunner.ADMIN));
@@ -123,6 +194,8 @@ class ExternalWriterIT {
       if (response.body().length > 0) {
         exchange.getResponseBody().write(response.body());
       }
+    } catch (Exception failure) {
+      throw new IOException(failure);
     }
   }
 }

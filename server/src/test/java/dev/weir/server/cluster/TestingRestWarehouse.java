@@ -113,7 +113,9 @@ final class TestingRestWarehouse implements AutoCloseable {
     MetaConfig.Bootstrap bootstrap =
         MetaConfig.Bootstrap.standard("weir_token-of-the-administrator");
     meta =
-        register(MetaNode.start(MetaConfig.single(root.resolve("meta"), bootstrap), store, clock));
+        register(
+            MetaNode.start(
+                withToken(MetaConfig.single(root.resolve("meta"), bootstrap)), store, clock));
     HttpServer http =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     http.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
@@ -124,9 +126,25 @@ final class TestingRestWarehouse implements AutoCloseable {
     properties.put("uri", "http://127.0.0.1:" + http.getAddress().getPort());
     properties.put("io-impl", ObjectStoreFileIO.class.getName());
     properties.putAll(clientProperties);
-    properties.put("header." + ComponentToken.HTTP_HEADER, "gateway");
+    properties.put("header." + ComponentToken.HTTP_HEADER, TOKEN.authorization());
     catalog = register(new RESTCatalog());
     catalog.initialize("weir", properties);
+  }
+
+  /** Lets the catalog distinguish the gateways from other engines. */
+  private static MetaConfig withToken(MetaConfig config) {
+    return new MetaConfig(
+        config.self(),
+        config.logHost(),
+        config.founders(),
+        config.dataFolder(),
+        config.warehouseFolder(),
+        new MetaConfig.Listen("127.0.0.1", 0, TOKEN, null),
+        config.snapshotEveryEntries(),
+        config.writeTimeoutMillis(),
+        config.readTimeoutMillis(),
+        config.diskReserveBytes(),
+        config.bootstrap());
   }
 
   void onNextCommit(CommitHook hook) {

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.failsafe.Failsafe;
 import dev.failsafe.FailsafeException;
 import dev.failsafe.RetryPolicy;
-import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.config.CredentialKeys;
 import dev.weir.contracts.config.TrustedCertificates;
 import dev.weir.contracts.error.ErrorCode;
@@ -160,8 +159,6 @@ final class CatalogHttp implements AutoCloseable {
                   .sign(uri, keys, Instant.now());
         };
     HttpRequest.Builder request = HttpRequest.newBuilder(uri).header("Accept", "application/json");
-    // A connection only reads, so another Weir's catalog need not wait for its streamed rows.
-    request.header(ComponentToken.HTTP_HEADER, "connection");
     headers.forEach(request::header);
     try {
       authorization.forEach(request::header);
