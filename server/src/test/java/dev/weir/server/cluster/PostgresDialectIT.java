@@ -101,6 +101,11 @@ class PostgresDialectIT {
       UPDATE prices SET p = v.p FROM (VALUES (1, 9.5), (2, '7.25')) v(id, p) WHERE v.id = prices.id
       WITH v AS (VALUES (4, '0.25'), (5, 1.5)) INSERT INTO prices SELECT * FROM v
       SELECT * FROM prices ORDER BY id
+      CREATE TABLE gauges (id int, r real, n numeric(10,2), CHECK (r <> n))
+      INSERT INTO gauges VALUES (1, 0.1, 0.1), (2, 0.7, 0.7)
+      MERGE INTO gauges g USING gauges s ON g.r = s.n WHEN MATCHED THEN DELETE
+      DELETE FROM gauges WHERE r < n OR n IN (SELECT r FROM gauges)
+      SELECT id FROM gauges
       """;
 
   @TempDir static Path folder;
@@ -352,6 +357,72 @@ class PostgresDialectIT {
       assertThat(warning("SELECT version(), " + value)).as(value).contains("DuckDB's rules");
     }
     assertThat(warning("SELECT upper(relname) AS date, NULL::numeric FROM pg_class")).isEmpty();
+  }
+
+  @Test
+  void shouldWarnOfUnknownLabelsInParametersAndRenamedColumns() throws SQLException {
+    run(weir, "CREATE TABLE hats (id INT, fit ENUM('s', 'm', 'a\"b'), doc JSONB)");
+    run(postgres, "CREATE VIEW caps AS SELECT fit AS cut, doc AS body FROM hats");
+
+    for (String sql :
+        List.of(
+            "SELECT 1 FROM hats WHERE fit = ?",
+            "SELECT 1 FROM hats WHERE coalesce(fit, 's') IN ('m', ?)",
+            "SELECT nullif(cut, ?) FROM caps",
+            "SELECT ? IN (SELECT fit FROM hats)",
+            "DELETE FROM hats WHERE fit <> ?")) {
+      assertThat(warning(sql, "x")).as(sql).contains("its labels");
+      assertThat(warning(sql, "s")).as(sql).isEmpty();
+    }
+    String any = "SELECT 1 FROM hats WHERE fit = ANY (?)";
+    assertThat(warning(any, new String[] {"s", "x"})).contains("its labels");
+    assertThat(warning(any, new String[] {"s", "a\"b", null})).isEmpty();
+    assertThat(warning("SELECT 1 FROM caps WHERE cut = 'x'")).contains("its labels");
+    assertThat(warning("SELECT 1 FROM hats WHERE fit::text = ?", "x")).isEmpty();
+    assertThat(warning("SELECT max(cut) > ? FROM caps", "s")).contains("string order");
+    assertThat(warning("SELECT 1 FROM hats a, hats b WHERE a.doc = b.doc")).contains("as text");
+    assertThat(warning("SELECT 1 FROM caps ORDER BY body")).contains("as text");
+  }
+
+  @Test
+  void shouldWarnWhereARealIsComparedInSinglePrecision() throws SQLException {
+    run(weir, "CREATE TABLE reals (id INT, v REAL)");
+    run(weir, "CREATE TABLE exacts (id INT, v DECIMAL(9, 2))");
+
+    assertThat(warning("SELECT 1 FROM reals JOIN exacts USING (v)")).contains("single precision");
+    assertThat(warning("SELECT 1 FROM reals NATURAL JOIN exacts")).contains("single precision");
+    assertThat(warning("SELECT 1 FROM reals JOIN exacts USING (id)")).isEmpty();
+    String sql = "SELECT 1 FROM reals WHERE v > ?";
+    assertThat(warning(sql, new BigDecimal("0.1"))).contains("single precision");
+    assertThat(warning(sql, new BigDecimal("0.5"))).isEmpty();
+    assertThat(warning(sql, 0.1f)).isEmpty();
+  }
+
+  @Test
+  void shouldCompareARealInDoublePrecisionInAView() throws SQLException {
+    run(postgres, "CREATE TABLE tenths AS SELECT 0.1::real AS r, 0.1 AS d");
+    run(
+        postgres,
+        "CREATE VIEW above AS SELECT a.d FROM tenths a JOIN tenths b ON a.r > b.d WHERE (a.r, a.d) IN (SELECT DISTINCT r, d FROM tenths)");
+
+    assertThat(run(weir, "SELECT d FROM above")).isEqualTo("d: 0.1");
+    assertThat(run(weir, "SELECT count(*) AS n FROM tenths WHERE r > d")).isEqualTo("n: 0");
+  }
+
+  @Test
+  void shouldLeaveTheLiteralArgumentOfAMacroUntyped() throws SQLException {
+    run(postgres, "CREATE FUNCTION is_after(d, bound) AS d > bound");
+
+    assertThat(run(postgres, "SELECT is_after(DATE '2025-01-02', '2025-01-01') AS b"))
+        .isEqualTo("b: t");
+  }
+
+  private static String warning(String sql, Object parameter) throws SQLException {
+    try (PreparedStatement statement = postgres.prepareStatement(sql)) {
+      statement.setObject(1, parameter);
+      statement.execute();
+      return statement.getWarnings() == null ? "" : statement.getWarnings().getMessage();
+    }
   }
 
   private static String warning(String sql) throws SQLException {

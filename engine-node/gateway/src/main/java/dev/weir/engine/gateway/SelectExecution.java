@@ -12,6 +12,8 @@ import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SequenceCalls;
+import dev.weir.engine.analyzer.resolve.ComparedValues;
+import dev.weir.engine.analyzer.resolve.RealComparisons;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.RoundedUnions;
 import dev.weir.engine.analyzer.resolve.StringComparisons;
@@ -31,6 +33,7 @@ import dev.weir.engine.task.StatementTask;
 import dev.weir.engine.task.YieldingSink;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ScheduledFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +84,9 @@ final class SelectExecution {
       int unused = clusters.trino().client().check(context, statement, resolution);
       StringComparisons.inTrino(resolution).forEach(query::warn);
     } else {
-      StringComparisons.inDuckDb(statement, resolution).forEach(query::warn);
+      List<@Nullable Object> parameters = ComparedValues.parametersOf(context.request());
+      RealComparisons.warnings(statement, resolution, parameters).forEach(query::warn);
+      StringComparisons.inDuckDb(statement, resolution, parameters).forEach(query::warn);
       RoundedUnions.warnings(statement, resolution).forEach(query::warn);
       Int96Columns.warnings(statement, resolution).forEach(query::warn);
     }

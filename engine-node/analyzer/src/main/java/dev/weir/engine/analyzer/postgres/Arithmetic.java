@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.postgres;
 
 import dev.weir.engine.analyzer.postgres.Operand.Kind;
+import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Fragment;
 import java.util.List;
 import java.util.stream.Stream;
@@ -163,7 +164,7 @@ final class Arithmetic {
   }
 
   static Operand widen(Operand value) {
-    return value.kind() == Kind.UNKNOWN ? value.in("pg_op_widen", Kind.UNKNOWN) : value;
+    return value.kind() == Kind.UNKNOWN ? value.in(Expr.WIDEN, Kind.UNKNOWN) : value;
   }
 
   /** Without the hint, the parameter of {@code n / $1} would be described as a float. */

@@ -106,7 +106,7 @@ final class ArrayRules {
   }
 
   /** Turns {@code x = ANY} of a written array into IN, which can prune files. */
-  Fragment any(Expr.Subquery subquery, Fragment rebuilt) {
+  Fragment any(Expr.Subquery subquery, Fragment unchanged) {
     Expr array = findArray(subquery.query());
     Expr operand = subquery.operand();
     if (array == null
@@ -117,9 +117,21 @@ final class ArrayRules {
       throw Translation.unsupported(
           "this comparison of a row with ANY or ALL", "Use EXISTS or NOT EXISTS.");
     }
-    if (array == null || operand == null) {
-      return rebuilt;
+    if (operand == null) {
+      return unchanged;
     }
+    RealOperands reals = new RealOperands(translation);
+    if (array == null) {
+      return reals.rewrite(subquery, operand);
+    }
+    translation.set(operand, reals.widen(operand, translation.get(operand), List.of(array)));
+    boolean widens = reals.needsWidening(array, List.of(operand));
+    if (widens) {
+      Fragment elements = elementsOfAny(translation.get(array).in(Expr.WIDEN, Kind.OTHER));
+      Fragment query = translation.get(subquery.query()).sql().withItems(List.of(elements));
+      translation.set(subquery.query(), Operand.of(query));
+    }
+    Fragment rebuilt = translation.rebuild(subquery);
     if (subquery.comparison() != Operator.EQUAL) {
       List<Fragment> tests = compareEach(operand, subquery.comparison(), array);
       return tests.isEmpty() ? rebuilt : Fragment.operation(Operator.OR, tests);
@@ -143,6 +155,9 @@ final class ArrayRules {
       constructor
           .operands()
           .forEach(each -> operands.add(casts.cast(each, Types.element(cast.type())).sql()));
+    }
+    if (widens) {
+      operands.subList(1, operands.size()).replaceAll(each -> Fragment.call(Expr.WIDEN, each));
     }
     return operands.size() == 1 ? rebuilt : Fragment.operation(Operator.IN, operands);
   }

@@ -61,11 +61,9 @@ final class Choices {
   /** {@code nullif} returns the type in which it compares. */
   static Operand nullIf(Operand value, Operand other) {
     boolean mayBeReal = value.kind() == Kind.UNKNOWN;
-    boolean inexact =
-        other.literal() == null ? other.kind().mayBeDecimal() : Comparisons.differsAsReal(other);
     Fragment result =
         Fragment.call(
-            mayBeReal && inexact ? "pg_op_nullif" : "nullif",
+            mayBeReal && RealOperands.mayRound(other) ? "pg_op_nullif" : "nullif",
             value.sql(),
             UntypedLiterals.read(other, value).sql());
     if (mayBeReal && other.kind() == Kind.DOUBLE) {

@@ -36,7 +36,10 @@ final class FragmentRewriter {
   private final Sources sources;
 
   FragmentRewriter(PostgresRewriter rewriter, Command command) {
-    this.rewriter = rewriter;
+    this.rewriter =
+        command instanceof MacroCommand.CreateMacro macro
+            ? rewriter.inMacro(macro.signature().names())
+            : rewriter;
     this.command =
         command instanceof DataCommand.Returning returning ? returning.change() : command;
     this.sources = command.descriptor().execution().sources();

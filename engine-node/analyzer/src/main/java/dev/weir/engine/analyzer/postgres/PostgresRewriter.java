@@ -35,12 +35,15 @@ public final class PostgresRewriter {
   private final SyntaxConverter converter;
   private final SqlPrinter printer;
   private final Consumer<String> warnings;
+  private final List<String> arguments;
 
   public PostgresRewriter(SyntaxConverter converter) {
-    this(converter, _ -> {});
+    this(converter, _ -> {}, List.of());
   }
 
-  private PostgresRewriter(SyntaxConverter converter, Consumer<String> warnings) {
+  private PostgresRewriter(
+      SyntaxConverter converter, Consumer<String> warnings, List<String> arguments) {
+    this.arguments = arguments;
     this.warnings = warnings;
     this.converter = converter;
     this.printer = new SqlPrinter(converter);
@@ -48,7 +51,12 @@ public final class PostgresRewriter {
 
   /** Returns a rewriter that reports where a result may still differ from PostgreSQL's. */
   PostgresRewriter reportingTo(Consumer<String> receiver) {
-    return new PostgresRewriter(converter, receiver);
+    return new PostgresRewriter(converter, receiver, arguments);
+  }
+
+  /** Returns a rewriter for the body of a macro with these parameters. */
+  PostgresRewriter inMacro(List<String> names) {
+    return new PostgresRewriter(converter, warnings, names);
   }
 
   /**
@@ -124,7 +132,7 @@ public final class PostgresRewriter {
   }
 
   private String print(Parsed parsed, boolean namesResult) {
-    Translation translation = new Translation(parsed.dialect().query().text(), warnings);
+    Translation translation = new Translation(parsed.dialect().query().text(), warnings, arguments);
     CaseConflicts conflicts = CaseConflicts.find(parsed.query());
     ExpressionRules expressions = new ExpressionRules(translation, conflicts, parsed.query());
     AliasScopes scopes = new AliasScopes(translation);

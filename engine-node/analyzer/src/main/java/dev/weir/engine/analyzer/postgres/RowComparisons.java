@@ -5,15 +5,16 @@ import dev.weir.engine.analyzer.syntax.Fragment;
 import dev.weir.engine.analyzer.syntax.Operator;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares row constructors field by field. DuckDB treats a NULL field as an ordinary value. */
 final class RowComparisons {
   private final Translation translation;
+  private final RealOperands reals;
 
   RowComparisons(Translation translation) {
     this.translation = translation;
+    this.reals = new RealOperands(translation);
   }
 
   /** Returns null unless all operands are rows of one length. */
@@ -29,10 +30,13 @@ final class RowComparisons {
       List<Operand> fields = translation.get(row.arguments());
       List<Operand> first =
           translation.get(((Expr.Call) operation.operands().getFirst()).arguments());
-      rows.add(
-          IntStream.range(0, fields.size())
-              .mapToObj(i -> read(fields.get(i), first.get(i), operation.operator()))
-              .toList());
+      List<Fragment> converted = new ArrayList<>();
+      for (int i = 0; i < fields.size(); i++) {
+        Operand value = read(fields.get(i), first.get(i), operation.operator());
+        converted.add(
+            reals.widen(row.arguments().get(i), value, listOpposite(operation, row, i)).sql());
+      }
+      rows.add(converted);
     }
     Operator operator = operation.operator();
     return switch (operator) {
@@ -58,9 +62,21 @@ final class RowComparisons {
     };
   }
 
-  private static Fragment read(Operand field, Operand other, Operator operator) {
+  /** Returns the fields with which a field of a row is compared. */
+  private static List<Expr> listOpposite(Expr.Operation operation, Expr row, int index) {
+    List<Expr> rows = operation.operands();
+    List<Expr> fields = new ArrayList<>();
+    for (Expr other : row == rows.getFirst() ? rows.subList(1, rows.size()) : rows.subList(0, 1)) {
+      if (other instanceof Expr.Call call && index < call.arguments().size()) {
+        fields.add(call.arguments().get(index));
+      }
+    }
+    return fields;
+  }
+
+  private static Operand read(Operand field, Operand other, Operator operator) {
     Operand value = UntypedLiterals.read(field, other);
-    return (operator.isOrdering() ? UntypedLiterals.asLabel(value, other) : value).sql();
+    return operator.isOrdering() ? UntypedLiterals.asLabel(value, other) : value;
   }
 
   private static Fragment between(List<Fragment> row, List<Fragment> low, List<Fragment> high) {

@@ -112,10 +112,7 @@ final class SelectRules {
             .collect(Collectors.groupingBy(Expr.Literal::text));
     for (int i = 0; i < select.items().size(); i++) {
       Expr item = select.items().get(i);
-      if (item instanceof Expr.Star star && star.isPlain() && startsFromComputedRows(select)) {
-        Fragment columns = translation.get(star).sql().asColumns();
-        translation.set(star, Operand.of(columns).unbounded());
-      } else if (item instanceof Expr.Star star && outer != select) {
+      if (item instanceof Expr.Star star && outer != select) {
         sets.narrow(star);
       } else if (isArrayKeyForResult(select, item)) {
         Operand key = JsonRules.sortKey(translation.get(select.items().getFirst()));
@@ -160,7 +157,8 @@ final class SelectRules {
         .filter(Query.OrderBy.class::isInstance)
         .forEach(order -> resolveKeys(select, (Query.OrderBy) order));
     stars.warnOfRepeatedNames(select);
-    return scopes.complete(select, stars.rewrite(select));
+    Fragment rewritten = scopes.complete(select, stars.rewrite(select));
+    return RecursiveStars.mayRound(select) ? rewritten.selectEach("pg_op_unbounded") : rewritten;
   }
 
   /** A volatile result cannot be computed a second time as its own sort key. */
@@ -184,13 +182,6 @@ final class SelectRules {
           return node instanceof Expr;
         });
     return found[0];
-  }
-
-  /** A stored column needs no conversion: PostgreSQL requires each step to have its scale. */
-  private static boolean startsFromComputedRows(Query.Select select) {
-    return isAnchor(select)
-        && (select.from() instanceof FromItem.Subquery
-            || (select.from() instanceof FromItem.Table table && table.findCte() != null));
   }
 
   private boolean isSelfNamed(Expr item, String name) {

@@ -23,8 +23,10 @@ final class Translation {
   private final TreeEditor editor = new TreeEditor();
   private final Map<Node, Operand> operands = new IdentityHashMap<>();
   private final Consumer<String> warnings;
+  private final List<String> arguments;
 
-  Translation(String text, Consumer<String> warnings) {
+  Translation(String text, Consumer<String> warnings, List<String> arguments) {
+    this.arguments = arguments;
     this.warnings = warnings;
     this.text = text.getBytes(StandardCharsets.UTF_8);
   }
@@ -48,6 +50,11 @@ final class Translation {
   /** Reports a possible difference from PostgreSQL that the syntax alone cannot decide. */
   void warn(String message) {
     warnings.accept(message);
+  }
+
+  /** Returns whether a node names a parameter of the macro whose body is being rewritten. */
+  boolean isArgument(Node node) {
+    return arguments.stream().anyMatch(name -> name.equalsIgnoreCase(AliasScopes.findName(node)));
   }
 
   String text() {

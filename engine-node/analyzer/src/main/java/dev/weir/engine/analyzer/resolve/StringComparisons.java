@@ -19,9 +19,11 @@ public final class StringComparisons {
   private StringComparisons() {}
 
   /** Returns the warnings for a statement that DuckDB runs. Columns are recognized by name. */
-  public static List<String> inDuckDb(ParsedStatement statement, Resolution resolution) {
+  public static List<String> inDuckDb(
+      ParsedStatement statement, Resolution resolution, List<@Nullable Object> parameters) {
     Map<String, LogicalType.Kind> columns = listColumns(resolution);
-    if (columns.isEmpty()) {
+    if (!columns.containsValue(LogicalType.Kind.ENUM)
+        && !columns.containsValue(LogicalType.Kind.JSONB)) {
       return List.of();
     }
     Set<String> warnings = new TreeSet<>();
@@ -31,11 +33,9 @@ public final class StringComparisons {
       }
       Operator operator = operation.operator();
       for (Expr operand : operation.operands()) {
-        String name = operand instanceof Expr.Column column ? column.path().getLast() : "";
+        String name =
+            operand.unwidened() instanceof Expr.Column column ? column.path().getLast() : "";
         LogicalType.Kind kind = columns.get(name);
-        if (kind != null) {
-          UnknownLabels.warnings(operation, resolution).forEach(warnings::add);
-        }
         if (kind == LogicalType.Kind.ENUM && operator.isOrdering()) {
           warnings.add(
               "The enum column %1$s is compared with a string in string order. For the order of the enum, write cast_to_type(value, %1$s)."
@@ -45,6 +45,17 @@ public final class StringComparisons {
           warnings.add(
               "The JSONB column %s is compared as text, in which spaces and the order of keys matter. Write to_jsonb(value::JSON)."
                   .formatted(name));
+        }
+      }
+    }
+    ComparedValues values = new ComparedValues(statement, resolution, parameters);
+    if (columns.containsValue(LogicalType.Kind.ENUM)) {
+      for (ComparedValues.Comparison test : values.comparisons()) {
+        if (!test.ordering()) {
+          UnknownLabels.warnings(test, values).forEach(warnings::add);
+        } else if (ordersDerivedEnum(test.operands(), values, columns.keySet())) {
+          warnings.add(
+              "An enum value is compared with a string in string order. For the order of the enum, cast the string to the enum's type.");
         }
       }
     }
@@ -60,8 +71,14 @@ public final class StringComparisons {
       }
       resolution.findAll(statement, Node.class).stream()
           .flatMap(node -> listKeys(node).stream())
-          .map(key -> key instanceof Expr.Column column ? column.path().getLast() : "")
-          .filter(name -> columns.get(name) == LogicalType.Kind.JSONB)
+          .map(key -> key instanceof Expr value ? value.unwidened() : key)
+          .filter(Expr.Column.class::isInstance)
+          .map(Expr.Column.class::cast)
+          .filter(
+              key ->
+                  columns.get(key.path().getLast()) == LogicalType.Kind.JSONB
+                      || values.has(key, LogicalType.Kind.JSONB))
+          .map(key -> key.path().getLast())
           .forEach(
               name ->
                   warnings.add(
@@ -83,6 +100,18 @@ public final class StringComparisons {
                 "Trino reads, compares and sorts the %s column %s as a string."
                     .formatted(column.getValue(), column.getKey()))
         .toList();
+  }
+
+  /** Detects an expression or a renamed column. A table's column has its own warning. */
+  private static boolean ordersDerivedEnum(
+      List<Expr> operands, ComparedValues values, Set<String> columns) {
+    return operands.stream().anyMatch(StringComparisons::isUntyped)
+        && operands.stream()
+            .filter(
+                each ->
+                    !(each.unwidened() instanceof Expr.Column column
+                        && columns.contains(column.path().getLast())))
+            .anyMatch(each -> values.has(each, LogicalType.Kind.ENUM));
   }
 
   /** Returns the expressions that a node sorts, groups or compares with a typed value. */
@@ -121,7 +150,9 @@ public final class StringComparisons {
     Operator operator = test.operator();
     return operator.isOrdering()
         || ((operator.isComparison() || operator == Operator.IN)
-            && (test.operands().stream().allMatch(Expr.Column.class::isInstance)
+            && (test.operands().stream()
+                    .map(Expr::unwidened)
+                    .allMatch(Expr.Column.class::isInstance)
                 || test.operands().stream().anyMatch(StringComparisons::isDocumentWithDigits)));
   }
 

@@ -223,6 +223,13 @@ final class TermReader {
     if (arguments == null) {
       return null;
     }
+    if (name.equals(Expr.WIDEN)
+        && arguments.size() == 1
+        && !arguments.getFirst().variable()
+        && arguments.getFirst().readsRows()
+        && !types.of(arguments.getFirst()).contains("FLOAT")) {
+      return arguments.getFirst();
+    }
     if (TYPED_BY_SAMPLE.contains(name) && !arguments.isEmpty()) {
       Term sample = arguments.getLast();
       if (sample.readsRows() && !sample.variable()) {

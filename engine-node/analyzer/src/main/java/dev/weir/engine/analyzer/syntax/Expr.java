@@ -6,6 +6,16 @@ import org.jspecify.annotations.Nullable;
 
 /** An expression. The short name avoids a clash with Iceberg's {@code Expression}. */
 public sealed interface Expr extends Node {
+  /** The macro with which PostgreSQL's dialect converts a FLOAT, and no other type, to DOUBLE. */
+  String WIDEN = "pg_op_widen";
+
+  /** Returns the argument if this is a call of {@link #WIDEN}; otherwise this. */
+  default Expr unwidened() {
+    return this instanceof Call call && call.name().equals(WIDEN) && call.arguments().size() == 1
+        ? call.arguments().getFirst()
+        : this;
+  }
+
   /** Returns whether two expressions differ at most in their position and their own alias. */
   default boolean isSameAs(Expr other) {
     return content().equals(other.content());

@@ -160,6 +160,18 @@ public final class Fragment {
     return new Fragment(select(new Fragment(star), List.of()));
   }
 
+  /** Returns a query that applies a function to each column of this one, and retains the names. */
+  public Fragment selectEach(String function) {
+    return new Fragment(select(call(function, star("").asColumns()), List.of()));
+  }
+
+  /** Returns a query that applies a function to the leading columns of this one. */
+  public Fragment selectEach(String function, int count) {
+    List<String> names = IntStream.range(0, count).mapToObj(i -> "_column" + i).toList();
+    return new Fragment(select(NULL, names))
+        .withItems(names.stream().map(name -> call(function, column(List.of(name)))).toList());
+  }
+
   private ObjectNode select(Fragment item, List<String> names) {
     ObjectNode from = SyntaxTree.JSON.createObjectNode().put("type", "SUBQUERY");
     from.putObject("subquery").set("node", json);

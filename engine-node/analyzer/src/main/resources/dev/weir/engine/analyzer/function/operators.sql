@@ -193,7 +193,7 @@ CREATE MACRO pg_op_numeric(x) AS CAST(pg_op_digits(x) AS DECIMAL(38, 18));
 
 CREATE MACRO pg_op_unbounded_as(tag STRUCT(matches BOOL), x) AS x::DECIMAL(38, 18), (tag, x) AS x;
 
-CREATE MACRO pg_op_unbounded(x) AS invoke(lambda _pg_x: pg_op_unbounded_as(pg_op_tag_if(_pg_x, '^(DECIMAL|HUGEINT)[^[]*\[\]$'), _pg_x), x);
+CREATE MACRO pg_op_unbounded(x) AS invoke(lambda _pg_x: pg_op_unbounded_as(pg_op_tag_if(_pg_x, '^(DECIMAL\(\d+,(\d|1[0-8])\)|HUGEINT)\[\]$'), _pg_x), x);
 
 -- The argument of ceil, floor, round or trunc, which PostgreSQL defines only for double precision and numeric.
 CREATE MACRO pg_op_fractional(x) AS

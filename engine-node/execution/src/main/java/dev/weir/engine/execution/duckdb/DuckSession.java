@@ -12,6 +12,7 @@ import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.parse.SourceText;
 import dev.weir.engine.analyzer.resolve.Pin;
+import dev.weir.engine.analyzer.resolve.RealComparisons;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.RoundedUnions;
@@ -59,6 +60,7 @@ public final class DuckSession implements SqlSession {
 
   private @Nullable PreparedStatement prepared;
   private @Nullable Statement direct;
+  private List<@Nullable Object> examinedParameters = List.of();
   private boolean running;
   private ResourceBudget.@Nullable Claim claim;
   private boolean usable = true;
@@ -121,7 +123,8 @@ public final class DuckSession implements SqlSession {
     return Stream.concat(
             Stream.of(
                     plan.resolution().warnings(),
-                    StringComparisons.inDuckDb(parsed, plan.resolution()),
+                    StringComparisons.inDuckDb(parsed, plan.resolution(), examinedParameters),
+                    RealComparisons.warnings(parsed, plan.resolution(), examinedParameters),
                     RoundedUnions.warnings(parsed, plan.resolution()),
                     Int96Columns.warnings(parsed, plan.resolution()),
                     SequenceCalls.warnings(parsed))
@@ -240,6 +243,11 @@ public final class DuckSession implements SqlSession {
           "Use another IANA name for the same region, such as Europe/Vienna.",
           e);
     }
+  }
+
+  /** Sets the parameter values that {@link #warnings} examines. */
+  void examine(List<@Nullable Object> parameters) {
+    examinedParameters = parameters;
   }
 
   /** Sets the result of {@code current_user}. Must be called before the statement is prepared. */

@@ -94,6 +94,29 @@ class PostgresRewriterIT {
   }
 
   @Test
+  void shouldPlanComparisonsOfOtherTypesThanRealAsDuckDbDoes() throws SQLException {
+    String sql =
+        "SELECT a.id FROM t a, t b WHERE a.id = b.qty AND a.label = b.code AND a.views = 33554433";
+
+    assertThat(explain(engines.prepare(sql))).contains("HASH_JOIN").isEqualTo(explain(sql));
+    assertThat(explain(engines.prepare("SELECT id FROM t WHERE qty IN (SELECT i FROM gauges)")))
+        .contains("HASH_JOIN", "SEMI");
+    String parameters =
+        engines.prepare(
+            "SELECT 1 FROM gauges WHERE r IN ($1, n) OR r BETWEEN $2 AND n OR r IN (SELECT unnest($3))");
+    assertThat(ParameterTypes.find(engines.duck(), parameters, Map.of()))
+        .containsExactly("FLOAT", "FLOAT", "FLOAT[]");
+  }
+
+  private static String explain(String sql) throws SQLException {
+    try (Statement statement = engines.duck().createStatement();
+        ResultSet plan = statement.executeQuery("EXPLAIN (FORMAT JSON) " + sql)) {
+      plan.next();
+      return plan.getString(2);
+    }
+  }
+
+  @Test
   void shouldPrepareOnlySumsOfComputedDifferencesForIntervals() throws SQLException {
     assertThat(engines.prepare("SELECT sum(price), max(qty - step) FROM t WHERE qty - step > 0"))
         .doesNotContain("pg_op_total");

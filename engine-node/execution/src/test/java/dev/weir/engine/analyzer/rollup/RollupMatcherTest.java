@@ -77,6 +77,8 @@ class RollupMatcherTest {
         "SELECT region, count(*), sum(qty), sum(big), avg(qty), avg(price) FROM sales WHERE region > 'r0' GROUP BY 1 ORDER BY 1 DESC",
         "SELECT date_trunc('month', ts), sum(price * qty) / count(*), sum(qty - shop) FROM sales WHERE ts >= '2024-03-02' GROUP BY 1",
         "SELECT extract(month FROM ts), qty / 2, count(DISTINCT shop) FROM sales WHERE region LIKE 'r%' GROUP BY 1, qty / 2",
+        "SELECT region, count(*) FROM sales WHERE qty > shop AND ts < date_trunc('day', TIMESTAMP '2024-03-05') GROUP BY 1 HAVING sum(qty) > max(shop)",
+        "SELECT count(*) FROM sales WHERE coalesce(region, 'none') IN ('r1', 'none') AND shop IN (SELECT k FROM (VALUES (1), (2)) v(k))",
         "SELECT ts::date, percentile_cont(0.3) WITHIN GROUP (ORDER BY price), round(avg(qty), 2) FROM sales GROUP BY 1"
       })
   void shouldServeThePostgresDialect(String sql) {

@@ -322,3 +322,38 @@ SELECT code AS c, sum(qty) FROM t GROUP BY c HAVING code <> 'x' UNION ALL SELECT
 SELECT unnest(tags) AS tag, count(*) FROM t GROUP BY tag UNION ALL SELECT 'x', 1 ORDER BY 1, 2
 SELECT unnest(tags) AS tag FROM t UNION SELECT 'x' ORDER BY 1
 SELECT unnest(tags) AS tag, count(*) FROM t GROUP BY tag ORDER BY 1
+
+-- A real is compared with an exact number in double precision
+SELECT r = n, n < r, r <> i, i > r, r = r, r IS DISTINCT FROM n, r BETWEEN i AND n, n BETWEEN SYMMETRIC r AND 5, CASE r WHEN n THEN 1 END FROM gauges g ORDER BY id
+SELECT r = 16777217, r = '0.1', r = 0.1::numeric, r = 0.1::real, n = 0.1::real, abs(r) = 0.1, r + r = n * 2, r = i::bigint, r BETWEEN '0.1' AND n, max(r) OVER (ORDER BY id) = n FROM gauges g ORDER BY id
+SELECT r IN (0.1), r IN (0.1, 0.2), r IN (n, i), r NOT IN (i, 0.1), r IN (n, 0.1, 0.2), n IN (r, 7, 8), nullif(r, i::bigint), nullif(r, 16777217) FROM gauges g ORDER BY id
+SELECT (id, r) = (id, n), (r, id) > (0.1, 9), (id, r) IN ((1, 0.1), (3, 3.25)), (id, r) = (1, '0.1') FROM gauges g ORDER BY id
+SELECT r = ANY (ARRAY[0.1, 3.25]), r = ANY ('{0.1}'), r = ANY (ARRAY[0.1]::numeric[]), r = ANY (ARRAY[0.1]::real[]), r = ANY (ns), n = ANY (rs), r > ALL (ARRAY[0.1]), n = ANY (ARRAY[r]) FROM gauges g ORDER BY id
+SELECT r IN (SELECT n FROM gauges), n IN (SELECT DISTINCT r FROM gauges ORDER BY r LIMIT 3), r IN (VALUES (0.1), (3.25)), i >= ALL (SELECT r FROM gauges WHERE id = g.id), r = (SELECT min(n) FROM gauges) FROM gauges g ORDER BY id
+SELECT n IN (SELECT r AS k FROM gauges GROUP BY k UNION SELECT weight FROM t), n IN (SELECT * FROM (SELECT r) q), 0.1 IN (SELECT r), id IN (SELECT qty - 10 AS i FROM t WHERE t.id > i) FROM gauges g ORDER BY id
+SELECT id FROM gauges WHERE (id, r) IN (SELECT id, n FROM gauges) OR (id, n) IN (SELECT id, r FROM gauges) ORDER BY id
+SELECT a.id, b.id FROM gauges a FULL JOIN gauges b ON a.r = b.n WHERE NOT EXISTS (SELECT 1 FROM gauges c WHERE c.i = a.r) ORDER BY 1, 2
+SELECT r = n AS same, count(*) FROM gauges GROUP BY r = n HAVING min(r) > min(n) ORDER BY 1
+SELECT id FROM gauges g GROUP BY id HAVING max(n) IN (SELECT r FROM gauges h WHERE h.id = max(g.id)) ORDER BY id
+FAILS SELECT id FROM gauges WHERE n IN (SELECT r, n FROM gauges)
+
+-- Recursions that start with a star
+WITH RECURSIVE r AS (SELECT * FROM balances WHERE id = 1 UNION ALL SELECT id + 1, amount / 8 FROM r WHERE id < 3) SELECT * FROM r
+WITH RECURSIVE r AS (SELECT b.*, NULL::text AS s FROM balances b JOIN items i ON i.id = b.id WHERE b.id = 1 UNION ALL SELECT v.*, 'a' FROM rates v JOIN r ON v.id = r.id + 1) SELECT * FROM r
+WITH RECURSIVE r AS (SELECT * FROM (SELECT 1.5 AS f, 1 AS id) q JOIN balances USING (id) UNION ALL SELECT id + 1, f / 8, amount * f FROM r WHERE id < 3) SELECT * FROM r
+WITH RECURSIVE r(n) AS (SELECT * FROM unnest(ARRAY[1.5]) UNION ALL SELECT n / 8 FROM r WHERE n > 0.1) SELECT * FROM r
+WITH RECURSIVE r AS (SELECT *, 1 AS depth FROM t WHERE id = 1 UNION ALL SELECT c.*, depth + 1 FROM t c JOIN r ON c.id = r.id + 1) SELECT price::text, depth FROM r
+WITH RECURSIVE r AS (SELECT * FROM items WHERE id = 1 UNION ALL SELECT id + 1, size, doc, amount, share FROM r WHERE id < 2) SELECT id, size < 'm', doc ->> 'n', amount FROM r
+WITH RECURSIVE r AS (SELECT * FROM (SELECT 1 AS id, 0.00000000000000000012::numeric(30,20) AS n) q UNION ALL SELECT id + 1, n FROM r WHERE id < 2) SELECT n > 0 FROM r
+(WITH RECURSIVE r AS (SELECT * FROM balances b WHERE b.id = t.id UNION ALL SELECT id + 1, amount / 8 FROM r WHERE id < 3) SELECT sum(amount) FROM r)
+
+-- Labels that are compared with an expression
+FAILS SELECT max(size) = 'xs' FROM items
+FAILS SELECT id FROM items WHERE coalesce(size, 's') NOT IN ('m', 'xs')
+FAILS SELECT 'xs' <> (SELECT size FROM items WHERE id = 1)
+FAILS SELECT 's'::size = 'xs'
+SELECT coalesce(size, 's') IN ('s', '2xl'), lag(size) OVER (ORDER BY id) = 'l', size::text = 'xs', CASE nullif(size, 'm') WHEN 's' THEN 1 END FROM items ORDER BY id
+coalesce(label, code) = 'east', coalesce(paid, false) = 't', tags[1] IN ('a', 'b'), (SELECT max(label) FROM t u WHERE u.id = t.id) = 'east', current_user = 'none'
+(SELECT count(*) FROM items i WHERE coalesce(t.label, 'x') = 'east' OR CASE WHEN i.id = t.id THEN code END IN ('k', 'Z')), EXISTS (SELECT 1 FROM items WHERE (SELECT t.code) = 'k')
+SELECT coalesce(a.code, b.code) = 'k', count(*) FILTER (WHERE nullif(a.label, '') <> 'east'), (SELECT max(a.label) = 'east') FROM t a LEFT JOIN t b ON coalesce(a.code, b.code) = 'Z' GROUP BY coalesce(a.code, b.code) HAVING min(a.label) <> 'x' ORDER BY 1, 2, 3
+SELECT id FROM t WHERE id IN (WITH c AS (SELECT id FROM items) SELECT id FROM c WHERE c.id IN (SELECT g.id FROM gauges g WHERE g.i < qty) ORDER BY 1 LIMIT 2) AND code NOT IN (SELECT unnest(tags)) ORDER BY id

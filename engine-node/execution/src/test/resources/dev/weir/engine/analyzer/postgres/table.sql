@@ -15,3 +15,9 @@ CREATE TABLE items (id integer, size size, doc jsonb, amount numeric(38,2), shar
 INSERT INTO items VALUES
   (1, 's', '{"n": 10, "o": {"n": 9}}', 1.5, 0.333333), (2, 'l', '{"n": 9.0}', 2, 0.5), (3, NULL, '["n", 9, [1], null]', 3, 0),
   (4, '2xl', NULL, NULL, NULL), (5, 'm', '{"n": "9"}', 5, 1);
+CREATE TABLE gauges (id integer, r real, n numeric(12,2), i integer, rs real[], ns numeric(12,2)[]);
+INSERT INTO gauges VALUES
+  (1, 0.1, 0.1, 0, ARRAY[0.1], ARRAY[0.1]), (2, 16777216, 16777217, 16777217, ARRAY[16777216], ARRAY[16777217]),
+  (3, 3.25, 3.25, 3, ARRAY[3.25], ARRAY[3.25]), (4, NULL, 1, 1, NULL, NULL);
+CREATE VIEW balances AS SELECT id, price + 1 AS amount FROM t;
+CREATE VIEW rates AS SELECT id, rate + 1 AS amount FROM t;

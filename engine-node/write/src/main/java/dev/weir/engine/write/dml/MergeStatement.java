@@ -122,8 +122,9 @@ final class MergeStatement implements RowChanges {
       return operands.stream().anyMatch(each -> equates(each, key, inserted));
     }
     return (operator == Operator.EQUAL || operator == Operator.NOT_DISTINCT_FROM)
-        && operands.stream().anyMatch(each -> isTargetColumn(each, key))
+        && operands.stream().map(Expr::unwidened).anyMatch(each -> isTargetColumn(each, key))
         && operands.stream()
+            .map(Expr::unwidened)
             .anyMatch(each -> !isTargetColumn(each, key) && isSameValue(each, inserted));
   }
 

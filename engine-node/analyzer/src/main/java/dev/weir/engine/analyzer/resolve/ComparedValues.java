@@ -1,0 +1,188 @@
+package dev.weir.engine.analyzer.resolve;
+
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Operator;
+import dev.weir.engine.analyzer.syntax.Query;
+import dev.weir.types.LogicalType;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types.NestedField;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The comparisons of a statement and its views, with the table columns and parameter values behind
+ * their operands. Columns are traced by name, which suffices only for warnings. Immutable.
+ */
+public final class ComparedValues {
+  /** Bounds the trace of one operand, because aliases can form a cycle. */
+  private static final int STEPS_MAX = 32;
+
+  /** The functions whose result has the type of their first argument. */
+  private static final Set<String> SELECTING =
+      Set.of(
+          "min",
+          "max",
+          "lag",
+          "lead",
+          "first_value",
+          "last_value",
+          "nth_value",
+          "nullif",
+          "pg_op_nullif",
+          "pg_op_narrow",
+          "pg_op_narrow_once",
+          Expr.WIDEN);
+
+  record Comparison(boolean ordering, List<Expr> operands) {}
+
+  record Source(Type stored, @Nullable LogicalType logical) {
+    boolean has(LogicalType.Kind kind) {
+      return logical != null && logical.kind() == kind;
+    }
+  }
+
+  private final List<ResolvedTable> tables;
+  private final List<@Nullable Object> parameters;
+  private final List<Comparison> comparisons = new ArrayList<>();
+  private final Map<String, List<Expr>> aliases = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+  ComparedValues(
+      ParsedStatement statement, Resolution resolution, List<@Nullable Object> parameters) {
+    this.tables = listTables(resolution);
+    this.parameters = parameters;
+    for (Expr node : resolution.findAll(statement, Expr.class)) {
+      if (!node.alias().isEmpty()) {
+        aliases.computeIfAbsent(node.alias(), _ -> new ArrayList<>()).add(node);
+      }
+      if (node instanceof Expr.Operation(_, Operator operator, List<Expr> operands)
+          && (operator.isComparison() || operator.isOrdering() || operator == Operator.IN)) {
+        comparisons.add(new Comparison(operator.isOrdering(), operands));
+      } else if (node instanceof Expr.Call call && call.name().equals("nullif")) {
+        comparisons.add(new Comparison(false, call.arguments()));
+      } else if (node instanceof Expr.Subquery any
+          && any.operand() instanceof Expr operand
+          && any.query() instanceof Query.Select select) {
+        List<Expr> sides = List.of(operand, select.items().getFirst());
+        comparisons.add(new Comparison(any.comparison().isOrdering(), sides));
+      }
+    }
+  }
+
+  /**
+   * Returns the parameters to examine: those of SQL drivers. The viewer of a dashboard cannot act
+   * on a warning.
+   */
+  public static List<@Nullable Object> parametersOf(QueryRequest request) {
+    return request.origin().kind() == Origin.Kind.FLIGHT_SQL ? request.parameters() : List.of();
+  }
+
+  static List<ResolvedTable> listTables(Resolution resolution) {
+    return resolution.relations().values().stream()
+        .filter(ResolvedTable.class::isInstance)
+        .map(ResolvedTable.class::cast)
+        .toList();
+  }
+
+  List<Comparison> comparisons() {
+    return comparisons;
+  }
+
+  /** Returns the value of a parameter; null for any other expression. */
+  @Nullable Object findValue(Expr operand) {
+    int number =
+        operand instanceof Expr.Parameter parameter && parameter.identifier().matches("\\d{1,6}")
+            ? Integer.parseInt(parameter.identifier())
+            : 0;
+    return number >= 1 && number <= parameters.size() ? parameters.get(number - 1) : null;
+  }
+
+  /** Returns whether an operand has a logical type of this kind. */
+  boolean has(Expr operand, LogicalType.Kind kind) {
+    List<Source> sources = trace(operand);
+    return !sources.isEmpty() && sources.stream().allMatch(source -> source.has(kind));
+  }
+
+  /** Returns the columns whose type an operand may have; none if it may have another type. */
+  List<Source> trace(Expr operand) {
+    List<Source> sources = new ArrayList<>();
+    Deque<Expr> pending = new ArrayDeque<>(List.of(operand));
+    for (int step = 0; step < STEPS_MAX && !pending.isEmpty(); step++) {
+      Expr next = pending.removeFirst();
+      List<Source> columns = next instanceof Expr.Column column ? findColumns(column) : List.of();
+      List<Expr> inputs = columns.isEmpty() ? listInputs(next) : List.of();
+      boolean isNull =
+          next instanceof Expr.Literal literal && literal.kind() == Expr.LiteralKind.NULL_LITERAL;
+      if (columns.isEmpty() && inputs.isEmpty() && !isNull) {
+        return List.of();
+      }
+      sources.addAll(columns);
+      inputs.stream().limit(STEPS_MAX).forEach(pending::add);
+    }
+    return pending.isEmpty() ? sources : List.of();
+  }
+
+  private List<Expr> listInputs(Expr node) {
+    return switch (node) {
+      case Expr.Column column -> aliases.getOrDefault(column.path().getLast(), List.of());
+      case Expr.Case choice -> choice.results();
+      case Expr.Operation choice when choice.operator() == Operator.COALESCE -> choice.operands();
+      case Expr.Call call when call.name().matches("greatest|least") -> call.arguments();
+      case Expr.Call call when SELECTING.contains(call.name()) ->
+          call.arguments().stream().limit(1).toList();
+      case Expr.Call call when call.name().matches("pg_op_as_type_of|cast_to_type") ->
+          call.arguments().stream().skip(1).toList();
+      case Expr.Subquery scalar
+          when !scalar.exists()
+              && scalar.operand() == null
+              && scalar.query() instanceof Query.Select select ->
+          select.items();
+      default -> List.of();
+    };
+  }
+
+  private List<Source> findColumns(Expr.Column column) {
+    List<String> named = listTableNames(column);
+    List<Source> all = new ArrayList<>();
+    List<Source> direct = new ArrayList<>();
+    for (ResolvedTable table : tables) {
+      NestedField field = table.schema().asStruct().caseInsensitiveField(column.path().getLast());
+      if (field != null) {
+        all.add(new Source(field.type(), table.types().byFieldId().get(field.fieldId())));
+        if (named.stream().anyMatch(table.name().name()::equalsIgnoreCase)) {
+          direct.add(all.getLast());
+        }
+      }
+    }
+    // The column of a view or subquery can come from any table that has its name.
+    return direct.isEmpty() ? all : direct;
+  }
+
+  /** Returns the tables in the FROM clause of a column's SELECT that match its qualifier. */
+  private static List<String> listTableNames(Expr.Column column) {
+    Node outer = column;
+    while (outer != null && !(outer instanceof Query.Select)) {
+      outer = outer.parent();
+    }
+    List<String> path = column.path();
+    return outer instanceof Query.Select select
+        ? select.from().findAll(FromItem.Table.class).stream()
+            .filter(
+                table ->
+                    path.size() == 1 || table.label().equalsIgnoreCase(path.get(path.size() - 2)))
+            .map(table -> table.path().getLast())
+            .toList()
+        : List.of();
+  }
+}

@@ -1,0 +1,71 @@
+package dev.weir.engine.analyzer.resolve;
+
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.resolve.ComparedValues.Source;
+import dev.weir.engine.analyzer.syntax.FromItem;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.iceberg.types.Type.TypeID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Warns where DuckDB rounds an exact number to a REAL in order to compare it, and PostgreSQL's
+ * dialect has no operand to convert: in USING, and for a parameter. Stateless.
+ */
+public final class RealComparisons {
+  private RealComparisons() {}
+
+  public static List<String> warnings(
+      ParsedStatement statement, Resolution resolution, List<@Nullable Object> parameters) {
+    Set<String> reals = listColumns(resolution, Set.of(TypeID.FLOAT));
+    if (reals.isEmpty()) {
+      return List.of();
+    }
+    List<String> warnings = new ArrayList<>();
+    if (parameters.stream().anyMatch(RealComparisons::isRounded)
+        && roundsParameter(new ComparedValues(statement, resolution, parameters))) {
+      warnings.add(
+          "A parameter is rounded to single precision for its comparison with a REAL column. Cast the parameter to REAL or DOUBLE PRECISION.");
+    }
+    reals.retainAll(listColumns(resolution, Set.of(TypeID.DECIMAL, TypeID.INTEGER, TypeID.LONG)));
+    if (!reals.isEmpty()
+        && resolution.findAll(statement, FromItem.Join.class).stream()
+            .anyMatch(
+                join ->
+                    join.pairing() == FromItem.Pairing.NATURAL
+                        || join.using().stream().anyMatch(reals::contains))) {
+      warnings.add(
+          "USING or NATURAL JOIN may compare a REAL column with an exact number in single precision. Join with ON, and cast the REAL to DOUBLE PRECISION.");
+    }
+    return warnings;
+  }
+
+  private static boolean roundsParameter(ComparedValues values) {
+    return values.comparisons().stream()
+        .map(ComparedValues.Comparison::operands)
+        .filter(operands -> operands.stream().anyMatch(each -> isRounded(values.findValue(each))))
+        .flatMap(List::stream)
+        .filter(operand -> operand.unwidened() == operand)
+        .flatMap(operand -> values.trace(operand).stream())
+        .map(Source::stored)
+        .anyMatch(type -> type.typeId() == TypeID.FLOAT);
+  }
+
+  private static boolean isRounded(@Nullable Object value) {
+    return (value instanceof BigDecimal || value instanceof Long || value instanceof Integer)
+        && value instanceof Number number
+        && number.floatValue() != number.doubleValue();
+  }
+
+  private static Set<String> listColumns(Resolution resolution, Set<TypeID> types) {
+    Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    ComparedValues.listTables(resolution).stream()
+        .flatMap(table -> table.schema().columns().stream())
+        .filter(column -> types.contains(column.type().typeId()))
+        .forEach(column -> names.add(column.name()));
+    return names;
+  }
+}
