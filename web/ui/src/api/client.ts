@@ -1,3 +1,4 @@
+import { STRINGS_AND_NUMBERS, stringify } from './exactJson.ts';
 import type { Detail, Operations } from './schema.ts';
 
 /** An error response from the server, or a failure to reach the server. */
@@ -129,7 +130,7 @@ async function send(operation: string, args: object, accept: string): Promise<Re
   if (keepalive) init.keepalive = true;
   if (version !== undefined) init.headers = { ...init.headers, 'If-Match': String(version) };
   if (body !== undefined) {
-    init.body = JSON.stringify(body);
+    init.body = stringify(body);
     init.headers = { ...init.headers, 'Content-Type': 'application/json' };
   }
   try {
@@ -179,7 +180,6 @@ export function sendFile(url: string, file: Blob, { signal, onSent }: UploadOpti
 }
 
 const LONG_INTEGER = /\d{16,}/;
-const STRINGS_AND_NUMBERS = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
 
 /** Parses JSON, keeping integers that a double cannot represent (snapshot IDs) as strings. */
 export function parse(text: string): unknown {

@@ -1,4 +1,5 @@
 import type { ChartSpec, FilterChoice } from '../../api/types.ts';
+import { compareNumerals } from '../../ui/decimals.ts';
 import { toNumber, toTime, typeKind } from '../../ui/format.ts';
 import { columnAt, type ResultData, typeAt } from './data.ts';
 
@@ -20,13 +21,7 @@ export function isValue(cell: unknown, type: string, value: string | null): bool
   if (text === null || value === null || text === value) return text === value;
   const kind = typeKind(type);
   if (kind === 'time') return toTime(text) !== null && toTime(text) === toTime(value);
-  // Above MAX_SAFE_INTEGER, distinct integers can convert to the same double.
-  return (
-    kind === 'number' &&
-    value.trim() !== '' &&
-    Number(text) === Number(value) &&
-    Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER
-  );
+  return kind === 'number' && value.trim() !== '' && compareNumerals(text, value) === 0;
 }
 
 const DAY_MILLIS = 86_400_000;
@@ -35,6 +30,8 @@ const DAY_MILLIS = 86_400_000;
 export function isChosen(cell: unknown, type: string, choice: FilterChoice): boolean {
   const { values, min, max } = choice;
   if (min == null && max == null) return (values ?? []).some((value) => isValue(cell, type, value));
+  if (typeKind(type) === 'number' && typeof cell === 'string' && toNumber(cell) !== null)
+    return compareNumerals(cell, min ?? cell) >= 0 && compareNumerals(cell, max ?? cell) <= 0;
   const time = typeKind(type) === 'time';
   const measure = time ? toTime : toNumber;
   const at = measure(cell);

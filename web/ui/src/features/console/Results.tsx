@@ -149,7 +149,9 @@ export function Results({ run, sql, inputs, title, wide, onCancel, onChoose }: R
 
 function hasSameValues({ statement, parameters }: RunResult, inputs: Parameter[] | undefined): boolean {
   try {
-    return parameterValues(statement, inputs).every((value, i) => value === parameters[i]);
+    return parameterValues(statement, inputs).every(
+      (value, i) => JSON.stringify(value) === JSON.stringify(parameters[i]),
+    );
   } catch {
     return parameters.length === 0;
   }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { stringify } from '../../api/exactJson.ts';
 import type { Catalog } from '../../api/types.ts';
 import { columnsAt } from '../editor/columnCompletion.ts';
 import { formatSql, meaningOf } from './formatSql.ts';
@@ -18,13 +19,9 @@ describe('named parameters', () => {
       { name: 'small', type: 'Number', value: ' 1.5' },
       { name: 'text', type: 'Text', value: "007' --" },
     ];
-    expect(parameterValues('SELECT $text, $small, $big, $flag, $none', inputs)).toEqual([
-      "007' --",
-      1.5,
-      '9007199254740993',
-      false,
-      null,
-    ]);
+    expect(stringify(parameterValues('SELECT $text, $small, $big, $flag, $none', inputs))).toBe(
+      `["007' --",1.5,9007199254740993,false,null]`,
+    );
   });
 
   it('names a missing or invalid value', () => {

@@ -1,15 +1,12 @@
+import { type ExactNumber, exactNumber } from '../../api/exactJson.ts';
 import type { ConsoleParameter } from '../../api/schema.ts';
 import { typeKind } from '../../ui/format.ts';
 import { tokenizeSql } from '../../ui/sqlLexer.ts';
 
 export type Parameter = ConsoleParameter;
-export type ParameterValue = string | number | boolean | null;
+export type ParameterValue = string | number | ExactNumber | boolean | null;
 
 export const PARAMETER_TYPES: Parameter['type'][] = ['Text', 'Number', 'Date', 'Boolean', 'Null'];
-
-const NUMBER = /^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$/;
-/** A double preserves this many decimal digits. */
-const EXACT_DIGITS = 15;
 
 /** Returns the named parameters of a text in the order of their first occurrence, in lower case. */
 export function parameterNames(sql: string): string[] {
@@ -37,10 +34,10 @@ function parameterValue(name: string, input: Parameter | undefined): ParameterVa
   if (input.type === 'Boolean') return input.value === 'true';
   if (input.type !== 'Number') return input.value;
   const text = input.value.trim();
-  if (!NUMBER.test(text)) throw new Error(`The value of $${name} is not a number: “${text}”.`);
-  // A number that JSON would round is sent as a string, which the engine casts exactly.
-  const exact = text.replace(/\D/g, '').length <= EXACT_DIGITS && Number.isFinite(Number(text));
-  return exact ? Number(text) : text;
+  // A string would be rounded to the type of its context: `$n * 2` would make it an integer.
+  const number = exactNumber(text);
+  if (number === undefined) throw new Error(`The value of $${name} is not a number: “${text}”.`);
+  return number;
 }
 
 /**

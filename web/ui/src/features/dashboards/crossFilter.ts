@@ -1,4 +1,5 @@
 import type { FilterChoice, FilterSpec } from '../../api/types.ts';
+import { fromUnscaled, toUnscaled } from '../../ui/decimals.ts';
 import { toNumber } from '../../ui/format.ts';
 import { addPeriods, asPeriod, localTime } from '../../ui/periods.ts';
 import { columnAt, columnCells, grainOf, type RenderSpec, type ResultData, typeAt } from '../charts/data.ts';
@@ -29,6 +30,24 @@ function lastDay(start: number, chart: RenderSpec, data: ResultData, at: number)
   return day(start + (grain === 'day' && weeks ? 6 : 0) * DAY);
 }
 
+/** Returns the inclusive upper bound of a histogram's bin, given the starts of all bins. */
+function binEnd(cell: unknown, cells: unknown[]): string {
+  const starts = [cell, ...cells].filter((start) => start !== null);
+  // Decimals and large integers arrive as strings.
+  const exact = starts.some((start) => typeof start === 'string') && toUnscaled(starts.map(String));
+  if (!exact) {
+    const start = toNumber(cell) ?? 0;
+    const width = binWidth(starts.map((each) => toNumber(each) ?? 0));
+    return String(Number.isInteger(width) ? start + width - 1 : start + width);
+  }
+  const one = 10n ** BigInt(exact.scale);
+  const ascending = (a: bigint, b: bigint) => Number(a - b);
+  const sorted = [...new Set(exact.units)].sort(ascending);
+  const gaps = sorted.slice(1).map((next, i) => next - (sorted[i] ?? 0n));
+  const [width = one] = gaps.sort(ascending);
+  return fromUnscaled((exact.units[0] ?? 0n) + width - (width % one === 0n ? one : 0n), exact.scale);
+}
+
 /** Returns the filter value for a click on a mark: its value, or the range that it represents. */
 export function choiceOfMark(
   filter: FilterSpec,
@@ -46,8 +65,5 @@ export function choiceOfMark(
     const start = localTime(cell, typeAt(data, at), chart.calendar);
     return start === null ? undefined : { min: day(start), max: lastDay(start, chart, data, at) };
   }
-  const start = toNumber(cell) ?? 0;
-  if (chart.type !== 'Histogram') return { min: value, max: value };
-  const width = binWidth(columnCells(data, at).map((c) => toNumber(c) ?? 0));
-  return { min: value, max: String(Number.isInteger(width) ? start + width - 1 : start + width) };
+  return { min: value, max: chart.type === 'Histogram' ? binEnd(cell, columnCells(data, at)) : value };
 }

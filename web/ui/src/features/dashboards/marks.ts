@@ -1,3 +1,4 @@
+import { parseValues } from '../../api/exactJson.ts';
 import type { MarkColumn } from '../../api/schema.ts';
 import type { ChartSpec, DashboardResponse } from '../../api/types.ts';
 
@@ -47,7 +48,7 @@ const isScalar = (value: unknown) => value === null || typeof value !== 'object'
 /** Parses a mark from the URL; undefined if the text is not a mark of these columns. */
 export function parseMark(text: string, columns: MarkColumn[] | undefined): Mark | undefined {
   try {
-    const { values, other = [] } = JSON.parse(text) as Mark;
+    const { values, other = [] } = parseValues(text) as Mark;
     const mark = { values, ...(other.length > 0 && { other: other.map(String) }) };
     const fields = markFields(mark);
     const known = fields.every((field) => columns?.some(({ name }) => name === field) ?? true);

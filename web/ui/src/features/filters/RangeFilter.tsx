@@ -1,10 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
+import { compareNumerals } from '../../ui/decimals.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
-import { exact } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { filterTitle } from './choice.ts';
 import { DateField } from './DateField.tsx';
 import type { FilterControlProps } from './FilterChip.tsx';
+import { boundLabel } from './filterLabels.ts';
 import { dayOf, PERIODS, periodOf } from './relativeDates.ts';
 
 /** Selects an inclusive range of numbers or dates. */
@@ -20,7 +21,7 @@ export function RangeFilter(props: FilterControlProps) {
   return filter.type === 'DateRange' ? (
     <DateRange {...props} min={min} max={max} />
   ) : (
-    <NumberRange {...props} min={Number(min)} max={Number(max)} />
+    <NumberRange {...props} min={min ?? '0'} max={max ?? '0'} />
   );
 }
 
@@ -82,16 +83,16 @@ function NumberRange({
   min,
   max,
   onChange,
-}: FilterControlProps & { min: number; max: number }) {
+}: FilterControlProps & { min: string; max: string }) {
   const title = filterTitle(filter);
-  const bound = (part: 'min' | 'max', label: string, hint: number) => (
+  const bound = (part: 'min' | 'max', label: string, hint: string) => (
     <label className="range-part">
       <span className="sm t2">{label}</span>
       <input
         className="field"
         type="number"
         aria-label={`${title}: ${label.toLowerCase()}`}
-        placeholder={String(hint)}
+        placeholder={hint.replace(/\.0+$/, '')}
         defaultValue={choice?.[part] ?? ''}
         onBlur={(event) => set(part, event.target.value)}
         onKeyDown={(event) => event.key === 'Enter' && set(part, event.currentTarget.value)}
@@ -107,13 +108,13 @@ function NumberRange({
     <div className="range-filter">
       {bound('min', 'From', min)}
       {bound('max', 'To', max)}
-      {choice?.min != null && choice.max != null && Number(choice.min) > Number(choice.max) && (
+      {choice?.min != null && choice.max != null && compareNumerals(choice.min, choice.max) > 0 && (
         <p className="sm warn" role="status">
           The lower bound is above the upper bound, so no rows can match.
         </p>
       )}
       <p className="sm mut">
-        {exact(min)} to {exact(max)} {filter.format?.unit}
+        {boundLabel(min)} to {boundLabel(max)} {filter.format?.unit}
       </p>
     </div>
   );

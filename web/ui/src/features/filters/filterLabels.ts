@@ -1,5 +1,5 @@
 import type { FilterChoice, FilterSpec } from '../../api/types.ts';
-import { dataTime, exact, toTime } from '../../ui/format.ts';
+import { dataTime, formatCell, toTime } from '../../ui/format.ts';
 import { type Choices, filterTitle, isSet } from './choice.ts';
 import { type DateContext, dayOf, periodOf } from './relativeDates.ts';
 
@@ -13,6 +13,10 @@ export function valueLabel(value: string | null): string {
   const time = MIDNIGHT.test(value) ? toTime(value) : null;
   return time === null ? value : dataTime(time);
 }
+
+/** Formats a numeric bound with all its significant digits. */
+export const boundLabel = (bound: string) =>
+  formatCell(bound.replace(/\.0+$|(\.\d*[1-9])0+$/, '$1'), 'DECIMAL') ?? bound;
 
 /** Summarizes a filter's value for its button. */
 export function choiceText(
@@ -30,7 +34,7 @@ export function choiceText(
   const fiscal = (dates?.calendar?.fiscalYearStartMonth ?? 1) !== 1;
   if (period) return fiscal ? period.title.replace(/^This (?=year|quarter)/, 'This fiscal ') : period.title;
   const write = (bound: string) => {
-    if (filter.type === 'Range') return Number.isNaN(Number(bound)) ? bound : exact(Number(bound));
+    if (filter.type === 'Range') return boundLabel(bound);
     const time = toTime(dayOf(bound, dates));
     return time === null ? bound : dataTime(time);
   };

@@ -1,3 +1,4 @@
+import { parseValues } from '../../api/exactJson.ts';
 import type { FilterChoice, FilterSpec } from '../../api/types.ts';
 import { type Choices, isSet } from './choice.ts';
 
@@ -9,7 +10,7 @@ const JSON_LIST = /^\[\s*("|null|\])/;
 function parseList(text: string): (string | null)[] | undefined {
   try {
     return JSON_LIST.test(text)
-      ? (JSON.parse(text) as unknown[]).map((v) => (v === null ? v : String(v)))
+      ? (parseValues(text) as unknown[]).map((v) => (v === null ? v : String(v)))
       : undefined;
   } catch {
     return undefined;

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
+import { exactNumber } from '../../api/exactJson.ts';
 import { countRows } from '../../api/run.ts';
 import type { NotebookSpec } from '../../api/types.ts';
 import { useWarehouseCalendar } from '../calendar/useWarehouseCalendar.ts';
@@ -20,7 +21,7 @@ const parametersOf = ({ values }: CellResult, notebook: NotebookSpec) =>
     const type = notebook.parameters?.find((parameter) => parameter.name === name)?.type;
     if (text === null) return null;
     if (type === 'Boolean') return text === 'true';
-    return type === 'Number' && String(Number(text)) === text ? Number(text) : text;
+    return type === 'Number' ? (exactNumber(text.trim()) ?? text) : text;
   });
 
 /** Renders a cell's result as a chart or table. For a large query, the result holds only the first rows. */

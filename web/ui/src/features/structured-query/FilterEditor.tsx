@@ -1,5 +1,6 @@
 import { useLayoutEffect, useRef } from 'react';
 import type { QueryFilter } from '../../api/structured.ts';
+import { compareNumerals } from '../../ui/decimals.ts';
 import { dataTime, toTime } from '../../ui/format.ts';
 import { PERIOD_UNITS, type Period, periodOf, rangeOf } from '../../ui/relativePeriods.ts';
 import { Checkbox, CountInput, DeferredInput, Select } from './controls.tsx';
@@ -78,7 +79,7 @@ function RangeFields({ filter, field, onChange }: Omit<FilterEditorProps, 'sourc
   const isReversed =
     min !== undefined &&
     max !== undefined &&
-    (isDate ? DAY.test(min) && DAY.test(max) && min > max : Number(min) > Number(max));
+    (isDate ? DAY.test(min) && DAY.test(max) && min > max : compareNumerals(min, max) > 0);
   const bound = (part: 'min' | 'max', label: string) => {
     const value = filter[part] ?? '';
     // A date input cannot show the relative dates and timestamps that YAML allows.

@@ -1,5 +1,6 @@
 import { unzipSync } from 'fflate';
 import { parse } from 'yaml';
+import { parseValues } from '../../api/exactJson.ts';
 
 /** The unvalidated fields of a YAML file in the export. */
 export type Fields = Record<string, unknown>;
@@ -18,7 +19,7 @@ export class UnsupportedError extends Error {}
 export function parsedJson(value: unknown): unknown {
   if (typeof value !== 'string' || value === '') return value;
   try {
-    return JSON.parse(value);
+    return parseValues(value);
   } catch {
     throw new UnsupportedError(`the setting “${value.slice(0, 60)}” is not valid JSON`);
   }
@@ -36,9 +37,15 @@ export interface Archive {
 const FILES_MAX = 5000;
 const BYTES_MAX = 50_000_000;
 
+/** Converts an integer to a number, or to a string if that would round it. */
+function exactInteger(_key: unknown, value: unknown): unknown {
+  if (typeof value !== 'bigint') return value;
+  return Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
+}
+
 function parseFile(path: string, text: string): Fields {
   try {
-    return fieldsOf(parse(text));
+    return fieldsOf(parse(text, exactInteger, { intAsBigInt: true }));
   } catch {
     // Do not include the parser's message: it quotes the invalid line, which may hold a database password.
     throw new Error(`The file ${path} in the archive is not valid YAML. Export the dashboards again.`);

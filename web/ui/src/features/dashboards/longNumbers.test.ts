@@ -1,0 +1,59 @@
+import { strToU8, zipSync } from 'fflate';
+import { describe, expect, it } from 'vitest';
+import { exactNumber, stringify } from '../../api/exactJson.ts';
+import type { FilterSpec } from '../../api/types.ts';
+import { isChosen } from '../charts/values.ts';
+import { choiceText } from '../filters/filterLabels.ts';
+import { choiceOfText } from '../filters/filterText.ts';
+import { parsedJson, readArchive } from '../superset/archive.ts';
+import { choiceOfMark } from './crossFilter.ts';
+import { parseMark } from './marks.ts';
+
+const ID = '9007199254740993';
+const PRICE = '1234567890123456.51';
+const range: FilterSpec = { name: 'n', type: 'Range', targets: [] };
+
+describe('a number that a double would round', () => {
+  it('should be read exactly from a URL and a report', () => {
+    expect(parseMark(`{"values":{"a":${ID},"b":${PRICE},"c":0.30000000000000004}}`, undefined)).toEqual({
+      values: { a: ID, b: PRICE, c: 0.30000000000000004 },
+    });
+    expect(choiceOfText({ ...range, type: 'Values' }, `[null, ${ID}]`)).toEqual({ values: [null, ID] });
+  });
+
+  it('should be read exactly from a Superset export', () => {
+    const zip = zipSync({ 'export/dashboards/a.yaml': strToU8(`values: [${ID}, 7]`) });
+    expect(readArchive(zip).dashboards).toEqual([{ values: [ID, 7] }]);
+    expect(parsedJson(`[${ID}]`)).toEqual([ID]);
+  });
+
+  it('should be sent as a JSON number', () => {
+    const numbers = [`+00${ID}.`, `-.${ID}`, '1e-400', '1e3', '0', '.'].map(exactNumber);
+    expect(stringify(numbers)).toBe(`[${ID},-0.${ID},1e-400,1000,0,null]`);
+    const text = JSON.stringify(exactNumber(ID));
+    expect(JSON.parse(stringify(text))).toBe(text);
+  });
+
+  it('should bound the bin of a click', () => {
+    const click = (...cells: string[]) =>
+      choiceOfMark(
+        range,
+        { name: 'c', type: 'Histogram', crossFilter: { filter: 'n', field: 'x' } },
+        {
+          columns: [{ name: 'x', type: 'DECIMAL(38,2)', nullable: true }],
+          rows: cells.map((cell) => [cell]),
+        },
+        0,
+      )?.max;
+    expect(click('9007199254741000', '9007199254741010')).toBe('9007199254741009');
+    expect(click(PRICE, '1234567890123456.49')).toBe('1234567890123456.53');
+    expect(click('-0.50', '-0.25')).toBe('-0.25');
+  });
+
+  it('should be labeled and highlighted exactly', () => {
+    expect(choiceText(range, { min: ID })).toBe('from 9,007,199,254,740,993');
+    expect(isChosen('9007199254740992', 'BIGINT', { min: ID })).toBe(false);
+    expect(isChosen('1234567890123456.50', 'DECIMAL(20,2)', { values: [PRICE] })).toBe(false);
+    expect(isChosen(PRICE, 'DECIMAL(20,2)', { values: [`${PRICE}0`] })).toBe(true);
+  });
+});

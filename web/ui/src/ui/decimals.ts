@@ -1,0 +1,26 @@
+// Exact arithmetic on the strings of BIGINT and DECIMAL values.
+
+const DECIMAL = /^-?\d+(\.\d+)?$/;
+
+/** Returns plain decimals as multiples of 10^-scale; undefined if a text has another form. */
+export function toUnscaled(texts: string[]): { units: bigint[]; scale: number } | undefined {
+  if (!texts.every((text) => DECIMAL.test(text))) return undefined;
+  const parts = texts.map((text) => text.split('.'));
+  const scale = parts.reduce((most, [, fraction = '']) => Math.max(most, fraction.length), 0);
+  return { scale, units: parts.map(([whole, fraction = '']) => BigInt(whole + fraction.padEnd(scale, '0'))) };
+}
+
+/** Writes a multiple of 10^-scale without trailing zeros. */
+export function fromUnscaled(units: bigint, scale: number): string {
+  const digits = String(units < 0n ? -units : units).padStart(scale + 1, '0');
+  const point = digits.length - scale;
+  return `${units < 0n ? '-' : ''}${digits.slice(0, point)}${`.${digits.slice(point)}`.replace(/\.?0*$/, '')}`;
+}
+
+/** Compares two numerals, exactly if both are plain decimals. Returns NaN if one is not a number. */
+export function compareNumerals(a: string, b: string): number {
+  const rounded = Number(a) - Number(b);
+  if (rounded !== 0) return rounded;
+  const [x = 0n, y = 0n] = toUnscaled([a, b])?.units ?? [];
+  return Number(x - y);
+}
