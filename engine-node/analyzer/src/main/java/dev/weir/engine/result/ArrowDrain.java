@@ -133,7 +133,7 @@ public final class ArrowDrain {
   /**
    * DuckDB converts microseconds to nanoseconds without an overflow check. A product that has
    * wrapped around is no multiple of 1,000, unless it has wrapped a multiple of 125 times, which
-   * takes a time part of over 72,000 years.
+   * takes a time part of over 72,000 years. {@link IntervalGuard} refuses those.
    */
   private static void requireNoOverflow(IntervalMonthDayNanoVector intervals) {
     for (int row = 0; row < intervals.getValueCount(); row++) {

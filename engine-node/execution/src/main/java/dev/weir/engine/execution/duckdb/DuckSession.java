@@ -368,9 +368,24 @@ public final class DuckSession implements SqlSession {
     return prepared;
   }
 
+  boolean callsSequences() {
+    return scopeSet;
+  }
+
+  /** Closes the statement and its result, and replaces it with a query that encloses it. */
+  void restartAs(String sql) throws SQLException {
+    markStopped();
+    try (Statement _ = direct;
+        Statement _ = prepared) {
+      direct = null;
+      prepared = null;
+      text = replacement(parsed, sql);
+    }
+  }
+
   /**
    * Starts the statement. It is prepared only if it has parameters, because DuckDB plans a prepared
-   * statement again when it is executed. Must be called at most once.
+   * statement again when it is executed. Only {@link #restartAs} permits another call.
    */
   ResultSet execute(List<@Nullable Object> parameters) throws SQLException {
     if (parameters.isEmpty() && prepared == null) {

@@ -126,8 +126,9 @@ public final class ReturningQuery {
           rows == null
               ? placeholder
               : select(types::decode) + " FROM " + StoredFiles.writtenRelation(List.of(rows));
-      String sql = query.sql().replace(placeholder, changed);
+      String unguarded = query.sql().replace(placeholder, changed);
       try {
+        String sql = ArrowExecution.guardIntervals(unguarded, session.connection());
         if (rows == null
             ? run.query(session.connection(), sql, ResultSet::next)
             : !hasSameCount(run, session.connection(), sql, rows)) {

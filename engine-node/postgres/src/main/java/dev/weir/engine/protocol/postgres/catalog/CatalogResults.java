@@ -6,6 +6,7 @@ import dev.weir.engine.protocol.postgres.session.PgDescription;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
 import dev.weir.engine.result.ArrowDrain;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.result.IntervalGuard;
 import dev.weir.engine.task.QueryCanceller;
 import dev.weir.sql.SqlText;
 import dev.weir.types.ArrowTypeMapping;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.ipc.ArrowReader;
@@ -61,15 +63,28 @@ final class CatalogResults {
       BufferAllocator allocator,
       BatchSink sink)
       throws SQLException, IOException {
+    run(connection, sql, parameters, canceller, allocator, sink, false);
+  }
+
+  private static void run(
+      DuckDBConnection connection,
+      String sql,
+      List<@Nullable Object> parameters,
+      QueryCanceller canceller,
+      BufferAllocator allocator,
+      BatchSink sink,
+      boolean rewritten)
+      throws SQLException, IOException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       ParameterBinding.bind(statement, parameters);
       try {
         canceller.enterSession(() -> cancel(statement));
         try (ResultSet result = statement.executeQuery()) {
           ResultSetMetaData meta = result.getMetaData();
-          String printed = withPrintedColumns(sql, meta);
-          if (printed != null) {
-            run(connection, printed, parameters, canceller, allocator, sink);
+          String printed = Objects.requireNonNullElse(withPrintedColumns(sql, meta), sql);
+          String guarded = rewritten ? sql : IntervalGuard.add(printed, meta).orElse(printed);
+          if (!guarded.equals(sql)) {
+            run(connection, guarded, parameters, canceller, allocator, sink, true);
             return;
           }
           List<String> types = new ArrayList<>();
