@@ -135,6 +135,11 @@ class McpIT {
         .contains("begins on 2023-12-01");
     assertThat(succeed(admin, "run_structured_query", change + "}}").at("/warnings/0").asText())
         .contains("needs a date range");
+    String counts = "{`query`: {`table`: `#_days`, `measures`: [{`aggregate`: `Count`}]";
+    assertThat(succeed(admin, "run_structured_query", counts + years + "}}").path("warnings"))
+        .singleElement()
+        .asString()
+        .contains("may be incomplete");
   }
 
   @Test

@@ -111,6 +111,8 @@ class UnsavedChartsIT {
     JsonNode plain = ok(post(admin, "data", "{" + months + "}"));
     assertThat(plain.path("rows")).extracting(row -> row.path(1).asInt()).containsExactly(12, 1);
     assertThat(plain.path("columns")).hasSize(2);
+    assertThat(plain.at("/notices/0").asText()).contains("may be incomplete", "markIncomplete");
+    assertThat(drawn.path("notices")).isEmpty();
     assertThat(
             ok(post(
                     admin,

@@ -24,6 +24,10 @@ import java.util.function.Supplier;
 
 /** Runs the query of a chart and encodes its rows. */
 final class ChartRunner {
+  static final String INCOMPLETE_PERIODS =
+      "The current period, and those at the ends of the data or of a date filter, may be incomplete.";
+  private static final String UNMARKED_PERIODS =
+      INCOMPLETE_PERIODS + " Set 'markIncomplete' in the request to mark them.";
   private static final String EQUAL_PARTS =
       "An incomplete period is compared with an equal part of the earlier one, but a comparison is not shortened if the data begins partway through the earlier period. Set 'markIncomplete' in the request to see which periods are affected.";
 
@@ -78,13 +82,18 @@ final class ChartRunner {
 
   private static ChartRemarks remarks(PreparedChart chart, QueryStatus status) {
     ChartRemarks remarks = ChartRemarks.of(chart, status);
-    boolean unmarked =
-        chart.structured() != null
-            && QueryCompiler.comparesEqualParts(
-                chart.structured().query(), chart.structured().compiled())
-            && status.columns().stream()
-                .noneMatch(column -> column.name().equals(CompiledQuery.INCOMPLETE));
-    return unmarked ? remarks.withNotice(EQUAL_PARTS) : remarks;
+    PreparedChart.Structured structured = chart.structured();
+    if (structured == null
+        || status.columns().stream()
+            .anyMatch(column -> column.name().equals(CompiledQuery.INCOMPLETE))) {
+      return remarks;
+    }
+    if (QueryCompiler.comparesEqualParts(structured.query(), structured.compiled())) {
+      return remarks.withNotice(EQUAL_PARTS);
+    }
+    return QueryCompiler.groupsByPeriod(structured.query())
+        ? remarks.withNotice(UNMARKED_PERIODS)
+        : remarks;
   }
 
   /** Returns the request that {@link #run} sends. */

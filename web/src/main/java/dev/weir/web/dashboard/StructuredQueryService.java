@@ -92,8 +92,13 @@ public final class StructuredQueryService {
     QuerySchema.require(request.query());
     PreparedChart prepared =
         prepare(caller, request, ResultOptions.markingComparisons(request.query()));
+    List<String> notices = new ArrayList<>(compiled(prepared).notices());
+    if (QueryCompiler.groupsByPeriod(request.query())
+        && !QueryCompiler.comparesPeriods(request.query())) {
+      notices.add(ChartRunner.INCOMPLETE_PERIODS);
+    }
     return ChartRunner.explained(
-        gateway, prepared, () -> runner.apply(prepared.request(), compiled(prepared).notices()));
+        gateway, prepared, () -> runner.apply(prepared.request(), notices));
   }
 
   /** Returns the query of a drill-down, which has the marks as its own filters. */

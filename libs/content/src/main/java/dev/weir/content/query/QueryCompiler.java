@@ -74,6 +74,11 @@ public final class QueryCompiler {
     return comparesPeriods(query) && !compiled.notices().contains(QueryNotices.NEEDS_RANGE);
   }
 
+  /** Returns whether the rows of a query are periods, some of which may be incomplete. */
+  public static boolean groupsByPeriod(StructuredQuery query) {
+    return !query.listsRows() && QueryRules.findTimeAxis(query).isPresent();
+  }
+
   /** Like {@link #compile}, but writes "Other" and "Total" into the cells of those rows. */
   public static CompiledQuery compileForFile(
       StructuredQuery query, QuerySource source, QueryCalendar calendar) {
