@@ -7,6 +7,7 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.sql.EditedText;
+import dev.weir.sql.FilterLiterals;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
@@ -188,7 +189,7 @@ public record CellStatement(
       // The casts retain the type of the bound value, and prevent that ORDER BY and GROUP BY read a
       // number as a column position.
       case Long number -> "CAST(" + number + " AS BIGINT)";
-      case BigDecimal number -> "(" + number + ")";
+      case BigDecimal number -> "(" + FilterLiterals.number(number) + ")";
       case LocalDate day -> "DATE " + SqlText.string(day.toString());
       case LocalDateTime time ->
           "TIMESTAMP " + SqlText.string(DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time));
@@ -296,7 +297,8 @@ public record CellStatement(
   }
 
   private static Object number(BigDecimal number) {
-    return number.scale() <= 0 && number.precision() <= 18 ? (Object) number.longValue() : number;
+    long digits = (long) number.precision() - number.scale();
+    return number.scale() <= 0 && digits <= 18 ? (Object) number.longValue() : number;
   }
 
   /**

@@ -20,6 +20,8 @@ class CellStatementTest {
           new Parameter("late_from", ParameterType.NUMBER, "15"),
           new Parameter("city", ParameterType.TEXT, null),
           new Parameter("share", ParameterType.NUMBER, "0.5"),
+          new Parameter("huge", ParameterType.NUMBER, "1e19"),
+          new Parameter("tiny", ParameterType.NUMBER, "0.00000001234567890123456789"),
           new Parameter("all", ParameterType.BOOLEAN, "true"),
           new Parameter("day", ParameterType.DATE, "2001-02-03"),
           new Parameter("at", ParameterType.TIMESTAMP, "2001-02-03 04:05"),
@@ -203,6 +205,13 @@ class CellStatementTest {
           .hasMessageContaining("unmatched");
     }
     assertThat(CellStatement.withTable("FROM r", "r", "SELECT (')') -- )")).endsWith("FROM r");
+  }
+
+  @Test
+  void shouldRetainEveryDigitOfANumber() {
+    assertThat(last("SELECT $huge, $tiny").withLiterals())
+        .isEqualToIgnoringWhitespace(
+            "SELECT (10000000000000000000), (0.00000001234567890123456789)");
   }
 
   @Test

@@ -55,7 +55,7 @@ final class FilterText {
     }
     try {
       Object[] values =
-          JsonMappers.STRICT
+          JsonMappers.EXACT_DECIMALS
               .readerFor(Object[].class)
               .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
               .readValue(list);

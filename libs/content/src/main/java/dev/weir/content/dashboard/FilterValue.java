@@ -1,5 +1,7 @@
 package dev.weir.content.dashboard;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.weir.contracts.query.ParameterDeserializer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  *     NULL is excluded only if it is one of them
  */
 public record FilterValue(
-    @Nullable List<@Nullable Object> values,
-    @Nullable Object min,
-    @Nullable Object max,
+    @JsonDeserialize(contentUsing = ParameterDeserializer.class)
+        @Nullable List<@Nullable Object> values,
+    @JsonDeserialize(using = ParameterDeserializer.class) @Nullable Object min,
+    @JsonDeserialize(using = ParameterDeserializer.class) @Nullable Object max,
     @Nullable Boolean exclude) {
 
   /** Creates a value that excludes nothing. */

@@ -186,7 +186,7 @@ public final class FilterValues {
       case Long number -> number;
       case Double number -> number;
       case BigInteger number -> new BigDecimal(number);
-      case BigDecimal number -> number;
+      case BigDecimal number -> limited(filter, number);
       case Boolean flag -> flag;
       default ->
           throw invalidValue(filter, "accepts strings, numbers and booleans, not lists or objects");
@@ -199,16 +199,18 @@ public final class FilterValues {
       throw invalidValue(filter, "accepts only numbers");
     }
     try {
-      BigDecimal number = new BigDecimal(scalar.toString().trim());
-      // Reject numbers with an extreme scale or precision. No column can hold them, and writing out
-      // all their digits could produce megabytes of SQL.
-      if (Math.abs((long) number.scale()) > 400 || number.precision() > 400) {
-        throw invalidValue(filter, "accepts numbers with a precision and scale of at most 400");
-      }
-      return number;
+      return limited(filter, new BigDecimal(scalar.toString().trim()));
     } catch (NumberFormatException e) {
       throw invalidValue(filter, "accepts numbers, not '" + abbreviate(scalar) + "'");
     }
+  }
+
+  /** No column can hold a wider number, and its digits could produce megabytes of SQL. */
+  private static BigDecimal limited(Filter filter, BigDecimal number) {
+    if (Math.abs((long) number.scale()) > 400 || number.precision() > 400) {
+      throw invalidValue(filter, "accepts numbers with a precision and scale of at most 400");
+    }
+    return number;
   }
 
   /** Parses a bound as a LocalDate, LocalDateTime or OffsetDateTime. */

@@ -3,6 +3,7 @@ package dev.weir.content.query;
 import dev.weir.crds.query.QueryFilter;
 import dev.weir.sql.FilterLiterals;
 import dev.weir.sql.SqlText;
+import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -10,7 +11,6 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,8 +22,10 @@ import java.util.stream.Stream;
  */
 final class ConditionSql {
   private static final Pattern NUMBER =
-      Pattern.compile("-?(\\d{1,400}(\\.\\d{0,400})?|\\.\\d{1,400})([eE][-+]?\\d{1,3})?");
-  private static final Pattern INTEGER = Pattern.compile("-?\\d+");
+      Pattern.compile("[-+]?(\\d{1,400}(\\.\\d{0,400})?|\\.\\d{1,400})([eE][-+]?\\d{1,3})?");
+
+  /** A small DOUBLE as it is printed. As a DECIMAL, its scale could overflow the comparison. */
+  private static final Pattern SMALL_DOUBLE = Pattern.compile("-?[\\d.]{1,18}[eE]-\\d+");
 
   private ConditionSql() {}
 
@@ -87,33 +89,14 @@ final class ConditionSql {
   }
 
   private static String membership(QueryFilter filter, String operand) {
-    Map<Boolean, List<String>> byFraction =
-        filter.values().stream()
-            .collect(
-                Collectors.partitioningBy(
-                    value -> NUMBER.matcher(value).matches() && !INTEGER.matcher(value).matches()));
-    List<String> alternatives = new ArrayList<>();
-    if (!byFraction.get(false).isEmpty()) {
-      alternatives.add(in(operand, byFraction.get(false)));
-    }
-    if (!byFraction.get(true).isEmpty()) {
-      // For an integer column, the cast of the literal rounds: '2.5' alone would match 3.
-      String number = "TRY_CAST(CAST(" + operand + " AS VARCHAR) AS DOUBLE)";
-      alternatives.add(
-          in(operand, byFraction.get(true)) + " AND " + in(number, byFraction.get(true)));
-    }
+    List<String> values = filter.values().stream().map(ConditionSql::requireNoNul).toList();
+    List<String> alternatives = new ArrayList<>(FilterLiterals.memberships(values, operand));
     if (Boolean.TRUE.equals(filter.withNull())) {
       alternatives.add(operand + " IS NULL");
     }
     return alternatives.size() == 1
         ? alternatives.getFirst()
         : "(" + String.join(" OR ", alternatives) + ")";
-  }
-
-  private static String in(String operand, List<String> values) {
-    return values.stream()
-        .map(value -> FilterLiterals.value(requireNoNul(value), operand))
-        .collect(Collectors.joining(", ", operand + " IN (", ")"));
   }
 
   private static String bounds(
@@ -125,9 +108,13 @@ final class ConditionSql {
 
   /** Numbers are not quoted, because a quoted bound would be rounded to the column's type. */
   private static String bound(String value, String operand) {
-    return NUMBER.matcher(value.strip()).matches()
-        ? value.strip()
-        : FilterLiterals.bound(requireNoNul(value), operand);
+    String text = value.strip();
+    if (!NUMBER.matcher(text).matches()) {
+      return FilterLiterals.bound(requireNoNul(value), operand);
+    }
+    return SMALL_DOUBLE.matcher(text).matches()
+        ? text
+        : FilterLiterals.number(new BigDecimal(text));
   }
 
   private static String timeBound(

@@ -1,5 +1,7 @@
 package dev.weir.content.query;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.weir.contracts.query.ParameterDeserializer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     rows; null for all measures of the chart
  */
 public record Mark(
-    @Nullable Map<String, @Nullable Object> values,
+    @JsonDeserialize(contentUsing = ParameterDeserializer.class)
+        @Nullable Map<String, @Nullable Object> values,
     @Nullable List<String> other,
     @Nullable String measure) {
   /** Creates a mark of all measures. */

@@ -31,6 +31,12 @@ class FilterTextTest {
   }
 
   @Test
+  void shouldRetainEveryDigitOfANumber() {
+    assertThat(FilterText.parse(CITY, "[null, 1234567890123456.51]").values())
+        .hasToString("[null, 1234567890123456.51]");
+  }
+
+  @Test
   void shouldOverrideTheDefaultWithAnEmptyList() {
     assertThat(FilterText.urlParameters(CITY, FilterText.parse(CITY, "[]"))).isEqualTo("&f.city=");
   }

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.regex.Pattern;
 
 /**
- * Reads a parameter value of a REST request without rounding it. A fraction is a BigDecimal, except
- * for a negative zero, which only a Double can represent. Stateless.
+ * Reads a parameter or filter value of a REST request without rounding it. A fraction is a
+ * BigDecimal, except for a negative zero, which only a Double can represent. Stateless.
  */
 public final class ParameterDeserializer extends JsonDeserializer<Object> {
   /** Only a decimal is written with further zeros, as in {@code -0.00}, and it retains its type. */

@@ -219,7 +219,9 @@ final class TermReader {
     }
 
     boolean named = !String.join("", call.argumentNames()).isEmpty();
-    List<Term> arguments = isScalar(call) && !named ? findAll(call.arguments()) : null;
+    // Filters on fractions test the type of their operand.
+    boolean scalar = isScalar(call) || name.equals("typeof");
+    List<Term> arguments = scalar && !named ? findAll(call.arguments()) : null;
     if (arguments == null) {
       return null;
     }

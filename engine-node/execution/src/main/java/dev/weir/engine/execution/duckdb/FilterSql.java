@@ -11,8 +11,8 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the table filters of a request to SQL predicates. Stateless. */
@@ -39,7 +39,7 @@ final class FilterSql {
       case IN -> membership(filter, column);
       case NOT_IN -> {
         String members = membership(filter, column);
-        yield members.equals("false") ? "true" : "NOT (" + members + ")";
+        yield members.equals("false") ? "true" : "NOT (" + members + " OR " + column + " IS NULL)";
       }
       case NONE_OF -> "NOT coalesce(" + membership(filter, column) + ", false)";
       case IS_NULL -> column + " IS NULL";
@@ -79,15 +79,35 @@ final class FilterSql {
   }
 
   private static String membership(TableFilter filter, String column) {
-    List<@Nullable Object> values = filter.values();
-    String list =
-        values.stream()
-            .filter(value -> value != null)
-            .map(value -> literal(value, column))
-            .collect(Collectors.joining(", "));
-    boolean nulls = values.stream().anyMatch(value -> value == null);
-    String in = list.isEmpty() ? "false" : column + " IN (" + list + ")";
-    return nulls ? "(" + in + " OR " + column + " IS NULL)" : in;
+    List<String> strings = new ArrayList<>();
+    List<BigDecimal> decimals = new ArrayList<>();
+    List<String> literals = new ArrayList<>();
+    boolean nulls = false;
+    for (Object value : filter.values()) {
+      switch (value) {
+        case null -> nulls = true;
+        case String text -> strings.add(text);
+        case BigDecimal number when number.scale() != 0 -> decimals.add(number);
+        case Double number when Double.isFinite(number) -> decimals.add(BigDecimal.valueOf(number));
+        default -> literals.add(literal(value, column));
+      }
+    }
+    // In one list, all values would be rounded to a common type.
+    List<String> alternatives = new ArrayList<>(FilterLiterals.memberships(strings, column));
+    if (!decimals.isEmpty()) {
+      alternatives.add(FilterLiterals.numberMembership(decimals, column));
+    }
+    if (!literals.isEmpty()) {
+      alternatives.add(column + " IN (" + String.join(", ", literals) + ")");
+    }
+    if (nulls) {
+      alternatives.add(column + " IS NULL");
+    }
+    return switch (alternatives.size()) {
+      case 0 -> "false";
+      case 1 -> alternatives.getFirst();
+      default -> "(" + String.join(" OR ", alternatives) + ")";
+    };
   }
 
   /**
@@ -100,7 +120,7 @@ final class FilterSql {
       case Boolean flag -> flag.toString();
       case Long number -> number.toString();
       case Integer number -> number.toString();
-      case BigDecimal number -> number.toPlainString();
+      case BigDecimal number -> FilterLiterals.number(number);
       case Double number when number.isNaN() || number.isInfinite() ->
           "CAST('" + number + "' AS DOUBLE)";
       case Double number -> "CAST(" + number + " AS DOUBLE)";

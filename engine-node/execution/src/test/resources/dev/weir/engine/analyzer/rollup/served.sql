@@ -30,6 +30,7 @@ SELECT isodow(ts), hour(ts), substr(dayname(min(ts)), 1, 3) FROM sales WHERE hou
 SELECT odd::VARCHAR, count(*) FROM sales WHERE odd >= 0 AND 1 / odd < 5 GROUP BY 1
 SELECT count(*) FROM sales WHERE (region IN ('r1', NULL)) IS NOT TRUE AND (qty NOT BETWEEN 2 AND 4 OR shop < item) AND price > 9.5 AND region NOT LIKE '%2' AND ts IS NOT NULL
 SELECT count(*) FROM sales WHERE region >= pg_op_filter_value('r2', region) AND shop NOT IN (1, 2)
+SELECT count(*) FROM sales WHERE shop IN ('1') OR shop IN ('2.5') AND NOT regexp_full_match(typeof(shop), '[A-Z]*INT(EGER)?')
 -- Subqueries, common table expressions and views
 WITH a AS (SELECT region, count(*) AS n FROM sales GROUP BY 1), b AS (SELECT sum(qty) FROM sales) SELECT *, (SELECT sum(n) FROM a) FROM a, b
 SELECT (SELECT max(qty) FROM sales) + 1 UNION ALL SELECT count(*) FROM sales
