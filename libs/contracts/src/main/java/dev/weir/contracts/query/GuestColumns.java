@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.sql.SqlText;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,18 +28,22 @@ public final class GuestColumns {
           "(?s)\\S[(\\[]|^['{]|^CASE .* END| COLLATE |^\\(.*(\\)\\.| [-+*/%<>=!~&|^@]+ |!\\))"
               + "|^\\(.*\\b(SELECT|FROM|VALUES|NOT|AND|OR|IS|IN|LIKE|ILIKE) ");
 
-  /** A name such as {@code sum(amount)} or {@code weight(kg)} only describes the shown field. */
+  /** A name such as {@code sum(amount)} or {@code Price($)} only describes the shown field. */
   private static final Pattern SINGLE_FIELD =
-      Pattern.compile("(?U)[\\w ]+[(\\[](?:DISTINCT )?\"?([\\w %]*)\"?[)\\]]");
+      Pattern.compile(
+          "[^.'\"(\\[{]+[(\\[](?:DISTINCT )?\"?([^.,:'\"()\\[\\]{]*)\"?[)\\]][^.'\"(\\[{]*");
+
+  private static final Pattern WORD = Pattern.compile("(?U)\\w+");
 
   private static final String BEFORE_TABLE =
       "(?iU)\\b(FROM|JOIN)\\s+([\\w\".]+(\\s+\\w+){0,2}\\s*,\\s*){0,20}[\\w\".]*\\b";
 
   private final @Nullable String sql;
   private final Map<String, String> labels = new HashMap<>();
+  private int lastNumber;
 
   private GuestColumns(@Nullable String sql) {
-    this.sql = sql;
+    this.sql = sql == null ? null : sql.toLowerCase(Locale.ROOT);
   }
 
   /**
@@ -84,24 +89,38 @@ public final class GuestColumns {
   }
 
   private String label(String name) {
-    return isSql(name)
-        ? labels.computeIfAbsent(name, absent -> "Expression " + (labels.size() + 1))
-        : name;
+    return isSql(name) ? labels.computeIfAbsent(name, absent -> nextLabel()) : name;
+  }
+
+  /** Skips the labels that the chart's SQL uses for other columns. */
+  private String nextLabel() {
+    String label;
+    do {
+      lastNumber++;
+      label = "Expression " + lastNumber;
+    } while (isQuoted(label));
+    return label;
+  }
+
+  /** Ignores case, as DuckDB does. Marks refer to quoted names, which must therefore remain. */
+  private boolean isQuoted(String name) {
+    String folded = name.toLowerCase(Locale.ROOT);
+    return sql.contains(SqlText.name(folded)) || sql.contains(SqlText.string(folded));
   }
 
   private boolean isSql(String name) {
-    if (!EXPRESSION.matcher(name).find()
-        || sql.contains(SqlText.name(name))
-        || sql.contains(SqlText.string(name))) {
+    if (!EXPRESSION.matcher(name).find() || isQuoted(name)) {
       return false;
     }
-    Matcher field = SINGLE_FIELD.matcher(name);
-    return !field.matches() || name.contains("SELECT ") || isTable(field.group(1));
+    // A period before a space ends an abbreviation; it does not qualify a column.
+    Matcher field = SINGLE_FIELD.matcher(name.replace(". ", " "));
+    return !field.matches()
+        || name.contains("SELECT ")
+        || WORD.matcher(field.group(1)).results().anyMatch(word -> isTable(word.group()));
   }
 
   /** The name of a table is also an expression, for its whole row. */
   private boolean isTable(String name) {
-    return !name.isEmpty()
-        && Pattern.compile(BEFORE_TABLE + Pattern.quote(name) + "\\b").matcher(sql).find();
+    return Pattern.compile(BEFORE_TABLE + Pattern.quote(name) + "\\b").matcher(sql).find();
   }
 }
