@@ -379,6 +379,9 @@ class PostgresDialectIT {
     assertThat(warning(any, new String[] {"s", "a\"b", null})).isEmpty();
     assertThat(warning("SELECT 1 FROM caps WHERE cut = 'x'")).contains("its labels");
     assertThat(warning("SELECT 1 FROM hats WHERE fit::text = ?", "x")).isEmpty();
+    for (String q : List.of("upper(fit) AS fit FROM hats", "fit FROM hats UNION SELECT user")) {
+      assertThat(warning("SELECT 1 FROM (SELECT " + q + ") q WHERE fit = ?", "S")).isEmpty();
+    }
     assertThat(warning("SELECT max(cut) > ? FROM caps", "s")).contains("string order");
     assertThat(warning("SELECT 1 FROM hats a, hats b WHERE a.doc = b.doc")).contains("as text");
     assertThat(warning("SELECT 1 FROM caps ORDER BY body")).contains("as text");

@@ -12,7 +12,9 @@ import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.types.LogicalType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * their operands. Columns are traced by name, which suffices only for warnings. Immutable.
  */
 public final class ComparedValues {
-  /** Bounds the trace of one operand, because aliases can form a cycle. */
+  /** Bounds the trace of one operand. */
   private static final int STEPS_MAX = 32;
 
   /** The functions whose result has the type of their first argument. */
@@ -64,7 +66,7 @@ public final class ComparedValues {
     this.parameters = parameters;
     for (Expr node : resolution.findAll(statement, Expr.class)) {
       if (!node.alias().isEmpty()) {
-        aliases.computeIfAbsent(node.alias(), _ -> new ArrayList<>()).add(node);
+        addAlias(node.alias(), node);
       }
       if (node instanceof Expr.Operation(_, Operator operator, List<Expr> operands)
           && (operator.isComparison() || operator.isOrdering() || operator == Operator.IN)) {
@@ -76,6 +78,31 @@ public final class ComparedValues {
           && any.query() instanceof Query.Select select) {
         List<Expr> sides = List.of(operand, select.items().getFirst());
         comparisons.add(new Comparison(any.comparison().isOrdering(), sides));
+      }
+    }
+    resolution.findAll(statement, Query.SetOperation.class).forEach(this::addAliases);
+  }
+
+  private void addAlias(String name, Expr value) {
+    aliases.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
+  }
+
+  /** The first SELECT of a UNION names the values of the others, which may be any strings. */
+  private void addAliases(Query.SetOperation set) {
+    Query first = set;
+    while (first instanceof Query.SetOperation nested) {
+      first = nested.operands().getFirst();
+    }
+    List<Expr> names = first instanceof Query.Select select ? select.items() : List.of();
+    for (Query operand : set.operands()) {
+      List<Expr> items = operand instanceof Query.Select select ? select.items() : List.of();
+      for (int i = 0; i < Math.min(names.size(), items.size()); i++) {
+        Expr named = names.get(i);
+        addAlias(
+            named.alias().isEmpty() && named instanceof Expr.Column column
+                ? column.path().getLast()
+                : named.alias(),
+            items.get(i));
       }
     }
   }
@@ -118,17 +145,20 @@ public final class ComparedValues {
   List<Source> trace(Expr operand) {
     List<Source> sources = new ArrayList<>();
     Deque<Expr> pending = new ArrayDeque<>(List.of(operand));
+    Set<Expr> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     for (int step = 0; step < STEPS_MAX && !pending.isEmpty(); step++) {
       Expr next = pending.removeFirst();
-      List<Source> columns = next instanceof Expr.Column column ? findColumns(column) : List.of();
-      List<Expr> inputs = columns.isEmpty() ? listInputs(next) : List.of();
+      List<Source> direct = findColumns(next, true);
+      // The column of a view or subquery can come from any table or alias that has its name.
+      List<Source> columns = direct.isEmpty() ? findColumns(next, false) : direct;
+      List<Expr> inputs = direct.isEmpty() ? listInputs(next) : List.of();
       boolean isNull =
           next instanceof Expr.Literal literal && literal.kind() == Expr.LiteralKind.NULL_LITERAL;
       if (columns.isEmpty() && inputs.isEmpty() && !isNull) {
         return List.of();
       }
       sources.addAll(columns);
-      inputs.stream().limit(STEPS_MAX).forEach(pending::add);
+      inputs.stream().limit(STEPS_MAX).filter(seen::add).forEach(pending::add);
     }
     return pending.isEmpty() ? sources : List.of();
   }
@@ -152,37 +182,42 @@ public final class ComparedValues {
     };
   }
 
-  private List<Source> findColumns(Expr.Column column) {
-    List<String> named = listTableNames(column);
-    List<Source> all = new ArrayList<>();
-    List<Source> direct = new ArrayList<>();
+  /** Returns the columns with a name; if {@code direct}, only those of its own FROM clause. */
+  private List<Source> findColumns(Expr name, boolean direct) {
+    if (!(name instanceof Expr.Column column)) {
+      return List.of();
+    }
+    List<String> named = direct ? listTableNames(column) : List.of();
+    List<Source> found = new ArrayList<>();
     for (ResolvedTable table : tables) {
       NestedField field = table.schema().asStruct().caseInsensitiveField(column.path().getLast());
-      if (field != null) {
-        all.add(new Source(field.type(), table.types().byFieldId().get(field.fieldId())));
-        if (named.stream().anyMatch(table.name().name()::equalsIgnoreCase)) {
-          direct.add(all.getLast());
-        }
+      if (field != null
+          && (!direct || named.stream().anyMatch(table.name().name()::equalsIgnoreCase))) {
+        found.add(new Source(field.type(), table.types().byFieldId().get(field.fieldId())));
       }
     }
-    // The column of a view or subquery can come from any table that has its name.
-    return direct.isEmpty() ? all : direct;
+    return found;
   }
 
   /** Returns the tables in the FROM clause of a column's SELECT that match its qualifier. */
   private static List<String> listTableNames(Expr.Column column) {
-    Node outer = column;
-    while (outer != null && !(outer instanceof Query.Select)) {
-      outer = outer.parent();
-    }
     List<String> path = column.path();
-    return outer instanceof Query.Select select
+    return findSelect(column) instanceof Query.Select select
         ? select.from().findAll(FromItem.Table.class).stream()
+            .filter(table -> findSelect(table) == select)
             .filter(
                 table ->
                     path.size() == 1 || table.label().equalsIgnoreCase(path.get(path.size() - 2)))
             .map(table -> table.path().getLast())
             .toList()
         : List.of();
+  }
+
+  private static @Nullable Node findSelect(Node node) {
+    Node outer = node;
+    while (outer != null && !(outer instanceof Query.Select)) {
+      outer = outer.parent();
+    }
+    return outer;
   }
 }
