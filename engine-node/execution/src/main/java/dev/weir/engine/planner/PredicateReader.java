@@ -102,7 +102,7 @@ final class PredicateReader {
                 && call.arguments().size() == 2
                 && call.arguments().getFirst() instanceof Expr.Literal literal
                 && literal.kind() == Expr.LiteralKind.STRING
-                && call.arguments().getLast().isSameAs(columnNode)
+                && call.arguments().getLast().isSameAs(columnNode.unwidened())
             ? literal
             : constantNode;
     Constant constant = Constant.of(value, parameters);
@@ -186,13 +186,6 @@ final class PredicateReader {
 
   private @Nullable NestedField column(Expr expression) {
     // PostgreSQL's dialect widens a FLOAT. No constant of that type is used to skip files.
-    if (expression instanceof Expr.Call call
-        && call.name().equals("pg_op_widen")
-        && call.arguments().size() == 1) {
-      return call.arguments().getFirst() instanceof Expr.Column column
-          ? scope.find(column.path())
-          : null;
-    }
-    return expression instanceof Expr.Column column ? scope.find(column.path()) : null;
+    return expression.unwidened() instanceof Expr.Column column ? scope.find(column.path()) : null;
   }
 }

@@ -61,9 +61,12 @@ final class Choices {
   /** {@code nullif} returns the type in which it compares. */
   static Operand nullIf(Operand value, Operand other) {
     boolean mayBeReal = value.kind() == Kind.UNKNOWN;
+    boolean rounds =
+        (mayBeReal && RealOperands.mayRound(other))
+            || (other.kind() == Kind.UNKNOWN && RealOperands.mayRound(value));
     Fragment result =
         Fragment.call(
-            mayBeReal && RealOperands.mayRound(other) ? "pg_op_nullif" : "nullif",
+            rounds ? "pg_op_nullif" : "nullif",
             value.sql(),
             UntypedLiterals.read(other, value).sql());
     if (mayBeReal && other.kind() == Kind.DOUBLE) {

@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.rollup;
 
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.engine.analyzer.syntax.Expr;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,6 +102,9 @@ final class TimeGrains {
   private @Nullable Grain ofBound(Term column, Term bound, boolean after) {
     if (!isTimestamp(column) || bound.readsRows()) {
       return null;
+    }
+    if (bound.is(Term.Kind.CALL, Expr.WIDEN) && bound.arguments().size() == 1) {
+      return ofBound(column, bound.arguments().getFirst(), after);
     }
     LocalDateTime time = findLocalTime(column, bound);
     if (time == null) {

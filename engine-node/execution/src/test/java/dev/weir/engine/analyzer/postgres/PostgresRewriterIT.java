@@ -108,6 +108,43 @@ class PostgresRewriterIT {
         .containsExactly("FLOAT", "FLOAT", "FLOAT[]");
   }
 
+  @Test
+  void shouldInferParametersAsWithoutTheConversionOfReals() throws SQLException {
+    List<String> differences = new ArrayList<>();
+    for (String condition :
+        List.of(
+            "qty = coalesce($1, qty) AND day1 = $2",
+            "day1 >= coalesce($1, day2) AND qty = $2",
+            "qty = (SELECT max(i) FROM gauges WHERE n = $1) AND day1 = $2",
+            "id IN (SELECT id FROM gauges WHERE n = $1 LIMIT $2) AND day1 = $3",
+            "id = ANY ($1) AND qty = ANY ($2::int[]) AND $3 = ANY (tags)",
+            "id IN (SELECT id FROM gauges WHERE i = ANY ($1))",
+            "id IN (SELECT * FROM unnest($1::int[]))",
+            "qty > step + $1 AND day1 = $2",
+            "qty = -$1",
+            "qty = nullif($1, 0)",
+            "qty = greatest($1, step)",
+            "qty = CASE WHEN paid THEN $1 ELSE $2 END",
+            "qty = coalesce($1, $2)",
+            "qty = (SELECT $1)",
+            "id IN (VALUES ($1), ($2))",
+            "seen > now() - $1",
+            "(id, day1) IN (($1, $2), (qty, day2))")) {
+      String sql = engines.prepare("SELECT 1 FROM t WHERE " + condition);
+      List<String> expected = inferParameters(sql.replace("pg_op_widen", ""));
+      List<String> actual = inferParameters(sql);
+      if (!actual.equals(expected)) {
+        differences.add(sql + ": " + actual + " instead of " + expected);
+      }
+    }
+
+    assertThat(differences).isEmpty();
+  }
+
+  private static List<String> inferParameters(String sql) throws SQLException {
+    return ParameterTypes.find(engines.duck(), sql, Map.of());
+  }
+
   private static String explain(String sql) throws SQLException {
     try (Statement statement = engines.duck().createStatement();
         ResultSet plan = statement.executeQuery("EXPLAIN (FORMAT JSON) " + sql)) {

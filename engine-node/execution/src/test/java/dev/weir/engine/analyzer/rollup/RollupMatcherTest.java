@@ -79,6 +79,8 @@ class RollupMatcherTest {
         "SELECT extract(month FROM ts), qty / 2, count(DISTINCT shop) FROM sales WHERE region LIKE 'r%' GROUP BY 1, qty / 2",
         "SELECT region, count(*) FROM sales WHERE qty > shop AND ts < date_trunc('day', TIMESTAMP '2024-03-05') GROUP BY 1 HAVING sum(qty) > max(shop)",
         "SELECT count(*) FROM sales WHERE coalesce(region, 'none') IN ('r1', 'none') AND shop IN (SELECT k FROM (VALUES (1), (2)) v(k))",
+        "SELECT city, count(*) FROM sales LEFT JOIN shops s ON shop = s.id GROUP BY 1",
+        "SELECT city, count(*) FROM sales, shops s WHERE shop = s.id GROUP BY 1",
         "SELECT ts::date, percentile_cont(0.3) WITHIN GROUP (ORDER BY price), round(avg(qty), 2) FROM sales GROUP BY 1"
       })
   void shouldServeThePostgresDialect(String sql) {
@@ -96,6 +98,7 @@ class RollupMatcherTest {
       UTC              | ts BETWEEN '2024-03-05' AND '2024-03-06 23:59:59.999999' | day
       UTC              | ts < current_date - INTERVAL 7 DAY                       | day
       UTC              | tz >= TIMESTAMPTZ '2024-03-05 00:00:00+02'               | hour
+      UTC              | pg_op_widen(ts) < pg_op_widen(current_date - 7)          | day
       UTC              | ts <= '2024-03-05'                                       |
       UTC              | ts > DATE '2024-03-05'                                   |
       UTC              | ts < now()                                               |

@@ -335,6 +335,22 @@ SELECT id FROM gauges WHERE (id, r) IN (SELECT id, n FROM gauges) OR (id, n) IN 
 SELECT a.id, b.id FROM gauges a FULL JOIN gauges b ON a.r = b.n WHERE NOT EXISTS (SELECT 1 FROM gauges c WHERE c.i = a.r) ORDER BY 1, 2
 SELECT r = n AS same, count(*) FROM gauges GROUP BY r = n HAVING min(r) > min(n) ORDER BY 1
 SELECT id FROM gauges g GROUP BY id HAVING max(n) IN (SELECT r FROM gauges h WHERE h.id = max(g.id)) ORDER BY id
+SELECT nullif(n::numeric, r) IS NULL, nullif(0.1, r) IS NULL, nullif(i::bigint, r) IS NULL FROM gauges ORDER BY id
+SELECT id, id = i FROM gauges FULL JOIN items USING (id) WHERE id <> amount OR id IN (SELECT id FROM t) ORDER BY id
+SELECT a.size < b.size, a.size IN (SELECT size FROM items), a.size > ALL (SELECT size FROM items WHERE id = 1) FROM items a JOIN items b ON a.id = b.id + 1 ORDER BY a.id
+SELECT a = b, a IS DISTINCT FROM b FROM balances a, balances b WHERE a.id = 1 AND b.id < 3 ORDER BY b.id
+SELECT id FROM t WHERE qty = (SELECT max(qty) FROM t) OR id = (SELECT min(id) FROM items WHERE amount > step) ORDER BY id
+SELECT id FROM t WHERE id = (SELECT max(id) FROM (SELECT id FROM items WHERE id <= t.id) t) ORDER BY id
+SELECT id FROM t WHERE id = (WITH c AS (SELECT id + 1 AS qty FROM items) SELECT qty AS step FROM c ORDER BY step LIMIT 1)
+SELECT code FROM t GROUP BY code HAVING sum(qty) > (SELECT avg(qty) FROM t) AND code >= min(code) ORDER BY code = max(label), code
+SELECT qty AS step, step AS qty FROM t GROUP BY t.qty, t.step HAVING qty > step ORDER BY qty > step, 1
+SELECT qty > step AS more, grouping(qty > step), count(*) FROM t GROUP BY ROLLUP (qty > step) ORDER BY 1, 2
+SELECT DISTINCT ON (qty > step) id, unnest(ARRAY[code]) = code FROM t ORDER BY qty > step, id
+SELECT t.id, q.id FROM t LEFT JOIN LATERAL (SELECT id FROM items WHERE id > t.id ORDER BY id LIMIT 1) q ON q.id < t.qty ORDER BY 1
+SELECT t.id, g.id FROM t LEFT JOIN gauges g ON g.id = t.id AND g.id IN (SELECT id FROM items WHERE amount < 3) ORDER BY 1
+SELECT x = qty, x IN (SELECT id FROM items), qty IN (SELECT x) FROM t, (SELECT NULL::int AS x) q ORDER BY id
+day1 IN (day2, '2024-02-29'), day1 BETWEEN '2024-01-01' AND day2, code = ANY (tags), code <> ALL (tags), tags = tags, code = ANY (string_to_array('k,Z', ',')), seen < sent, id IN (SELECT generate_series(1, 2))
+WITH RECURSIVE r(n) AS (SELECT 1 UNION SELECT id + 1 FROM t, r WHERE id = n AND id IN (SELECT id FROM items)) SELECT n FROM r ORDER BY 1
 FAILS SELECT id FROM gauges WHERE n IN (SELECT r, n FROM gauges)
 
 -- Recursions that start with a star
