@@ -8,6 +8,7 @@ import dev.weir.storage.s3.S3ObjectStore;
 import dev.weir.storage.s3.TestingS3Deviations;
 import dev.weir.storage.s3.TestingS3Deviations.Deviation;
 import dev.weir.storage.s3.TestingS3Server;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -34,9 +35,16 @@ class SlotCheckpointIT {
       assertThat(writer(store)).isEqualTo("restarted");
       assertThat(store.list(KEY, "", 9)).hasSize(2);
 
-      // A gateway of the previous release advances the checkpoint without a copy.
-      store.put(KEY, delayed, PutCondition.NONE);
-      assertThat(writer(store)).isEqualTo("earlier");
+      // A gateway of the previous release writes fewer fields, and no copy.
+      String released = "{\"server\":\"released\",\"confirmed\":20,\"tables\":{}}";
+      store.put(KEY, released.getBytes(StandardCharsets.UTF_8), PutCondition.NONE);
+      assertThat(writer(store)).isEqualTo("released");
+
+      // A backup lacks a copy that was replaced after the listing.
+      write(store, "upgraded", 21);
+      store.delete(List.of(store.list(KEY + ".", "", 9).getFirst().key()));
+      assertThat(writer(store)).isEqualTo("upgraded");
+      write(store, "restored", 22);
 
       SlotCheckpoint.load(store, SLOT).delete();
       assertThat(store.list(KEY, "", 9)).isEmpty();
