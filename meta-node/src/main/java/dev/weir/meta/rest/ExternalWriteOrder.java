@@ -1,8 +1,5 @@
 package dev.weir.meta.rest;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.Expiry;
 import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
@@ -23,33 +20,20 @@ import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.CommitFailedException;
+import org.apache.iceberg.rest.RESTCatalogProperties;
 import org.apache.iceberg.rest.requests.UpdateTableRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders another engine's write after the streamed rows that were acknowledged before its first
- * attempt to commit. That attempt waits until they are applied. It then conflicts with their
- * commit, and the client validates and retries as it does beside any other writer. Thread-safe.
+ * Orders another engine's write after the streamed rows that were acknowledged before it began.
+ * Beside an active stream, a write begins with its load, which waits for those rows. Any other
+ * write begins with its first attempt to commit, which waits for them and then conflicts.
+ * Thread-safe.
  */
 public final class ExternalWriteOrder {
-  private static final int WRITERS_MAX = 10_000;
-
-  /** A write is presumed to be under way for this time, plus the commit interval, after a load. */
-  private static final Duration WRITER_IDLE = Duration.ofMinutes(1);
-
   private final BacklogBarrier backlogs;
   private final WriteAttempts attempts;
   private final @Nullable ComponentToken components;
-
-  /** The users who may be in the middle of a write, each with the table's commit interval. */
-  private final Cache<Writer, Duration> writing =
-      Caffeine.newBuilder()
-          .maximumSize(WRITERS_MAX)
-          .expireAfter(
-              Expiry.<Writer, Duration>writing((_, interval) -> WRITER_IDLE.plus(interval)))
-          .build();
-
-  private record Writer(String table, String user) {}
 
   /**
    * @param components identifies Weir's components, which order their own writes; null if they do
@@ -63,13 +47,13 @@ public final class ExternalWriteOrder {
   }
 
   /**
-   * Lets a write read the acknowledged rows, which saves it a conflict. Only the user's first load
-   * waits: clients load the table again before they commit, and would then always conflict.
+   * Lets a write read the acknowledged rows, and commit without waiting for later rows.
    *
    * @return whether to load the table again
    */
   boolean awaitBacklog(RestCall call, TableMetadata table) {
     if (isFromComponent(call)
+        || declinesToWait(call.request())
         || Stream.of(Privilege.INSERT, Privilege.UPDATE, Privilege.DELETE)
             .noneMatch(privilege -> call.authorizer().has(privilege, call.relation()))) {
       return false;
@@ -78,9 +62,27 @@ public final class ExternalWriteOrder {
     if (appended == 0) {
       return false;
     }
-    Writer writer = new Writer(table.uuid(), user(call));
-    return writing.asMap().put(writer, commitInterval(table.properties())) == null
-        && backlogs.await(tenant(call), table.uuid(), appended);
+    boolean streaming =
+        attempts.isStreaming(tenant(call), table.uuid(), commitInterval(table.properties()));
+    if (streaming && backlogs.await(tenant(call), table.uuid(), appended)) {
+      attempts.recordLoad(tenant(call), table.uuid(), user(call));
+    } else {
+      attempts.forgetLoad(tenant(call), table.uuid(), user(call));
+    }
+    return true;
+  }
+
+  /**
+   * Such a load begins no write, so a later commit is still ordered. Waiting would put a
+   * conflicting commit of the stream into every write of two clients. DuckDB reads a table as of
+   * the start of its transaction. Iceberg's Java client refreshes a table within each commit, and
+   * only then omits the parameter.
+   */
+  private static boolean declinesToWait(RestRequest request) {
+    return "backlog=skip".equals(request.header("Prefer"))
+        || String.valueOf(request.header("User-Agent")).startsWith("duckdb/")
+        || (String.valueOf(request.header("X-Client-Version")).startsWith("Apache Iceberg")
+            && !request.query().containsKey(RESTCatalogProperties.SNAPSHOTS_QUERY_PARAMETER));
   }
 
   /**
@@ -104,14 +106,8 @@ public final class ExternalWriteOrder {
       conflicts = true;
       throw conflict;
     } finally {
-      for (WriteAttempts.Write write : writes.values()) {
-        Writer writer = new Writer(write.table(), write.user());
-        if (conflicts) {
-          writing.put(writer, write.commitInterval());
-        } else {
-          attempts.finish(write);
-          writing.invalidate(writer);
-        }
+      if (!conflicts) {
+        writes.values().forEach(attempts::finish);
       }
     }
   }

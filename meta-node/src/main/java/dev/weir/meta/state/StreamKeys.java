@@ -63,7 +63,7 @@ public final class StreamKeys {
     return StateKeys.key(tenant, REJECTIONS, uuid);
   }
 
-  /** Returns the key of a copy of the log's tail, taken when an external write met a backlog. */
+  /** Returns the key of the log's position at the beginning of an external write. */
   public static byte[] writeAttempt(String tenant, String uuid, String principalId, String write) {
     return StateKeys.key(tenant, WRITE_ATTEMPT, uuid, principalId, write);
   }

@@ -118,7 +118,7 @@ public final class BacklogBarrier {
     return state.head().value().getAppliedMillis() == DUE;
   }
 
-  private static boolean hasError(StateView view, TableLog state) {
+  static boolean hasError(StateView view, TableLog state) {
     return view.find(StreamKeys.logError(state.tenant(), state.uuid())) != null;
   }
 }

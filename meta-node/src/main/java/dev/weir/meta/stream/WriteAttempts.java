@@ -10,14 +10,16 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the end of a table's log at the first attempt to commit an external write. Later attempts
- * need only the rows up to there, so a continuous stream cannot starve the write. The records are
- * replicated, because each attempt may reach another member. Thread-safe.
+ * Stores the position in a table's log at which an external write began: its load, or else its
+ * first attempt to commit. The write needs only the rows up to there, so a continuous stream cannot
+ * starve it. The records are replicated, because each request may reach another member.
+ * Thread-safe.
  */
 public final class WriteAttempts {
   private static final Logger LOG = LoggerFactory.getLogger(WriteAttempts.class);
@@ -27,6 +29,12 @@ public final class WriteAttempts {
 
   /** The time in which a user or a scheduler can start a failed statement again. */
   private static final Duration REPEAT_WINDOW = Duration.ofMinutes(10);
+
+  /** After this time plus the commit interval, a loaded table counts as cached. */
+  private static final Duration LOAD_WINDOW = Duration.ofMinutes(1);
+
+  /** Limits the Raft entries that a polling client causes. */
+  private static final Duration LOAD_RENEWAL = Duration.ofSeconds(5);
 
   private final MetaLog log;
   private final Clock clock;
@@ -60,6 +68,56 @@ public final class WriteAttempts {
     this.clock = clock;
   }
 
+  /** Returns whether the table has a backlog, or has received rows within the interval. */
+  public boolean isStreaming(String tenant, String table, Duration commitInterval) {
+    TableLog state = log.read(view -> TableLog.read(view, tenant, table));
+    return state.appended() > state.applied()
+        || clock.millis() - state.tail().value().getAppendedMillis() < commitInterval.toMillis();
+  }
+
+  /**
+   * Records that a user has loaded all earlier rows. That user's writes pass until the stream's
+   * next commit, after which a client has to refresh the table anyway.
+   */
+  public void recordLoad(String tenant, String table, String user) {
+    TableLog state = log.read(view -> TableLog.read(view, tenant, table));
+    if (hasLoaded(user, state, LOAD_RENEWAL)) {
+      return;
+    }
+    LogTailRecord position =
+        LogTailRecord.newBuilder()
+            .setLogId(state.tail().value().getLogId())
+            .setSequence(state.applied())
+            .setAppendedMillis(clock.millis())
+            .build();
+    try {
+      ConditionalWrite.of(tenant).put(loadKey(tenant, table, user), position).commit(log);
+    } catch (WeirException failure) {
+      // A full disk must not fail a read.
+      LOG.warn(
+          "cannot record a load, so a write may conflict: table={} code={}", table, failure.code());
+    }
+  }
+
+  /** Prevents an earlier load from counting as the beginning of the user's next write. */
+  public void forgetLoad(String tenant, String table, String user) {
+    remove(tenant, table, List.of(loadKey(tenant, table, user)));
+  }
+
+  private boolean hasLoaded(String user, TableLog state, Duration ageMax) {
+    var stored =
+        log.read(
+            view -> Optional.ofNullable(view.find(loadKey(state.tenant(), state.uuid(), user))));
+    return stored
+        .map(value -> StoredValues.parse(value.value(), LogTailRecord.getDefaultInstance()))
+        .filter(load -> load.getSequence() == state.applied() && isLive(load, state, ageMax))
+        .isPresent();
+  }
+
+  private static byte[] loadKey(String tenant, String table, String user) {
+    return StreamKeys.writeAttempt(tenant, table, user, "load");
+  }
+
   /**
    * Returns the last record that must precede the write, or empty if it is already applied. Stores
    * it for the write's further attempts.
@@ -71,11 +129,16 @@ public final class WriteAttempts {
     }
     byte[] prefix = StreamKeys.writeAttempts(write.tenant(), write.table(), write.user());
     List<StateView.Entry> stored = log.read(view -> StoredValues.scan(view, prefix));
+    Duration ageMax = REPEAT_WINDOW.plus(write.commitInterval());
     List<StateView.Entry> live =
-        stored.stream().filter(each -> isLive(each, write, state)).toList();
+        stored.stream().filter(each -> isLive(tailOf(each), state, ageMax)).toList();
     OptionalLong retried = find(live, write.retryKey());
     if (retried.isPresent()) {
       return retried.getAsLong() <= state.applied() ? OptionalLong.empty() : retried;
+    }
+    if (hasLoaded(write.user(), state, LOAD_WINDOW.plus(write.commitInterval()))
+        && !log.read(view -> BacklogBarrier.hasError(view, state))) {
+      return OptionalLong.empty();
     }
     OptionalLong repeated = find(live, write.repetitionKey());
     if (repeated.isPresent() && repeated.getAsLong() <= state.applied()) {
@@ -97,26 +160,27 @@ public final class WriteAttempts {
 
   /** Removes the records of a write that has ended. Never fails, because it may have committed. */
   public void finish(Write write) {
-    List<byte[]> keys = List.of(write.retryKey(), write.repetitionKey());
+    remove(write.tenant(), write.table(), List.of(write.retryKey(), write.repetitionKey()));
+  }
+
+  private void remove(String tenant, String table, List<byte[]> keys) {
     try {
       if (log.read(view -> keys.stream().anyMatch(key -> view.find(key) != null))) {
-        ConditionalWrite update = ConditionalWrite.of(write.tenant());
+        ConditionalWrite update = ConditionalWrite.of(tenant);
         keys.forEach(update::delete);
         update.commit(log);
       }
     } catch (WeirException failure) {
       LOG.warn(
           "cannot remove the attempt of a write, which will expire: table={} code={}",
-          write.table(),
+          table,
           failure.code());
     }
   }
 
-  private boolean isLive(StateView.Entry attempt, Write write, TableLog state) {
-    LogTailRecord tail = tailOf(attempt);
-    return tail.getLogId().equals(state.tail().value().getLogId())
-        && clock.millis() - tail.getAppendedMillis()
-            < REPEAT_WINDOW.plus(write.commitInterval()).toMillis();
+  private boolean isLive(LogTailRecord position, TableLog state, Duration ageMax) {
+    return position.getLogId().equals(state.tail().value().getLogId())
+        && clock.millis() - position.getAppendedMillis() < ageMax.toMillis();
   }
 
   private static OptionalLong find(List<StateView.Entry> attempts, byte[] key) {

@@ -93,6 +93,33 @@ class ExternalWriteLimitsIT {
     assertThat(later.begin(write("ada", 3))).isEmpty();
   }
 
+  @Test
+  void shouldCountALoadUntilTheNextCommitOfTheStream() {
+    setLog(1, 2);
+    attempts.recordLoad(TENANT, table, "ada");
+
+    assertThat(attempts.begin(write("ada", 1))).isEmpty();
+    attempts.finish(write("ada", 1));
+    assertThat(attempts.begin(write("ada", 2))).isEmpty();
+    assertThat(attempts.begin(write("bob", 1))).hasValue(2);
+
+    setLog(2, 3);
+    assertThat(attempts.begin(write("ada", 3))).hasValue(3);
+  }
+
+  @Test
+  void shouldNotCountAnOldOrSupersededLoad() {
+    setLog(1, 2);
+    attempts.recordLoad(TENANT, table, "ada");
+    attempts.recordLoad(TENANT, table, "bob");
+    attempts.forgetLoad(TENANT, table, "bob");
+    WriteAttempts later =
+        new WriteAttempts(raft, Clock.offset(Clock.systemUTC(), Duration.ofMinutes(2)));
+
+    assertThat(later.begin(write("ada", 1))).hasValue(2);
+    assertThat(attempts.begin(write("bob", 1))).hasValue(2);
+  }
+
   private WriteAttempts.Write write(String user, long snapshotId) {
     return new WriteAttempts.Write(TENANT, table, user, snapshotId, false, Duration.ofSeconds(5));
   }

@@ -90,36 +90,69 @@ class ExternalWriterIT {
     TestingLog sender = create("repeated");
     local.run(
         "ALTER TABLE repeated SET (stream_cluster = 'missing', 'commit.retry.num-retries' = '0')");
+    Table cached = load("repeated");
     beforeCommit = () -> sender.append("{'id':1}");
-    assertRefused(() -> deleteAll(load("repeated")));
+    assertRefused(() -> deleteAll(cached));
     local.run("ALTER TABLE repeated SET (stream_cluster = '')");
     assertThat(rows("repeated")).isEqualTo("[[1]]");
 
     local.run("ALTER TABLE repeated SET (stream_cluster = 'missing')");
     beforeCommit = () -> sender.append("{'id':2}");
-    assertRefused(() -> load("repeated").newAppend().commit());
-    deleteAll(load("repeated"));
+    assertRefused(() -> cached.newAppend().commit());
+    deleteAll(cached);
 
     assertThat(TestingQueryRunner.json(local.run("FROM repeated"))).isEqualTo("[]");
-    assertRefused(() -> deleteAll(load("repeated")));
+    assertRefused(() -> deleteAll(cached));
   }
 
   @Test
-  void shouldApplyTheBacklogForTheFirstLoadOfAWriter() throws Exception {
+  void shouldApplyTheBacklogForEachLoadAndCommitWithoutARetry() throws Exception {
     TestingLog sender = create("loaded");
-    local.run("ALTER TABLE loaded SET (commit_interval = '1 hour')");
-    sender.awaitVisible(sender.append("{'id':3}"));
-    var earlier = sender.append("{'id':2}");
+    local.run(
+        "ALTER TABLE loaded SET (commit_interval = '1 hour', 'commit.retry.num-retries' = '0')");
+    sender.awaitVisible(sender.append("{'id':2}"));
+    Table withoutBacklog = load("loaded");
+    var earlier = sender.append("{'id':3}");
+    deleteAll(withoutBacklog);
+    withoutBacklog.refresh();
 
     long start = System.nanoTime();
     Table table = load("loaded");
     if (Duration.ofNanos(System.nanoTime() - start).toSeconds() >= 10) {
       // On an overloaded machine the load gives up.
       sender.awaitVisible(earlier);
-      table.refresh();
+      table = load("loaded");
     }
+    assertThat(table.currentSnapshot().summary()).containsEntry("total-records", "1");
+    sender.append("{'id':4}");
+    deleteAll(table);
+    table.newAppend().commit();
 
-    assertThat(table.currentSnapshot().summary()).containsEntry("total-records", "3");
+    assertThat(rows("loaded")).isEqualTo("[[4]]");
+  }
+
+  @Test
+  void shouldNeitherWaitNorBeginAWriteForALoadByDuckDb() throws Exception {
+    TestingLog sender = create("duck");
+    local.run(
+        "ALTER TABLE duck SET (commit_interval = '1 hour', 'commit.retry.num-retries' = '0')");
+    Table table = load("duck");
+    sender.awaitVisible(sender.append("{'id':2}"));
+    sender.append("{'id':3}");
+
+    RestRequest load =
+        new RestRequest(
+            "GET",
+            "v1/namespaces/default/tables/duck",
+            Map.of(),
+            Map.of("User-Agent", "duckdb/v1.5.5(linux_amd64)"),
+            new byte[0],
+            TestingQueryRunner.ADMIN);
+    assertThat(local.node().icebergRest().handle(load).status()).isEqualTo(200);
+
+    assertThatThrownBy(() -> deleteAll(table))
+        .isInstanceOf(CommitFailedException.class)
+        .hasMessageContaining("Earlier streamed rows");
   }
 
   @Test
@@ -185,7 +218,9 @@ class ExternalWriterIT {
                   new RestRequest(
                       exchange.getRequestMethod(),
                       exchange.getRequestURI().getRawPath().substring(1),
-                      Map.of(),
+                      "snapshots=all".equals(exchange.getRequestURI().getQuery())
+                          ? Map.of("snapshots", "all")
+                          : Map.of(),
                       headers,
                       exchange.getRequestBody().readAllBytes(),
                       TestingQueryRunner.ADMIN));
