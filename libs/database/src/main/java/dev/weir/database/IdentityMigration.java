@@ -138,7 +138,7 @@ final class IdentityMigration {
   private static boolean isReplacement(ObjectNode holder, ObjectNode referrer) {
     boolean sameOwner = holder.path("owner").equals(referrer.path("owner"));
     // Any user can write the annotation that marks content as declared.
-    return ContentIdentity.isMarkedAsDeclared(resource(holder))
+    return identity(holder).declared()
         ? sameOwner || holder.path("owner").asText().equals(Ids.BUILT_IN_ADMIN)
         : sameOwner && key(holder).kind() == ContentKind.MODEL;
   }
@@ -195,8 +195,7 @@ final class IdentityMigration {
   }
 
   private static ContentIdentity identity(ObjectNode row) {
-    return ContentIdentity.unbound(
-        resource(row), row.path("owner").asText(), row.path("authors").textValue());
+    return ContentIdentity.unbound(resource(row));
   }
 
   private static ContentKey key(ObjectNode row) {

@@ -79,6 +79,7 @@ public final class MetadataDatabase implements AutoCloseable {
   public static MetadataDatabase open(DatabaseConfig config) {
     MetadataDatabase database = open(config, MigrationVersion.LATEST);
     try {
+      DeclarationMigration.run(database);
       IdentityMigration.run(database);
     } catch (RuntimeException e) {
       database.close();

@@ -30,13 +30,15 @@ public final class TestingUnboundContent {
     trash(database, row("notebook", "ops~taken", 10, "", "{}"));
     store(database, row("notebook", "ops~taken", 40, "", "{}"));
     store(database, row("notebook", "ops~gone", 40, "", "{}"));
-    store(database, row("notebook", "ops~reapplied", 40, DECLARED, "{}"));
+    store(database, row("notebook", "ops~reapplied", 40, DECLARED, "{}").put("owner", "admin"));
     for (String name : List.of("kept", "taken", "gone", "reapplied")) {
       store(database, report(name, name));
     }
     store(database, marked("applied", "admin", "admin"));
     store(database, marked("edited", "admin", "ada"));
     store(database, marked("forged", "ada", "admin"));
+    storeWithHistory(database, "adopted", "admin");
+    storeWithHistory(database, "carried", "ada");
     trash(database, marked("discarded", "ada", "ada"));
     trash(database, report("trashed", "kept"));
     store(database, row("model", "trips", 10, "", "{}"));
@@ -65,16 +67,40 @@ public final class TestingUnboundContent {
 
     assertThat(resolve(database, ContentKind.REPORT, "taken")).isEqualTo("ops~taken-2");
     assertThat(resolve(database, ContentKind.REPORT, "trashed-2")).isEqualTo("ops~kept");
-    for (String slug : List.of("applied", "edited", "forged", "discarded-2")) {
+    for (String slug :
+        List.of("applied", "edited", "forged", "adopted", "carried", "discarded-2")) {
       StoredContent stored =
           new ContentRepository(database)
               .find(new ContentKey("t", ContentKind.NOTEBOOK, slug))
               .orElseThrow();
       assertThat(stored.summary().identity().declared())
           .as(slug)
-          .isEqualTo(slug.equals("applied"))
+          .isEqualTo(slug.equals("applied") || slug.equals("adopted"))
           .isEqualTo(stored.resource().contains("managed-by"));
     }
+  }
+
+  /** Stores a user's notebook that {@code marker} annotated and the administrator saved last. */
+  private static void storeWithHistory(MetadataDatabase database, String slug, String marker) {
+    ObjectNode current = marked(slug, "ada", "ada").put("version", 3);
+    store(database, current);
+    storeVersion(database, row("notebook", slug, 10, "", "{}"), 1, "ada");
+    storeVersion(database, current, 2, marker);
+    storeVersion(database, current, 3, "admin");
+  }
+
+  private static void storeVersion(
+      MetadataDatabase database, ObjectNode row, int version, String savedBy) {
+    database.transact(
+        connection ->
+            JdbcStatements.update(
+                connection,
+                "INSERT INTO content_version (tenant, kind, slug, version, saved_by, saved_at,"
+                    + " resource) VALUES ('t', 'notebook', ?, ?, ?, 10, ?)",
+                row.path("slug").asText(),
+                version,
+                savedBy,
+                row.path("resource").asText()));
   }
 
   private static ObjectNode marked(String slug, String owner, String author) {

@@ -26,6 +26,12 @@ public record ContentIdentity(String id, boolean declared, Map<ContentName, Stri
     references = Map.copyOf(references);
   }
 
+  /** Returns the identity that a resource states, with no name bound. */
+  public static ContentIdentity unbound(JsonNode resource) {
+    return new ContentIdentity(
+        resource.at("/metadata/uid").asText(), isMarkedAsDeclared(resource), Map.of());
+  }
+
   /**
    * Returns the identity of a row that an earlier release wrote, with no name bound. Any user could
    * write the annotation then, so it counts only if the built-in administrator, as whom appliers

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Teams;
 import dev.weir.contracts.testing.TestingMySqlServer;
 import dev.weir.contracts.testing.TestingPostgresDatabase;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.TestingUnboundContent;
 import dev.weir.database.backup.DatabaseRestore.Placement;
+import dev.weir.database.content.ContentRepository;
+import dev.weir.database.identity.ContentKind;
 import dev.weir.database.jdbc.JdbcStatements;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -160,6 +163,36 @@ class DatabaseDumpIT {
     prepare(target, dump(old), IN_PLACE).load();
 
     TestingUnboundContent.check(target);
+  }
+
+  @Test
+  void shouldUndeclareUsersContentInABackupOfSchema27() throws Exception {
+    MetadataDatabase old = MetadataDatabase.openAt(DatabaseConfig.onDisk(temp.resolve("old")), 27);
+    opened.add(old);
+    insertDeclared(old, "applied", "admin", "admin");
+    insertDeclared(old, "edited", "admin", "ada\nadmin");
+    insertDeclared(old, "forged", "ada", "admin");
+    insertDeclared(old, "team", Teams.id("sales"), Teams.id("sales"));
+    MetadataDatabase target = postgres();
+
+    prepare(target, dump(old), IN_PLACE).load();
+
+    assertThat(new ContentRepository(target).list("t", ContentKind.NOTEBOOK))
+        .filteredOn(summary -> summary.identity().declared())
+        .extracting(summary -> summary.key().slug())
+        .containsExactlyInAnyOrder("applied", "team");
+  }
+
+  private static void insertDeclared(
+      MetadataDatabase database, String slug, String owner, String authors) {
+    insertContent(database, "notebook", slug, managed("http://localhost/n/" + slug));
+    update(
+        database,
+        "UPDATE content SET uid = slug, declared = 1, refs = '{}', owner = ?, authors = ?"
+            + " WHERE slug = ?",
+        owner,
+        authors,
+        slug);
   }
 
   @Test
