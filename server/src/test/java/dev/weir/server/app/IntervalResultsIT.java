@@ -36,6 +36,7 @@ class IntervalResultsIT {
   @ValueSource(
       strings = {
         "SELECT " + WRAPS,
+        "FROM (VALUES (" + WRAPS + "))",
         "SELECT 1, [{'a': -" + WRAPS + "}]",
         "SELECT to_microseconds(9223372036854775807)",
         "SELECT " + WRAPS + " * (range // 199999) FROM range(200000)"
@@ -52,6 +53,7 @@ class IntervalResultsIT {
           SELECT to_hours(range) FROM range(1, 4) ORDER BY -range; -- end | [["PT3H"],["PT2H"],["PT1H"]]
           SELECT array_value(to_hours(1)), NULL::INTERVAL, NULL | [[["PT1H"],null,null]]
           SELECT {a: array_value(to_hours(1))}, union_value(a := to_hours(1)) IS NULL | [[{"a":["PT1H"]},false]]
+          FROM (VALUES (to_hours(1)), (to_hours(2))) ORDER BY 1 DESC | [["PT2H"],["PT1H"]]
           PIVOT (SELECT 1 AS k, to_hours(1) AS v) ON k USING max(v) | [["PT1H"]]
           """)
   void shouldReturnOtherIntervalsUnchanged(String sql, String rows) {
@@ -81,6 +83,29 @@ class IntervalResultsIT {
 
     assertThat(admin().rows("SELECT to_hours(nextval('interval_numbers'))"))
         .hasToString("[[\"PT1H\"]]");
+  }
+
+  @Test
+  void shouldStartOnceIfTheTypesDependOnParameters() {
+    admin().succeed("CREATE SEQUENCE interval_calls");
+    String body =
+        """
+        {"sql": "SELECT $n AS a, to_hours(nextval('interval_calls')) AS a, $n + $n", "parameters": [2]}""";
+    String id = TestingApi.json(admin().post("/api/v1/queries", body)).path("id").asText();
+
+    assertThat(admin().await(id).path("columns").findValuesAsText("name"))
+        .hasSize(3)
+        .startsWith("a", "a");
+    assertThat(admin().rows("SELECT nextval('interval_calls')::INTEGER")).hasToString("[[2]]");
+  }
+
+  @Test
+  void shouldLocateAnErrorInTheGuardedQuery() {
+    String sql = "SELECT %s,\n('x' || range)::INTEGER FROM range(2)";
+
+    assertThat(admin().fail(sql.formatted("to_hours(1)")).findValue("line"))
+        .isEqualTo(admin().fail(sql.formatted("1")).findValue("line"))
+        .hasToString("2");
   }
 
   @Test

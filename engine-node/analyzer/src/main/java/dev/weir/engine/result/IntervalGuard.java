@@ -1,11 +1,15 @@
 package dev.weir.engine.result;
 
+import dev.weir.contracts.query.ResultColumn;
+import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.TokenSpan;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 
@@ -26,18 +30,8 @@ public final class IntervalGuard {
 
   /** Returns a query with the same result and the guard; empty if no column has intervals. */
   public static Optional<String> add(String sql, ResultSetMetaData columns) throws SQLException {
-    StringJoiner items = new StringJoiner(", ");
-    boolean found = false;
-    for (int i = 1; i <= columns.getColumnCount(); i++) {
-      boolean intervals = columns.getColumnTypeName(i).contains("INTERVAL");
-      found |= intervals;
-      String value = intervals ? GUARDED.formatted(i) : "#" + i;
-      items.add(value + " AS " + SqlText.name(columns.getColumnName(i)));
-    }
-    return found
-        ? Optional.of(
-            "SELECT %s FROM (%s)".formatted(items, TokenSpan.of(sql).withoutSemicolons().text()))
-        : Optional.empty();
+    List<EditedText.Edit> edits = edits(sql, columns(columns));
+    return edits.isEmpty() ? Optional.empty() : Optional.of(EditedText.of(sql, edits).text());
   }
 
   /** Like {@link #add(String, ResultSetMetaData)}, but plans the query to find its columns. */
@@ -45,5 +39,34 @@ public final class IntervalGuard {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       return add(sql, statement.getMetaData());
     }
+  }
+
+  /** Returns the edits that enclose a query in the guard; empty if no column has intervals. */
+  public static List<EditedText.Edit> edits(String sql, List<ResultColumn> columns) {
+    if (columns.stream().noneMatch(IntervalGuard::hasIntervals)) {
+      return List.of();
+    }
+    StringJoiner prefix = new StringJoiner(", ", "SELECT ", " FROM (");
+    for (int i = 1; i <= columns.size(); i++) {
+      ResultColumn column = columns.get(i - 1);
+      String value = hasIntervals(column) ? GUARDED.formatted(i) : "#" + i;
+      prefix.add(value + " AS " + SqlText.name(column.name()));
+    }
+    TokenSpan query = TokenSpan.of(sql).withoutSemicolons();
+    return List.of(
+        new EditedText.Edit(0, query.getFirst().start(), prefix.toString()),
+        new EditedText.Edit(query.getLast().end(), sql.length(), ")"));
+  }
+
+  public static List<ResultColumn> columns(ResultSetMetaData meta) throws SQLException {
+    List<ResultColumn> columns = new ArrayList<>();
+    for (int i = 1; i <= meta.getColumnCount(); i++) {
+      columns.add(new ResultColumn(meta.getColumnName(i), meta.getColumnTypeName(i), true));
+    }
+    return columns;
+  }
+
+  private static boolean hasIntervals(ResultColumn column) {
+    return column.type().contains("INTERVAL");
   }
 }

@@ -2,8 +2,6 @@ package dev.weir.engine.execution.duckdb;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.execution.memory.MemoryGuard;
-import dev.weir.engine.planner.PlannedTable;
-import dev.weir.engine.planner.StatementPlan;
 import dev.weir.engine.result.ArrowDrain;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.BufferedResult;
@@ -15,7 +13,6 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.memory.RootAllocator;
 import org.apache.arrow.vector.VectorSchemaRoot;
@@ -42,9 +39,6 @@ public final class ArrowExecution {
   /** The generic message that the JDBC driver reports in place of the real error. */
   private static final String MASKED_ERROR_MESSAGE = "Invalid result set";
 
-  /** From this many scanned rows, planning a statement once more is a negligible cost. */
-  private static final long LARGE_SCAN_ROWS = 10_000_000;
-
   private ArrowExecution() {}
 
   /**
@@ -64,7 +58,7 @@ public final class ArrowExecution {
     FailureTrackingSink tracked = new FailureTrackingSink(sink);
     long refusals = MemoryGuard.refusals();
     try {
-      try (ResultSet result = execute(session, parameters);
+      try (ResultSet result = GuardedStart.execute(session, parameters);
           ArrowReader reader =
               (ArrowReader)
                   result.unwrap(DuckDBResultSet.class).arrowExportStream(allocator, BATCH_ROWS)) {
@@ -83,31 +77,6 @@ public final class ArrowExecution {
       }
       throw session.failure(new SQLException(e.getMessage(), e));
     }
-  }
-
-  /**
-   * Starts the statement, with an {@link IntervalGuard} if its result needs one. Few do, so the
-   * types are normally taken from the started result, and only those statements start again.
-   */
-  private static ResultSet execute(DuckSession session, List<@Nullable Object> parameters)
-      throws SQLException {
-    Optional<String> guarded =
-        session.callsSequences() || isLargeScan(session.plan())
-            ? IntervalGuard.add(session.sql(), session.connection())
-            : Optional.empty();
-    if (guarded.isEmpty()) {
-      ResultSet result = session.execute(parameters);
-      guarded = IntervalGuard.add(session.sql(), result.getMetaData());
-      if (guarded.isEmpty()) {
-        return result;
-      }
-    }
-    session.restartAs(guarded.get());
-    return session.execute(parameters);
-  }
-
-  private static boolean isLargeScan(StatementPlan plan) {
-    return plan.tables().values().stream().mapToLong(PlannedTable::rows).sum() > LARGE_SCAN_ROWS;
   }
 
   /** Returns the query whose result can be passed to {@link #buffer}; see {@link IntervalGuard}. */

@@ -11,6 +11,7 @@ import dev.weir.engine.analyzer.lineage.QuerySources;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.parse.SourceText;
+import dev.weir.engine.analyzer.resolve.IntervalPrediction;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RealComparisons;
 import dev.weir.engine.analyzer.resolve.RelationKey;
@@ -368,24 +369,30 @@ public final class DuckSession implements SqlSession {
     return prepared;
   }
 
-  boolean callsSequences() {
-    return scopeSet;
+  /**
+   * Returns whether the statement probably selects intervals, or must not start twice: that would
+   * skip sequence values, or download and bill streamed tables twice.
+   */
+  boolean needsTypesInAdvance() {
+    return scopeSet
+        || !plan.streamed().isEmpty()
+        || IntervalPrediction.selectsIntervals(parsed, plan.resolution());
   }
 
-  /** Closes the statement and its result, and replaces it with a query that encloses it. */
-  void restartAs(String sql) throws SQLException {
+  /** Closes the statement and its result, and edits its {@link #sql}. */
+  void restartWith(List<EditedText.Edit> edits) throws SQLException {
     markStopped();
     try (Statement _ = direct;
         Statement _ = prepared) {
       direct = null;
       prepared = null;
-      text = replacement(parsed, sql);
+      text = text.then(edits);
     }
   }
 
   /**
    * Starts the statement. It is prepared only if it has parameters, because DuckDB plans a prepared
-   * statement again when it is executed. Only {@link #restartAs} permits another call.
+   * statement again when it is executed. Only {@link #restartWith} permits another call.
    */
   ResultSet execute(List<@Nullable Object> parameters) throws SQLException {
     if (parameters.isEmpty() && prepared == null) {

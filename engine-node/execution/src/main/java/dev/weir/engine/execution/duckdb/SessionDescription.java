@@ -95,7 +95,7 @@ public final class SessionDescription {
    * Returns whether DuckDB left the result columns unresolved, as it does when they depend on a
    * parameter of unknown type.
    */
-  private static boolean isUnresolved(ResultSetMetaData meta) throws SQLException {
+  static boolean isUnresolved(ResultSetMetaData meta) throws SQLException {
     String type = meta.getColumnTypeName(1);
     return meta.getColumnCount() == 1 && (type.equals("INVALID") || type.equals("UNKNOWN"));
   }
