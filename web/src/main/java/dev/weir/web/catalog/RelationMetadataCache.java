@@ -6,6 +6,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.web.api.catalog.RelationType;
 import java.util.Optional;
+import java.util.stream.StreamSupport;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.Catalog;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -14,13 +15,31 @@ import org.apache.iceberg.exceptions.NoSuchTableException;
 import org.apache.iceberg.exceptions.NoSuchViewException;
 import org.apache.iceberg.exceptions.RESTException;
 
-/** Caches table and view metadata by metadata location, whose content is immutable. Thread-safe. */
+/**
+ * Caches the metadata of tables and views. Only one version of each is retained, because a streamed
+ * table has a new one with every commit. Thread-safe.
+ */
 final class RelationMetadataCache {
-  private static final long RELATIONS_MAX = 2_000;
+  /** In snapshots, each of which takes about 2.5 kB of heap. */
+  private static final long WEIGHT_MAX = 25_000;
+
+  private static final int WEIGHT_OF_RELATION = 5;
+
+  private record Version(String location, RelationMetadata metadata) {
+    int weight() {
+      Table table = metadata.table();
+      long snapshots =
+          table == null ? 0 : StreamSupport.stream(table.snapshots().spliterator(), false).count();
+      return WEIGHT_OF_RELATION + (int) snapshots;
+    }
+  }
 
   private final CatalogAccess access;
-  private final Cache<String, RelationMetadata> byLocation =
-      Caffeine.newBuilder().maximumSize(RELATIONS_MAX).build();
+  private final Cache<String, Version> byUuid =
+      Caffeine.newBuilder()
+          .maximumWeight(WEIGHT_MAX)
+          .weigher((String uuid, Version version) -> version.weight())
+          .build();
 
   RelationMetadataCache(CatalogAccess access) {
     this.access = access;
@@ -32,13 +51,13 @@ final class RelationMetadataCache {
    * @throws WeirException UNAVAILABLE if the catalog does not respond
    */
   Optional<RelationMetadata> find(VisibleRelation relation) {
-    RelationMetadata cached = byLocation.getIfPresent(relation.metadataLocation());
-    if (cached != null) {
-      return Optional.of(cached);
+    Version cached = byUuid.getIfPresent(relation.uuid());
+    if (cached != null && cached.location().equals(relation.metadataLocation())) {
+      return Optional.of(cached.metadata());
     }
     try {
       RelationMetadata loaded = load(relation);
-      byLocation.put(relation.metadataLocation(), loaded);
+      byUuid.put(relation.uuid(), new Version(relation.metadataLocation(), loaded));
       return Optional.of(loaded);
     } catch (NoSuchTableException | NoSuchViewException e) {
       return Optional.empty();
