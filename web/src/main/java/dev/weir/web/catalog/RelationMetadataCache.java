@@ -30,7 +30,8 @@ final class RelationMetadataCache {
       Table table = metadata.table();
       long snapshots =
           table == null ? 0 : StreamSupport.stream(table.snapshots().spliterator(), false).count();
-      return WEIGHT_OF_RELATION + (int) snapshots;
+      // A table that outweighed the cache would be loaded for every request.
+      return WEIGHT_OF_RELATION + (int) Math.min(snapshots, WEIGHT_MAX / 2);
     }
   }
 
