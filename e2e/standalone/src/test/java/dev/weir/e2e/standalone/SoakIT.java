@@ -73,10 +73,12 @@ class SoakIT {
         // The query history grows until it has 50,000 entries of each kind.
         new Gauge("database MiB", probe::databaseMib, 0, 16, 0.2),
         // Thinning starts at 100 snapshots, and retains one per table and minute for an hour.
-        new Gauge("snapshots", probe::snapshots, 9, 20, 2),
-        // Files are deleted 15 minutes after their snapshot. Each retained snapshot has its own
-        // manifests, and the tables that dbt replaces are retained for days.
-        new Gauge("metadata files", probe::metadataFiles, 24, 200, 50));
+        new Gauge("untagged snapshots", probe::untaggedSnapshots, 9, 20, 2),
+        // Files are deleted 15 minutes after their snapshot. Thinning and the tags of reports
+        // retain
+        // up to ten snapshots a minute with five files each, and dbt's tables are retained for
+        // days.
+        new Gauge("metadata files", probe::metadataFiles, 24, 200, 65));
   }
 
   @Test

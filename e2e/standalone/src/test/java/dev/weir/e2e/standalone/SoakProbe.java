@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -58,11 +60,17 @@ final class SoakProbe {
   }
 
   /** Counts the snapshots of the streamed tables. */
-  double snapshots() {
+  double untaggedSnapshots() {
     return SoakWorkload.TABLES.stream()
-        .map(table -> "SHOW SNAPSHOTS FROM " + SoakWorkload.NAMESPACE + "." + table)
-        .mapToInt(sql -> weir.api().rows(sql).size())
+        .map(table -> SoakWorkload.NAMESPACE + "." + table)
+        .mapToInt(this::untaggedSnapshots)
         .sum();
+  }
+
+  private int untaggedSnapshots(String table) {
+    Set<Object> tagged = new HashSet<>();
+    weir.api().rows("SHOW TAGS FROM " + table).forEach(tag -> tagged.add(tag.get(1)));
+    return weir.api().rows("SHOW SNAPSHOTS FROM " + table).size() - tagged.size();
   }
 
   /** Counts the Iceberg metadata files, manifest lists and manifests of all tables and views. */
