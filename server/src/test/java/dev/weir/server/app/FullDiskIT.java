@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.testing.FaultReport;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.server.testing.TestingQueryRunner;
@@ -133,12 +134,16 @@ class FullDiskIT {
 
     assertNothingHappened();
     disk.leaveFree(ROOM);
+    FaultReport report = new FaultReport("the disk is full");
+    report.startRecovery();
     node.run("INSERT INTO t VALUES (5000, 'x')");
+    report.endRecovery();
     node.run("CREATE TABLE u (id BIGINT PRIMARY KEY)");
     assertThat(node.rows("SELECT count(*) FROM t")).isEqualTo("[[1001]]");
     node.close();
     node = new TestingLocal(disk.folder().resolve("data"));
     assertThat(node.rows("SELECT count(*) FROM t")).isEqualTo("[[1001]]");
+    report.lostWrites(0, 1_001).print();
   }
 
   @Test

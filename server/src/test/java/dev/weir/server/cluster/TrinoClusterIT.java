@@ -15,6 +15,7 @@ import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.query.TableFilter.Operator;
 import dev.weir.contracts.query.TableUse;
+import dev.weir.contracts.testing.FaultReport;
 import dev.weir.contracts.trino.TrinoProperties;
 import dev.weir.engine.task.DemandSnapshot;
 import dev.weir.server.testing.TestingQueryRunner;
@@ -440,10 +441,14 @@ class TrinoClusterIT {
 
     big.trino().workers().getFirst().kill();
     TestingCluster.await(() -> big.demand().equals(new DemandSnapshot("big", 1, 0, 1, 0)));
+    FaultReport report = new FaultReport("Trino's last worker is killed");
+    report.startRecovery();
     big.trino().addWorker();
 
     assertThat(query.await().error()).isNull();
     assertThat(TestingQueryRunner.json(query)).isEqualTo("[[10000]]");
+    report.endRecovery();
+    report.failedRequests(0, 1).print();
   }
 
   @Test
@@ -459,10 +464,14 @@ class TrinoClusterIT {
     assertThat(big.gateway().describe(check.withCluster("big")).tables())
         .containsExactly("default.typed");
     big.fail(request("TABLE missing"), ErrorCode.TABLE_NOT_FOUND);
+    FaultReport report = new FaultReport("Trino's coordinator is killed");
+    report.startRecovery();
     big.trino().coordinator().restart();
 
     assertThat(query.await().error()).isNull();
     assertThat(TestingQueryRunner.json(query)).isEqualTo("[[10000]]");
+    report.endRecovery();
+    report.failedRequests(0, 1).print();
   }
 
   @Test

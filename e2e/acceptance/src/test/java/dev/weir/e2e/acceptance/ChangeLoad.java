@@ -30,6 +30,7 @@ final class ChangeLoad implements AutoCloseable {
   private final Random random = new Random(40);
   private final Map<Long, Long> rows = new ConcurrentHashMap<>();
   private final AtomicLong batches = new AtomicLong();
+  private final AtomicLong attempts = new AtomicLong();
   private final Sender sender;
   private final Future<?> running;
   private long nextKey = HOT_KEYS;
@@ -63,7 +64,11 @@ final class ChangeLoad implements AutoCloseable {
               id, id < HOT_KEYS && random.nextInt(4) == 0 ? null : (Long) random.nextLong()));
     }
     try {
-      Eventually.holds(() -> sender.send(batches.get(), batch));
+      Eventually.holds(
+          () -> {
+            attempts.incrementAndGet();
+            sender.send(batches.get(), batch);
+          });
     } catch (Exception failure) {
       throw new AssertionError("batch " + batches + " was never acknowledged", failure);
     }
@@ -91,6 +96,15 @@ final class ChangeLoad implements AutoCloseable {
   /** Returns the expected rows as {@code id|amount}. */
   List<String> rows() {
     return rows.entrySet().stream().map(row -> row.getKey() + "|" + row.getValue()).toList();
+  }
+
+  long acknowledgedBatches() {
+    return batches.get();
+  }
+
+  /** Returns the number of requests, including those that failed. */
+  long attempts() {
+    return attempts.get();
   }
 
   /** Waits for the current batch, and fails if a batch could not be sent. */

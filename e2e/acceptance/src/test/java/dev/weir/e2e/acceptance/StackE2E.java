@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.weir.contracts.component.ComponentTls;
+import dev.weir.contracts.testing.FaultReport;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.dashboard.Dashboard;
@@ -328,17 +329,27 @@ class StackE2E {
     try (InsertLoad inserts = new InsertLoad(stack::web, 100_000)) {
       inserts.awaitMore(5);
       String leader = stack.leader();
-      double killed = operated.seconds();
+      FaultReport report = new FaultReport("the pod of meta's leader is killed");
+      report.startRecovery();
 
       client.pods().inNamespace(NAMESPACE).withName(leader).withGracePeriod(0).delete();
 
       inserts.awaitMore(5);
-      operated.printDuration("catalog leader killed to 5 rows written", killed);
+      report.endRecovery();
       stack.awaitPods("meta", 3);
       stack.awaitReady();
-      inserts.close();
-      stack.assertNothingIsLost(inserts);
+      verifyAndPrint(inserts, report);
     }
+  }
+
+  private void verifyAndPrint(InsertLoad inserts, FaultReport report) throws Exception {
+    inserts.close();
+    stack.assertNothingIsLost(inserts);
+    int acknowledged = inserts.acknowledged().size();
+    report
+        .failedRequests(inserts.failures(), inserts.failures() + acknowledged)
+        .lostWrites(0, acknowledged)
+        .print();
   }
 
   /**
@@ -441,6 +452,8 @@ class StackE2E {
         cluster.controlsPower(), "NOT TESTED: the power of this cluster's nodes cannot be cut");
     String lost = cluster.nodes().getLast();
     double cut = operated.seconds();
+    FaultReport report = new FaultReport("a Kubernetes node loses power");
+    report.startRecovery();
 
     cluster.powerCut(lost);
 
@@ -448,7 +461,7 @@ class StackE2E {
     try (InsertLoad inserts = new InsertLoad(stack::web, 200_000)) {
       try {
         inserts.awaitMore(5);
-        operated.printDuration("power loss to 5 rows written", cut);
+        report.endRecovery();
         for (String component : List.of("web", "gateway", "compute")) {
           stack.awaitElsewhere(component, List.of(lost));
         }
@@ -460,8 +473,7 @@ class StackE2E {
       stack.awaitReady();
       operated.printDuration("power loss to all pods Ready", cut);
       inserts.awaitMore(5);
-      inserts.close();
-      stack.assertNothingIsLost(inserts);
+      verifyAndPrint(inserts, report);
     }
   }
 

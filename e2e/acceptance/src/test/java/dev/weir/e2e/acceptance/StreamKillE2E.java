@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.weir.build.HostCommand;
 import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.testing.FaultReport;
 import dev.weir.crds.stream.Stream;
 import dev.weir.e2e.cluster.build.PythonEnvironment;
 import dev.weir.operator.component.WarehouseNames;
@@ -67,6 +68,7 @@ class StreamKillE2E {
   private final OperatedCluster operated = OperatedCluster.shared();
   private final KubernetesClient client = operated.client();
   private final Stack stack = new Stack(operated, NAMESPACE);
+  private final FaultReport report = new FaultReport("pods are killed while streams run");
   @TempDir Path folder;
 
   @RegisterExtension
@@ -123,6 +125,9 @@ class StreamKillE2E {
       }
       expected.add(new Expected("default.from_kafka", "id, amount", kafka.rows()));
       expected.add(new Expected("default.from_api", "id, amount", api.rows()));
+      report
+          .failedRequests(api.attempts() - api.acknowledgedBatches(), api.attempts())
+          .lostWrites(0, api.acknowledgedBatches());
     } finally {
       pgbench.destroyForcibly().waitFor();
     }
@@ -155,6 +160,7 @@ class StreamKillE2E {
       String file = "'" + folder.resolve(each.table() + ".parquet") + "'";
       assertSame(each, Jdbc.strings("jdbc:duckdb:", text(each.columns(), file)));
     }
+    report.print();
 
     // When
     client.resources(Stream.class).inNamespace(NAMESPACE).withName("bank").delete();
@@ -190,8 +196,10 @@ class StreamKillE2E {
                   .orElseThrow()
                   .getName();
       double killed = operated.seconds();
+      report.startRecovery();
       kill(client.pods().inNamespace(NAMESPACE).withName(name));
       awaitGrowth(web);
+      report.endRecovery();
       operated.printDuration("kill " + (kill + 1) + " (" + name + ") to new rows", killed);
       stack.awaitPods(component, pods.size());
     }
