@@ -105,6 +105,7 @@ public class OpenApiShape implements OASFilter {
             "StatementEffect",
             "OutputAccess",
             "Source",
+            "Start",
             "Version",
             "Producer",
             "Snapshots",
