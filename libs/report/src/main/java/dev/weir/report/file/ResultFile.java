@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.TypeName;
 import dev.weir.types.ArrowTypeMapping;
+import dev.weir.types.ParquetIntervals;
 import dev.weir.types.SqlType;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -61,7 +63,10 @@ public final class ResultFile implements AutoCloseable {
   /** Writes CSV in which NULL is an empty field and the empty string is {@code ""}. */
   public void writeCsv(ArrowResultSource rows) throws IOException {
     String lineEnd = options.excelCsv() ? ", NEW_LINE '\\r\\n'" : "";
-    copy(rows, ResultFile::csvValue, ResultFile::csvName, "FORMAT csv, HEADER true" + lineEnd);
+    copy(
+        rows,
+        columns -> select(columns, ResultFile::csvValue, ResultFile::csvName),
+        "FORMAT csv, HEADER true" + lineEnd);
     if (options.excelCsv()) {
       Path marked = directory.resolve("marked");
       try (OutputStream out = Files.newOutputStream(marked)) {
@@ -76,8 +81,9 @@ public final class ResultFile implements AutoCloseable {
   public void writeParquet(ArrowResultSource rows) throws IOException {
     copy(
         rows,
-        ResultFile::parquetValue,
-        UnaryOperator.identity(),
+        columns ->
+            select(columns, ResultFile::parquetValue, UnaryOperator.identity())
+                + ParquetIntervals.guard(columns, i -> "r.c" + i),
         "FORMAT parquet, COMPRESSION zstd");
   }
 
@@ -114,18 +120,14 @@ public final class ResultFile implements AutoCloseable {
     }
   }
 
-  private void copy(
-      ArrowResultSource rows,
-      BiFunction<Field, String, String> value,
-      UnaryOperator<String> name,
-      String format)
+  private void copy(ArrowResultSource rows, Function<List<Field>, String> query, String format)
       throws IOException {
     String target = SqlText.string(path.toString());
     scan(
         rows,
         (statement, columns) ->
             statement.execute(
-                "COPY (%s) TO %s (%s)".formatted(select(columns, value, name), target, format)));
+                "COPY (%s) TO %s (%s)".formatted(query.apply(columns), target, format)));
   }
 
   private void scan(ArrowResultSource rows, ArrowStreamScanner.Scan scan) throws IOException {
@@ -139,6 +141,8 @@ public final class ResultFile implements AutoCloseable {
             "Free up space in the server's temporary directory, or select fewer rows.",
             e);
       }
+      ParquetIntervals.throwIfRefused(
+          e, "Parquet cannot store it. Cast the column to VARCHAR, or select its epoch().");
       throw e;
     }
   }

@@ -73,6 +73,39 @@ class ResultFileTest {
   }
 
   @Test
+  void shouldWriteAnIntervalToParquetExactlyOrNotAtAll() throws Exception {
+    for (String shape :
+        List.of(
+            "%s",
+            "[[NULL, %s]]",
+            "{'n': '-1', 'i': %s}",
+            "MAP {-1: %s}",
+            "array_value(%s)",
+            "union_value(i := %s)")) {
+      for (String inexact : List.of("-1 month", "1.234567 seconds", "2000 hours")) {
+        String sql = "SELECT 1 AS c1, " + shape.formatted("INTERVAL '" + inexact + "'") + " AS v";
+        try (ResultFile file = ResultFile.create(FileOptions.EXPORT)) {
+          assertThatThrownBy(() -> file.writeParquet(rows(sql)))
+              .as(sql)
+              .isInstanceOf(WeirException.class)
+              .hasMessageContaining("1,192 hours");
+        }
+      }
+      try (ResultFile file = ResultFile.create(FileOptions.EXPORT);
+          Connection engine = DriverManager.getConnection("jdbc:duckdb:")) {
+        file.writeParquet(
+            rows("SELECT " + shape.formatted("INTERVAL '90 days 1.5 seconds'") + " AS v"));
+        var written =
+            engine
+                .createStatement()
+                .executeQuery("SELECT v::VARCHAR FROM read_parquet('" + file.path() + "')");
+        assertThat(written.next()).isTrue();
+        assertThat(written.getString(1)).contains("90 days 00:00:01.5");
+      }
+    }
+  }
+
+  @Test
   void shouldEscapeFormulasButNotNegativeNumbers() throws IOException {
     String text =
         csv(

@@ -1,8 +1,7 @@
 package dev.weir.engine.execution.duckdb;
 
-import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.error.WeirException;
 import dev.weir.sql.SqlText;
+import dev.weir.types.ParquetIntervals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -28,8 +27,6 @@ public final class ArrowParquetWriter implements AutoCloseable {
   private static final String MEMORY = "512MB";
   private static final String THREADS = "2";
   private static final String STREAM = "weir_rows";
-  private static final String INEXACT =
-      "an Arrow interval is negative, or has microseconds or more than 1,192 hours";
 
   private final BufferAllocator allocator;
   private @Nullable DuckDBConnection engine;
@@ -56,18 +53,13 @@ public final class ArrowParquetWriter implements AutoCloseable {
               + castNullColumns(fields)
               + " FROM "
               + STREAM
-              + requireExactIntervals(fields)
+              + ParquetIntervals.guard(fields, i -> SqlText.name(fields.get(i).getName()))
               + ") TO "
               + SqlText.string(file.toString())
               + " (FORMAT parquet)");
     } catch (SQLException failure) {
-      if (String.valueOf(failure.getMessage()).contains(INEXACT)) {
-        throw new WeirException(
-            ErrorCode.VALUE_ERROR,
-            INEXACT,
-            "No rows were written. Send the intervals as strings.",
-            failure);
-      }
+      ParquetIntervals.throwIfRefused(
+          failure, "No rows were written. Send the intervals as strings.");
       throw new IOException(failure.getMessage(), failure);
     }
   }
@@ -84,24 +76,6 @@ public final class ArrowParquetWriter implements AutoCloseable {
             .map(name -> "CAST(" + name + " AS VARCHAR) AS " + name)
             .collect(Collectors.joining(", "));
     return columns.isEmpty() ? "" : " REPLACE (" + columns + ")";
-  }
-
-  /** Parquet stores the time of an interval as 32 bits of milliseconds, and DuckDB truncates it. */
-  private static String requireExactIntervals(List<Field> fields) {
-    String inexact =
-        fields.stream()
-            .filter(
-                field ->
-                    field.getType() instanceof ArrowType.Interval
-                        || field.getType() instanceof ArrowType.Duration)
-            .map(
-                field ->
-                    "microsecond(%1$s) %% 1000 <> 0 OR hour(%1$s) >= 1193 OR contains(%1$s::VARCHAR, '-')"
-                        .formatted(SqlText.name(field.getName())))
-            .collect(Collectors.joining(" OR "));
-    return inexact.isEmpty()
-        ? ""
-        : " WHERE CASE WHEN " + inexact + " THEN error('" + INEXACT + "') ELSE true END";
   }
 
   private synchronized DuckDBConnection connect() throws SQLException {

@@ -1,0 +1,77 @@
+package dev.weir.types;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.sql.SqlText;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.arrow.vector.types.pojo.Field;
+
+/**
+ * Refuses the intervals that Parquet cannot hold. It stores unsigned parts and the time as 32 bits
+ * of milliseconds, to which DuckDB truncates. Stateless.
+ */
+public final class ParquetIntervals {
+  private static final String INEXACT =
+      "an interval is negative, or has microseconds or more than 1,192 hours";
+
+  private ParquetIntervals() {}
+
+  /**
+   * Returns a WHERE clause that fails on such an interval at any depth; empty if no column has
+   * intervals.
+   *
+   * @param column returns the SQL of the column at a zero-based index
+   */
+  public static String guard(List<Field> fields, IntFunction<String> column) {
+    String inexact = anyInexact(fields, column);
+    return inexact.isEmpty()
+        ? ""
+        : " WHERE CASE WHEN " + inexact + " THEN error('" + INEXACT + "') ELSE true END";
+  }
+
+  /** Throws VALUE_ERROR with the hint if the guard caused the failure. */
+  public static void throwIfRefused(Exception failure, String hint) {
+    if (String.valueOf(failure.getMessage()).contains("Error: " + INEXACT)) {
+      throw new WeirException(ErrorCode.VALUE_ERROR, INEXACT, hint, failure);
+    }
+  }
+
+  private static String anyInexact(List<Field> fields, IntFunction<String> value) {
+    return IntStream.range(0, fields.size())
+        .mapToObj(i -> inexact(fields.get(i), value.apply(i)))
+        .filter(condition -> !condition.isEmpty())
+        .collect(Collectors.joining(" OR "));
+  }
+
+  private static String inexact(Field field, String value) {
+    List<Field> children = field.getChildren();
+    return switch (field.getType().getTypeID()) {
+      case Interval, Duration ->
+          "microsecond(%1$s) %% 1000 <> 0 OR hour(%1$s) >= 1193 OR contains(%1$s::VARCHAR, '-')"
+              .formatted(value);
+      case Struct -> anyInexact(children, i -> "struct_extract_at(" + value + ", " + (i + 1) + ")");
+      case Union ->
+          anyInexact(
+              children,
+              i ->
+                  "union_extract("
+                      + value
+                      + ", "
+                      + SqlText.string(children.get(i).getName())
+                      + ")");
+      case Map -> anyElement(children, "map_entries(" + value + ")");
+      case List, LargeList, FixedSizeList, ListView, LargeListView -> anyElement(children, value);
+      default -> "";
+    };
+  }
+
+  private static String anyElement(List<Field> element, String list) {
+    String inexact = anyInexact(element, _ -> "weir_element");
+    return inexact.isEmpty()
+        ? ""
+        : "len(list_filter(" + list + ", lambda weir_element: " + inexact + ")) > 0";
+  }
+}
