@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Writes the values of filters for an operand of unknown type. Stateless. */
 public final class FilterLiterals {
@@ -44,16 +45,31 @@ public final class FilterLiterals {
     return conditions;
   }
 
-  /** Returns whether the operand equals a number: exactly if its type is exact, or as a DOUBLE. */
+  /**
+   * Returns whether the operand equals a number: exactly if its type is exact, or else in its
+   * floating-point precision.
+   */
   public static String numberMembership(List<BigDecimal> numbers, String operand) {
-    return "CASE WHEN %2$s THEN %1$s IN (%3$s) ELSE %1$s IN (%4$s) END"
+    return "CASE WHEN %2$s THEN %1$s IN (%3$s) WHEN %4$s THEN %1$s IN (%5$s) ELSE %1$s IN (%6$s) END"
         .formatted(
             operand,
             hasType(operand, INTEGER_TYPES + "|DECIMAL.*"),
             numbers.stream().map(FilterLiterals::number).collect(Collectors.joining(", ")),
-            numbers.stream()
-                .map(number -> "CAST('" + number + "' AS DOUBLE)")
-                .collect(Collectors.joining(", ")));
+            hasType(operand, "FLOAT"),
+            doubles(numbers.stream().map(FilterLiterals::nearestFloat)),
+            doubles(numbers.stream()));
+  }
+
+  /** A number beyond the range of a FLOAT is unchanged, so that it matches no value. */
+  private static BigDecimal nearestFloat(BigDecimal number) {
+    double rounded = number.floatValue();
+    return rounded == 0 || Double.isInfinite(rounded) ? number : BigDecimal.valueOf(rounded);
+  }
+
+  private static String doubles(Stream<BigDecimal> numbers) {
+    return numbers
+        .map(number -> "CAST('" + number + "' AS DOUBLE)")
+        .collect(Collectors.joining(", "));
   }
 
   /**

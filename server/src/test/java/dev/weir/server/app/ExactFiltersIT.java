@@ -43,6 +43,8 @@ class ExactFiltersIT {
           filter("part-range", "`min`: `" + NINES + "9`", 2),
           filter("ratio", "`values`: [0.30000000000000004, 1e300]", 6),
           filter("ratio", "`values`: [`0.3`, `1e300`]", 5),
+          filter("tenth", "`values`: [0.1, 0.4, 1e300]", 5),
+          filter("tenth", "`values`: [0.1], `exclude`: true", 14),
           new Case(
               "`crossFilters`: [{`chart`: `prices`, `mark`: {`values`: {`price`: 1234567890123456.51}}}]",
               2));
@@ -68,7 +70,8 @@ class ExactFiltersIT {
     TestingAccess access = new TestingAccess("digits", admin, meta, coordination.jobs());
     access.sql(
         """
-        CREATE TABLE #_n AS SELECT flag, id, price, part::DECIMAL(38, 38) AS part, ratio::DOUBLE AS ratio
+        CREATE TABLE #_n AS SELECT flag, id, price, part::DECIMAL(38, 38) AS part, ratio::DOUBLE AS ratio,
+          (flag / 10)::FLOAT AS tenth
         FROM (VALUES (1, 9007199254740992, 1234567890123456.50, '%1$s8', '0.3'),
           (2, 9007199254740993, 1234567890123456.51, '%1$s9', '0.30000000000000004'),
           (4, 3, 1.01, '0', '1e300'), (8, NULL, NULL, NULL, NULL)) t(flag, id, price, part, ratio)"""
@@ -103,7 +106,7 @@ class ExactFiltersIT {
 
   private static String spec() {
     String filters =
-        Stream.of("id", "price", "ratio", "price-range", "part-range")
+        Stream.of("id", "price", "ratio", "tenth", "price-range", "part-range")
             .map(
                 name ->
                     "{`name`: `%s`, `type`: `%s`, `targets`: [{`table`: `#_n`, `column`: `%s`}]}"
