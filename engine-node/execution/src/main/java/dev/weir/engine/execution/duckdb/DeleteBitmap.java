@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -26,14 +27,20 @@ public final class DeleteBitmap {
   /** 32 MiB. A scan needs one page at a time on each thread. */
   private static final int CACHED_PAGES_MAX = 1024;
 
+  /** The age from which a page makes room for a new one, although the cache is not full. */
+  private static final long PAGE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
   private static final long[] EMPTY_PAGE = new long[BitmapFile.PAGE_WORDS];
   private static final AtomicLong HANDLES = new AtomicLong();
   private static final Map<Long, DeleteBitmap> OPEN = new ConcurrentHashMap<>();
 
   /** Strictly LRU: Caffeine would reject the pages of a new commit in favor of obsolete pages. */
-  private static final LinkedHashMap<PageKey, long[]> PAGES = new LinkedHashMap<>(16, 0.75f, true);
+  private static final LinkedHashMap<PageKey, Page> PAGES = new LinkedHashMap<>(16, 0.75f, true);
 
   private record PageKey(long handle, long number) {}
+
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Page(long[] words, long loadedNanos) {}
 
   private final long handle = HANDLES.incrementAndGet();
   private final AtomicInteger references = new AtomicInteger(1);
@@ -162,13 +169,13 @@ public final class DeleteBitmap {
       return EMPTY_PAGE;
     }
     PageKey key = new PageKey(handle, number);
-    long[] words;
     synchronized (PAGES) {
-      words = PAGES.get(key);
+      Page cached = PAGES.get(key);
+      if (cached != null) {
+        return cached.words();
+      }
     }
-    if (words != null) {
-      return words;
-    }
+    long[] words;
     try {
       words = file.read(number);
     } catch (IOException e) {
@@ -176,8 +183,10 @@ public final class DeleteBitmap {
       throw unreadable(e);
     }
     synchronized (PAGES) {
-      PAGES.put(key, words);
-      if (PAGES.size() > CACHED_PAGES_MAX) {
+      long now = System.nanoTime();
+      PAGES.put(key, new Page(words, now));
+      while (PAGES.size() > CACHED_PAGES_MAX
+          || now - PAGES.firstEntry().getValue().loadedNanos() > PAGE_NANOS) {
         PAGES.pollFirstEntry();
       }
     }
