@@ -119,10 +119,9 @@ describe('compute and cost', () => {
       );
 
       const { status } = (await send(page, 'GET', `/dashboards/${slug}`)).resource;
-      assert.deepEqual(
-        [status.cost.queries, status.cost.cpuSeconds, status.cost.currency],
-        [101, found.cpuSeconds, 'EUR'],
-      );
+      // A parallel test that lists the dashboards adds a thumbnail's query, which hits the result cache.
+      assert.ok([101, 102].includes(status.cost.queries), `${status.cost.queries} queries`);
+      assert.deepEqual([status.cost.cpuSeconds, status.cost.currency], [found.cpuSeconds, 'EUR']);
       assert.equal((await send(theirs, 'GET', `/dashboards/${slug}`)).resource.status.cost, undefined);
       await theirs.goto(`${url}/usage`);
       await theirs.getByText('Your own usage').waitFor();
