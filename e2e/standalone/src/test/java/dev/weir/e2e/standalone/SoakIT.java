@@ -64,7 +64,9 @@ class SoakIT {
 
   private static List<Gauge> gauges(SoakProbe probe) {
     return List.of(
-        new Gauge("heap MiB", probe::liveHeapMib, 0, 20, 0),
+        // Cached table metadata grows with the snapshots that reports tag (0.35 a minute), and Raft
+        // holds its open segment of 8 MB in memory (0.25).
+        new Gauge("heap MiB", probe::liveHeapMib, 0, 20, 0.6),
         new Gauge("resident MiB", probe::residentMib, 0, 150, 0),
         new Gauge("threads", probe::threads, 0, 20, 0),
         new Gauge("open files", probe::openFiles, 0, 20, 0),

@@ -33,7 +33,14 @@ final class SoakProbe {
     String histogram =
         HostCommand.of(jcmd, Long.toString(pid), "GC.class_histogram").run("measure the heap");
     Files.writeString(data.logs().resolve("heap-%02d.txt".formatted(++histograms)), histogram);
-    return number("Total +\\d+", histogram) / MIB;
+    // Three of four full collections leave dead space in place, as filler objects.
+    long filler =
+        histogram
+            .lines()
+            .filter(line -> line.contains("jdk.internal.vm.Filler"))
+            .mapToLong(line -> number(" *\\d+: +\\d+", line))
+            .sum();
+    return (number("Total +\\d+", histogram) - filler) / MIB;
   }
 
   double residentMib() throws IOException {
