@@ -64,9 +64,7 @@ class SoakIT {
 
   private static List<Gauge> gauges(SoakProbe probe) {
     return List.of(
-        // Cached table metadata grows with the snapshots that reports tag (0.35 a minute), and Raft
-        // holds its open segment of 8 MB in memory (0.25).
-        new Gauge("heap MiB", probe::liveHeapMib, 0, 20, 0.6),
+        new Gauge("heap MiB", probe::liveHeapMib, 0, 20, 0),
         new Gauge("resident MiB", probe::residentMib, 0, 150, 0),
         new Gauge("threads", probe::threads, 0, 20, 0),
         new Gauge("open files", probe::openFiles, 0, 20, 0),
@@ -76,11 +74,9 @@ class SoakIT {
         new Gauge("database MiB", probe::databaseMib, 0, 16, 0.2),
         // Thinning starts at 100 snapshots, and retains one per table and minute for an hour.
         new Gauge("untagged snapshots", probe::untaggedSnapshots, 9, 20, 2),
-        // Files are deleted 15 minutes after their snapshot. Thinning and the tags of reports
-        // retain
-        // up to ten snapshots a minute with five files each, and dbt's tables are retained for
-        // days.
-        new Gauge("metadata files", probe::metadataFiles, 24, 200, 65));
+        // Files are deleted 15 minutes after their snapshot. Each retained snapshot has its own
+        // manifests, and the tables that dbt replaces are retained for days.
+        new Gauge("metadata files", probe::metadataFiles, 24, 200, 50));
   }
 
   @Test
