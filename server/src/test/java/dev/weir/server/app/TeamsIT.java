@@ -225,10 +225,11 @@ class TeamsIT {
 
   @Test
   void shouldApplyTheRolesFolderAndClusterGrantsAndRunSchedulesAsTheTeam() {
-    teams.apply(red, "Notebook", "etl", notebook(red, "CREATE USER intruder"), "Ready");
     TestingApi user = admin.asNewUser(red + "user", meta);
     String path = "/api/v1/dashboards/" + red + "~sales";
     occupyBeforeListing(user);
+    // The trigger fires only once, so the team must stay listed from here on.
+    teams.apply(red, "Notebook", "etl", notebook(red, "CREATE USER intruder"), "Ready");
     teams.apply(red, "Dashboard", "sales", dashboard(red), "move that object to the trash");
     TestingAccess.ok(
         admin.post("/api/v1/trash", "{\"kind\": \"dashboard\", \"slug\": \"" + red + "~sales\"}"));
