@@ -119,8 +119,7 @@ describe('compute and cost', () => {
       );
 
       const { status } = (await send(page, 'GET', `/dashboards/${slug}`)).resource;
-      // A parallel test that lists the dashboards adds a thumbnail's query, which hits the result cache.
-      assert.ok([101, 102].includes(status.cost.queries), `${status.cost.queries} queries`);
+      assert.equal(status.cost.queries, 101);
       assert.deepEqual([status.cost.cpuSeconds, status.cost.currency], [found.cpuSeconds, 'EUR']);
       assert.equal((await send(theirs, 'GET', `/dashboards/${slug}`)).resource.status.cost, undefined);
       await theirs.goto(`${url}/usage`);

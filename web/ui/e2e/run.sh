@@ -60,7 +60,11 @@ if [ "$#" -gt 0 ]; then
   exit
 fi
 
-# Run all files in two parallel halves, because one browser saturates one CPU.
+# This file counts a dashboard's queries, to which another browser would add that of a thumbnail.
+exclusive=e2e/compute.e2e.mjs
+GLOBIGNORE="$exclusive"
+
+# Run the other files in two parallel halves, because one browser saturates one CPU.
 first="$(mktemp)"
 status=0
 run e2e/[a-c]*.e2e.mjs >"$first" 2>&1 &
@@ -68,4 +72,5 @@ run e2e/[!a-c]*.e2e.mjs || status=$?
 wait "$!" || status=$?
 cat "$first"
 rm -f "$first"
+run "$exclusive" || status=$?
 exit "$status"
