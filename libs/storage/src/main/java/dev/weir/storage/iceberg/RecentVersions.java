@@ -14,15 +14,21 @@ import java.util.function.Consumer;
  * @param <K> the cache key of a version
  */
 public final class RecentVersions<K> {
-  static final int VERSIONS_MAX = 8;
+  private static final int DEFAULT_VERSIONS_MAX = 8;
 
   /** Only the tables that changed last are tracked. The cache's own limit covers the others. */
   private static final int TABLES_MAX = 2_000;
 
+  private final int versionsMax;
   private final Consumer<K> evict;
   private final SequencedMap<String, SequencedSet<K>> tables = new LinkedHashMap<>();
 
   public RecentVersions(Consumer<K> evict) {
+    this(DEFAULT_VERSIONS_MAX, evict);
+  }
+
+  public RecentVersions(int versionsMax, Consumer<K> evict) {
+    this.versionsMax = versionsMax;
     this.evict = evict;
   }
 
@@ -31,7 +37,7 @@ public final class RecentVersions<K> {
     SequencedSet<K> versions = tables.computeIfAbsent(table, _ -> new LinkedHashSet<>());
     tables.putLast(table, versions);
     versions.addLast(version);
-    if (versions.size() > VERSIONS_MAX) {
+    if (versions.size() > versionsMax) {
       evict.accept(versions.removeFirst());
     }
     if (tables.size() > TABLES_MAX) {

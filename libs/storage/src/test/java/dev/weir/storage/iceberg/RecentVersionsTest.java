@@ -10,10 +10,10 @@ class RecentVersionsTest {
   @Test
   void shouldEvictOnlyTheOldestVersionsOfTheChangingTable() {
     List<String> evicted = new ArrayList<>();
-    RecentVersions<String> versions = new RecentVersions<>(evicted::add);
+    RecentVersions<String> versions = new RecentVersions<>(3, evicted::add);
     versions.add("idle", "idle 0");
 
-    for (int i = 0; i < RecentVersions.VERSIONS_MAX + 2; i++) {
+    for (int i = 0; i < 5; i++) {
       versions.add("busy", "busy " + i);
       versions.add("busy", "busy " + i);
     }

@@ -30,6 +30,9 @@ public final class IcebergMetadataCache {
   /** Approximate size of one column in a metadata file. */
   private static final int COLUMN_BYTES = 100;
 
+  /** Each version is parsed from its own file, so it holds a copy of the table's whole history. */
+  private static final int VERSIONS_MAX = 3;
+
   private final FileIO io;
   private final Cache<String, Entry> entries;
   private final SingleFlightLoader<String, Entry> loads;
@@ -54,7 +57,7 @@ public final class IcebergMetadataCache {
             .<String, Entry>weigher((location, entry) -> entry.bytes())
             .build();
     this.loads = new SingleFlightLoader<>(entries);
-    this.versions = new RecentVersions<>(entries::invalidate);
+    this.versions = new RecentVersions<>(VERSIONS_MAX, entries::invalidate);
   }
 
   public void clear() {
