@@ -29,7 +29,7 @@ final class RecursiveStars {
   }
 
   /** Returns the name of the only table that the star at an index selects; otherwise empty. */
-  private static List<String> findTable(Query.Select select, int index) {
+  static List<String> findTable(Query.Select select, int index) {
     if (index >= select.items().size()
         || !(select.items().get(index) instanceof Expr.Star star && star.isPlain())) {
       return List.of();

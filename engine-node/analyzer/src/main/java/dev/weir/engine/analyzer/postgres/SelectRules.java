@@ -158,7 +158,9 @@ final class SelectRules {
         .forEach(order -> resolveKeys(select, (Query.OrderBy) order));
     stars.warnOfRepeatedNames(select);
     Fragment rewritten = scopes.complete(select, stars.rewrite(select));
-    return RecursiveStars.mayRound(select) ? rewritten.selectEach("pg_op_unbounded") : rewritten;
+    return RecursiveStars.mayRound(select)
+        ? new RecursiveScales(translation, conflicts, select).convert(rewritten)
+        : rewritten;
   }
 
   /** A volatile result cannot be computed a second time as its own sort key. */

@@ -183,6 +183,17 @@ public final class Fragment {
     return select;
   }
 
+  /** Returns a query over the rows of this one, whose leading columns get new names. */
+  public Fragment selectItems(List<Fragment> items, List<String> names) {
+    return new Fragment(select(NULL, names)).withItems(items);
+  }
+
+  /** Returns the column of the FROM clause at a zero-based position. */
+  public static Fragment position(int index) {
+    return new Fragment(
+        expression("POSITIONAL_REFERENCE", "POSITIONAL_REFERENCE").put("index", index + 1));
+  }
+
   /** Returns a FROM item that reads a table. */
   public static Fragment table(String name) {
     ObjectNode json =

@@ -195,6 +195,20 @@ CREATE MACRO pg_op_unbounded_as(tag STRUCT(matches BOOL), x) AS x::DECIMAL(38, 1
 
 CREATE MACRO pg_op_unbounded(x) AS invoke(lambda _pg_x: pg_op_unbounded_as(pg_op_tag_if(_pg_x, '^(DECIMAL\(\d+,(\d|1[0-8])\)|HUGEINT)\[\]$'), _pg_x), x);
 
+-- The type of a column that starts a recursion, if a term of the step may have more decimal places; otherwise NULL.
+CREATE MACRO pg_op_changed_type(x, term) AS
+  CASE WHEN typeof([term]) NOT IN (typeof([x]), 'INTEGER[]', 'BIGINT[]') THEN regexp_extract(typeof([x]), '^(DECIMAL\S*|HUGEINT)') END;
+
+-- Makes a column that starts a recursion unbounded, unless it has over 20 integer digits and its type is not in the tag.
+CREATE MACRO pg_op_anchor_kind(type_name, changed) AS
+  CASE
+    WHEN (type_name = 'HUGEINT' OR pg_op_narrowed_kind(type_name) = 'wide') AND NOT contains(changed, type_name) THEN 'other'
+    WHEN regexp_matches(type_name, '^(DECIMAL\(\d+,(\d|1[0-8])\)|HUGEINT)$') THEN 'matches'
+    ELSE 'other' END;
+
+CREATE MACRO pg_op_anchor(x, changed) AS
+  invoke(lambda _pg_x, _pg_tag: pg_op_unbounded_as(pg_op_tag(pg_op_anchor_kind(pg_op_type(_pg_x), typeof(_pg_tag))), _pg_x), x, changed);
+
 -- The argument of ceil, floor, round or trunc, which PostgreSQL defines only for double precision and numeric.
 CREATE MACRO pg_op_fractional(x) AS
   replace_type(

@@ -361,6 +361,18 @@ WITH RECURSIVE r(n) AS (SELECT * FROM unnest(ARRAY[1.5]) UNION ALL SELECT n / 8 
 WITH RECURSIVE r AS (SELECT *, 1 AS depth FROM t WHERE id = 1 UNION ALL SELECT c.*, depth + 1 FROM t c JOIN r ON c.id = r.id + 1) SELECT price::text, depth FROM r
 WITH RECURSIVE r AS (SELECT * FROM items WHERE id = 1 UNION ALL SELECT id + 1, size, doc, amount, share FROM r WHERE id < 2) SELECT id, size < 'm', doc ->> 'n', amount FROM r
 WITH RECURSIVE r AS (SELECT * FROM (SELECT 1 AS id, 0.00000000000000000012::numeric(30,20) AS n) q UNION ALL SELECT id + 1, n FROM r WHERE id < 2) SELECT n > 0 FROM r
+WITH RECURSIVE r AS (SELECT * FROM ledger UNION ALL SELECT id + 1 AS id, big, price FROM r WHERE id < 3) SELECT *, big::text AS s FROM r ORDER BY 1, 2
+WITH RECURSIVE r AS (SELECT *, 1.0 AS f FROM ledger WHERE id = 1 UNION ALL SELECT c.id, c.big, c.price, f / 8 FROM ledger c JOIN r ON c.id = r.id + 1) SELECT big::text, f FROM r
+WITH RECURSIVE r(n, v) AS (SELECT * FROM ledger WHERE id = 1 UNION SELECT i.id, r.v, price FROM r JOIN items i ON i.id = n + 1) SELECT n, v::text, price FROM r
+WITH RECURSIVE r AS (SELECT * FROM ledger WHERE id = 1 UNION ALL SELECT id + 1, (big * id + 1)::numeric(38,0), price FROM r WHERE id < 3) SELECT big::text FROM r
+WITH RECURSIVE r(n, v) AS (SELECT * FROM (VALUES (1, 1234567890123456789012345.5)) q UNION ALL SELECT n + 1, v * 2 - n FROM r WHERE n < 3) SELECT v::text FROM r
+REFUSED WITH RECURSIVE r(n, v) AS (SELECT * FROM (VALUES (1, 1234567890123456789012345.5)) q UNION ALL SELECT n + 1, v * 0.5 FROM r WHERE n < 3) SELECT v FROM r
+WITH RECURSIVE r AS (SELECT * FROM products WHERE id = 1 UNION ALL SELECT id + 1, a / 7, a FROM r WHERE id < 4) SELECT * FROM r
+WITH RECURSIVE r AS (SELECT *, 1.0 AS f FROM products WHERE id = 1 UNION ALL SELECT id + 1, a + f, b, f / 7 FROM r WHERE id < 4) SELECT * FROM r
+WITH RECURSIVE r AS (SELECT * FROM products WHERE id = 1 UNION ALL SELECT v.id, v.amount, r.b FROM r JOIN rates v ON v.id = r.id + 1) SELECT * FROM r
+WITH RECURSIVE r AS (SELECT * FROM (SELECT 1 AS n, sum(views) AS total FROM t) q UNION ALL SELECT n + 1, total / 8 FROM r WHERE n < 3) SELECT * FROM r
+WITH RECURSIVE r AS (SELECT * FROM (SELECT 1 AS "N") q UNION SELECT 2 FROM r) SELECT * FROM r
+(WITH RECURSIVE r AS (SELECT * FROM products WHERE id = 1 UNION ALL SELECT id + 1, a + rate, b + qty FROM r WHERE id < 3) SELECT sum(a + b) FROM r)
 (WITH RECURSIVE r AS (SELECT * FROM balances b WHERE b.id = t.id UNION ALL SELECT id + 1, amount / 8 FROM r WHERE id < 3) SELECT sum(amount) FROM r)
 
 -- Labels that are compared with an expression

@@ -19,5 +19,8 @@ CREATE TABLE gauges (id integer, r real, n numeric(12,2), i integer, rs real[], 
 INSERT INTO gauges VALUES
   (1, 0.1, 0.1, 0, ARRAY[0.1], ARRAY[0.1]), (2, 16777216, 16777217, 16777217, ARRAY[16777216], ARRAY[16777217]),
   (3, 3.25, 3.25, 3, ARRAY[3.25], ARRAY[3.25]), (4, NULL, 1, 1, NULL, NULL);
+CREATE TABLE ledger (id integer, big numeric(38,0), price numeric(10,2));
+INSERT INTO ledger VALUES (1, 1234567890123456789012345, 1.25), (2, 9234567890123456789012345, 2.75);
+CREATE VIEW products AS SELECT id, amount * id AS a, amount * 2 AS b FROM items;
 CREATE VIEW balances AS SELECT id, price + 1 AS amount FROM t;
 CREATE VIEW rates AS SELECT id, rate + 1 AS amount FROM t;
