@@ -13,14 +13,12 @@ import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.resolve.ComparedValues;
-import dev.weir.engine.analyzer.resolve.RealComparisons;
 import dev.weir.engine.analyzer.resolve.Resolution;
-import dev.weir.engine.analyzer.resolve.RoundedUnions;
 import dev.weir.engine.analyzer.resolve.StringComparisons;
 import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.execution.duckdb.SessionDescription;
-import dev.weir.engine.planner.Int96Columns;
+import dev.weir.engine.planner.StatementWarnings;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.ResultSpool;
 import dev.weir.engine.result.ResultSpool.ResultWriter;
@@ -85,10 +83,7 @@ final class SelectExecution {
       StringComparisons.inTrino(resolution).forEach(query::warn);
     } else {
       List<@Nullable Object> parameters = ComparedValues.parametersOf(context.request());
-      RealComparisons.warnings(statement, resolution, parameters).forEach(query::warn);
-      StringComparisons.inDuckDb(statement, resolution, parameters).forEach(query::warn);
-      RoundedUnions.warnings(statement, resolution).forEach(query::warn);
-      Int96Columns.warnings(statement, resolution).forEach(query::warn);
+      StatementWarnings.ofValues(statement, resolution, parameters).forEach(query::warn);
     }
     if (!context.request().filters().isEmpty()) {
       query.filterFindings(

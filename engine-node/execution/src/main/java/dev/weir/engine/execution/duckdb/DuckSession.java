@@ -13,17 +13,14 @@ import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.parse.SourceText;
 import dev.weir.engine.analyzer.resolve.IntervalPrediction;
 import dev.weir.engine.analyzer.resolve.Pin;
-import dev.weir.engine.analyzer.resolve.RealComparisons;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
-import dev.weir.engine.analyzer.resolve.RoundedUnions;
-import dev.weir.engine.analyzer.resolve.StringComparisons;
 import dev.weir.engine.execution.memory.MemoryGuard;
 import dev.weir.engine.execution.memory.MemoryWatch;
-import dev.weir.engine.planner.Int96Columns;
 import dev.weir.engine.planner.OrderedColumns;
 import dev.weir.engine.planner.StatementColumns;
 import dev.weir.engine.planner.StatementPlan;
+import dev.weir.engine.planner.StatementWarnings;
 import dev.weir.engine.session.SequenceScope;
 import dev.weir.engine.session.SqlSession;
 import dev.weir.sql.EditedText;
@@ -35,7 +32,6 @@ import java.sql.Statement;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -121,17 +117,7 @@ public final class DuckSession implements SqlSession {
 
   @Override
   public List<String> warnings() {
-    return Stream.concat(
-            Stream.of(
-                    plan.resolution().warnings(),
-                    StringComparisons.inDuckDb(parsed, plan.resolution(), examinedParameters),
-                    RealComparisons.warnings(parsed, plan.resolution(), examinedParameters),
-                    RoundedUnions.warnings(parsed, plan.resolution()),
-                    Int96Columns.warnings(parsed, plan.resolution()),
-                    SequenceCalls.warnings(parsed))
-                .flatMap(Collection::stream),
-            plan.hot().values().stream().flatMap(scan -> scan.warnings().stream()))
-        .toList();
+    return StatementWarnings.ofPlan(parsed, plan, examinedParameters);
   }
 
   @Override
