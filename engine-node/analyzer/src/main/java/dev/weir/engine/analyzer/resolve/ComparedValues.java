@@ -19,17 +19,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The comparisons of a statement and its views, with the table columns and parameter values behind
- * their operands. Columns are traced by name, which suffices only for warnings. Immutable.
+ * their operands. Columns are traced by name, which suffices only for warnings. Not thread-safe.
  */
 public final class ComparedValues {
-  /** Bounds the trace of one operand. */
-  private static final int STEPS_MAX = 32;
+  /**
+   * The relation whose columns replace the parameters of a batch, whose values are unknown here.
+   */
+  public static final String BATCH = "weir_parameters";
+
+  /** Bounds the traces of one statement together. */
+  private static final int STEPS_MAX = 50_000;
 
   /** The functions whose result has the type of their first argument. */
   private static final Set<String> SELECTING =
@@ -59,6 +65,7 @@ public final class ComparedValues {
   private final List<@Nullable Object> parameters;
   private final List<Comparison> comparisons = new ArrayList<>();
   private final Map<String, List<Expr>> aliases = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+  private int steps;
 
   ComparedValues(
       ParsedStatement statement, Resolution resolution, List<@Nullable Object> parameters) {
@@ -146,7 +153,8 @@ public final class ComparedValues {
     List<Source> sources = new ArrayList<>();
     Deque<Expr> pending = new ArrayDeque<>(List.of(operand));
     Set<Expr> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-    for (int step = 0; step < STEPS_MAX && !pending.isEmpty(); step++) {
+    Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    while (!pending.isEmpty()) {
       Expr next = pending.removeFirst();
       List<Source> direct = findColumns(next, true);
       // The column of a view or subquery can come from any table or alias that has its name.
@@ -158,9 +166,64 @@ public final class ComparedValues {
         return List.of();
       }
       sources.addAll(columns);
-      inputs.stream().limit(STEPS_MAX).filter(seen::add).forEach(pending::add);
+      if (inputs.isEmpty()
+          || (next instanceof Expr.Column column && !names.add(column.path().getLast()))) {
+        continue;
+      }
+      steps = Math.min(steps + inputs.size(), STEPS_MAX);
+      if (steps == STEPS_MAX) {
+        return List.of();
+      }
+      inputs.stream().filter(seen::add).forEach(pending::add);
     }
-    return pending.isEmpty() ? sources : List.of();
+    return sources;
+  }
+
+  /** Returns a warning if a trace so far was abandoned, so that another warning may be missing. */
+  List<String> warnings() {
+    return steps < STEPS_MAX
+        ? List.of()
+        : List.of(
+            "The statement is too complex to check its comparisons of enum, JSONB and REAL values. Cast the other operand of each to the same type.");
+  }
+
+  /** Returns whether a value may be computed from a REAL without a cast to another type. */
+  boolean containsReal(List<Expr> values) {
+    Deque<Node> pending = new ArrayDeque<>(values);
+    Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    while (!pending.isEmpty()) {
+      Node next = pending.removeFirst();
+      if (next instanceof Expr value && isReal(value)) {
+        return true;
+      }
+      if (next instanceof Expr.Column column && names.add(column.path().getLast())) {
+        pending.addAll(listInputs(column));
+      } else if (!(next instanceof Expr.Cast) && seen.add(next)) {
+        pending.addAll(next.children());
+      }
+    }
+    return false;
+  }
+
+  private boolean isReal(Expr value) {
+    return value instanceof Expr.Cast cast
+        ? cast.type().name().matches("(?i)FLOAT4?|REAL")
+        : findValue(value) instanceof Float
+            || findColumns(value, false).stream()
+                .anyMatch(column -> column.stored().typeId() == Type.TypeID.FLOAT);
+  }
+
+  /** Returns the name of the type of a parameter of a batch; empty for any other expression. */
+  String findBatchType(Expr operand) {
+    List<Expr> inputs = isBatchParameter(operand) ? listInputs(operand) : List.of();
+    return !inputs.isEmpty() && inputs.getFirst() instanceof Expr.Cast cast
+        ? cast.type().name()
+        : "";
+  }
+
+  static boolean isBatchParameter(Expr operand) {
+    return operand instanceof Expr.Column column && column.path().getFirst().equals(BATCH);
   }
 
   private List<Expr> listInputs(Expr node) {

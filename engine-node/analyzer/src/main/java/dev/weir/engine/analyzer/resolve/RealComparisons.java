@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Warns where DuckDB rounds an exact number to a REAL in order to compare it, and PostgreSQL's
- * dialect has no operand to convert: in USING, and for a parameter. Stateless.
+ * dialect has no operand to convert: in USING, for a parameter, and in a macro. Stateless.
  */
 public final class RealComparisons {
   private RealComparisons() {}
@@ -21,14 +21,19 @@ public final class RealComparisons {
   public static List<String> warnings(
       ParsedStatement statement, Resolution resolution, List<@Nullable Object> parameters) {
     Set<String> reals = listColumns(resolution, Set.of(TypeID.FLOAT));
+    List<String> warnings =
+        new ArrayList<>(RealArguments.warnings(statement, resolution, parameters));
     if (reals.isEmpty()) {
-      return List.of();
+      return warnings;
     }
-    List<String> warnings = new ArrayList<>();
     if (parameters.stream().anyMatch(RealComparisons::isRounded)
-        && roundsParameter(new ComparedValues(statement, resolution, parameters))) {
-      warnings.add(
-          "A parameter is rounded to single precision for its comparison with a REAL column. Cast the parameter to REAL or DOUBLE PRECISION.");
+        || statement.text().text().contains(ComparedValues.BATCH)) {
+      ComparedValues values = new ComparedValues(statement, resolution, parameters);
+      if (roundsParameter(values)) {
+        warnings.add(
+            "A parameter is rounded to single precision for its comparison with a REAL column. Cast the parameter to REAL or DOUBLE PRECISION.");
+      }
+      warnings.addAll(values.warnings());
     }
     reals.retainAll(listColumns(resolution, Set.of(TypeID.DECIMAL, TypeID.INTEGER, TypeID.LONG)));
     if (!reals.isEmpty()
@@ -46,7 +51,15 @@ public final class RealComparisons {
   private static boolean roundsParameter(ComparedValues values) {
     return values.comparisons().stream()
         .map(ComparedValues.Comparison::operands)
-        .filter(operands -> operands.stream().anyMatch(each -> isRounded(values.findValue(each))))
+        .filter(
+            operands ->
+                operands.stream()
+                    .anyMatch(
+                        each ->
+                            isRounded(values.findValue(each))
+                                || values
+                                    .findBatchType(each)
+                                    .matches("DECIMAL|U?(INTEGER|BIGINT)")))
         .flatMap(List::stream)
         .filter(operand -> operand.unwidened() == operand)
         .flatMap(operand -> values.trace(operand).stream())

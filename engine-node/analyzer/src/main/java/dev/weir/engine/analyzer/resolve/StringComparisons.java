@@ -85,6 +85,7 @@ public final class StringComparisons {
                       "The JSONB column %s is sorted, grouped or compared as text, so 10 precedes 9, and 1.0 differs from 1. Extract a member, and cast it to its type."
                           .formatted(name)));
     }
+    warnings.addAll(values.warnings());
     return List.copyOf(warnings);
   }
 
@@ -179,6 +180,7 @@ public final class StringComparisons {
   private static boolean isUntyped(Expr operand) {
     return operand instanceof Expr.Literal
         || operand instanceof Expr.Parameter
+        || ComparedValues.isBatchParameter(operand)
         || (operand instanceof Expr.Cast cast
             && Set.of("VARCHAR", "TEXT", "JSON").contains(cast.type().name()));
   }

@@ -16,6 +16,14 @@ final class UnknownLabels {
   private UnknownLabels() {}
 
   static Stream<String> warnings(Comparison test, ComparedValues values) {
+    if (test.operands().stream().anyMatch(ComparedValues::isBatchParameter)) {
+      return test.operands().stream()
+          .filter(operand -> values.has(operand, LogicalType.Kind.ENUM))
+          .map(
+              operand ->
+                  "%s is compared with the strings of a batch, which are not checked against its labels. Cast the parameter to the enum's type."
+                      .formatted(describe(operand)));
+    }
     List<String> strings =
         test.operands().stream().flatMap(operand -> listStrings(operand, values)).toList();
     if (strings.isEmpty()) {

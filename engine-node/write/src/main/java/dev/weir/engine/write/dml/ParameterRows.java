@@ -5,6 +5,7 @@ import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.DataCommand.Assignment;
 import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.analyzer.command.ValuesList;
+import dev.weir.engine.analyzer.resolve.ComparedValues;
 import dev.weir.sql.SqlText;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 public record ParameterRows(Path file, List<String> types) {
   // These names must not collide with table columns, because statements use unqualified column
   // names.
-  private static final String NAME = "weir_parameters";
+  private static final String NAME = ComparedValues.BATCH;
   private static final String COLUMN = "weir_parameter_";
   private static final String ROW = "weir_parameter_row";
 
