@@ -1,11 +1,15 @@
 package dev.weir.sql;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,7 +28,32 @@ public final class FilterLiterals {
   private static final int DIGITS_MAX = 38;
   private static final String INTEGER_TYPES = "[A-Z]*INT(EGER)?";
 
+  /** Covers every {@link #NUMBER}. Rounding a number of any scale could exhaust the memory. */
+  private static final int SCALE_MAX = 1400;
+
+  /** The integer types, or the DECIMAL types of one scale, at their greatest width. */
+  private record ExactType(boolean integer, int scale) {
+    boolean holds(BigDecimal number) {
+      if (number.signum() == 0) {
+        return true;
+      }
+      long digits = (long) number.precision() - number.scale() + scale;
+      boolean hugeint =
+          integer && digits == DIGITS_MAX + 1 && number.toBigInteger().bitLength() < 128;
+      return (digits <= DIGITS_MAX || hugeint) && number.stripTrailingZeros().scale() <= scale;
+    }
+
+    String literal(BigDecimal value) {
+      return integer ? value.toBigInteger().toString() : number(value.stripTrailingZeros());
+    }
+  }
+
   private FilterLiterals() {}
+
+  /** Returns the number that a value spells, if any. */
+  public static Optional<BigDecimal> parseNumber(String text) {
+    return Optional.of(text.strip()).filter(NUMBER.asMatchPredicate()).map(BigDecimal::new);
+  }
 
   /**
    * Returns conditions of which one holds if the operand equals a value. A string is cast to the
@@ -50,20 +79,84 @@ public final class FilterLiterals {
    * floating-point precision.
    */
   public static String numberMembership(List<BigDecimal> numbers, String operand) {
-    return "CASE WHEN %2$s THEN %1$s IN (%3$s) WHEN %4$s THEN %1$s IN (%5$s) ELSE %1$s IN (%6$s) END"
+    return "CASE%2$s WHEN %3$s THEN %1$s IN (%4$s) ELSE %1$s IN (%5$s) END"
         .formatted(
             operand,
-            hasType(operand, INTEGER_TYPES + "|DECIMAL.*"),
-            numbers.stream().map(FilterLiterals::number).collect(Collectors.joining(", ")),
+            exactBranches(operand, type -> exactMembership(numbers, operand, type)),
             hasType(operand, "FLOAT"),
             doubles(numbers.stream().map(FilterLiterals::nearestFloat)),
             doubles(numbers.stream()));
   }
 
+  private static String exactMembership(List<BigDecimal> numbers, String operand, ExactType type) {
+    String list =
+        numbers.stream().filter(type::holds).map(type::literal).collect(Collectors.joining(", "));
+    return list.isEmpty() ? unlessNull(operand, false) : operand + " IN (" + list + ")";
+  }
+
+  /**
+   * Compares the operand with a bound, in the same precision as {@link #numberMembership}.
+   *
+   * @param operator {@code <}, {@code <=}, {@code >} or {@code >=}
+   */
+  public static String numberComparison(String operand, String operator, BigDecimal bound) {
+    String left = operand + " " + operator + " ";
+    if (Math.abs((long) bound.scale()) > SCALE_MAX) {
+      return left + number(bound);
+    }
+    RoundingMode equivalent =
+        operator.equals(">=") || operator.equals("<") ? RoundingMode.CEILING : RoundingMode.FLOOR;
+    Function<ExactType, String> exact =
+        type -> {
+          BigDecimal rounded = bound.setScale(type.scale(), equivalent);
+          return type.holds(rounded)
+              ? left + type.literal(rounded)
+              : unlessNull(operand, operator.startsWith("<") == (bound.signum() > 0));
+        };
+    return "CASE%2$s WHEN %3$s THEN %1$s'%4$s' ELSE %1$s%5$s END"
+        .formatted(
+            left,
+            exactBranches(operand, exact),
+            hasType(operand, fitsFloat(bound) ? "FLOAT|DOUBLE" : "DOUBLE"),
+            bound,
+            number(bound));
+  }
+
+  /**
+   * Returns the WHEN clauses for all exact types, of which DuckDB selects one while planning. A
+   * single literal would not do: DuckDB casts both sides to the greater scale, and fails if either
+   * then has more than 38 digits.
+   */
+  private static String exactBranches(String operand, Function<ExactType, String> condition) {
+    Map<String, StringJoiner> types = new LinkedHashMap<>();
+    for (int scale = 0; scale <= DIGITS_MAX; scale++) {
+      types
+          .computeIfAbsent(
+              condition.apply(new ExactType(false, scale)),
+              _ -> new StringJoiner("|", "DECIMAL.*, ?(", ")[)]"))
+          .add(String.valueOf(scale));
+    }
+    StringBuilder branches =
+        new StringBuilder(when(operand, INTEGER_TYPES, condition.apply(new ExactType(true, 0))));
+    types.forEach((sql, pattern) -> branches.append(when(operand, pattern.toString(), sql)));
+    return branches.toString();
+  }
+
+  private static String when(String operand, String types, String condition) {
+    return " WHEN " + hasType(operand, types) + " THEN " + condition;
+  }
+
+  private static String unlessNull(String operand, boolean result) {
+    return operand + (result ? " = " : " <> ") + operand;
+  }
+
+  private static boolean fitsFloat(BigDecimal number) {
+    return number.floatValue() != 0 && Float.isFinite(number.floatValue());
+  }
+
   /** A number beyond the range of a FLOAT is unchanged, so that it matches no value. */
   private static BigDecimal nearestFloat(BigDecimal number) {
-    double rounded = number.floatValue();
-    return rounded == 0 || Double.isInfinite(rounded) ? number : BigDecimal.valueOf(rounded);
+    return fitsFloat(number) ? BigDecimal.valueOf((double) number.floatValue()) : number;
   }
 
   private static String doubles(Stream<BigDecimal> numbers) {
@@ -89,9 +182,9 @@ public final class FilterLiterals {
 
   /** Returns the decimal places that a value needs; 0 if it is not a number. */
   private static int scale(String text) {
-    return NUMBER.matcher(text.strip()).matches()
-        ? Math.clamp(new BigDecimal(text.strip()).stripTrailingZeros().scale(), 0, DIGITS_MAX + 1)
-        : 0;
+    return parseNumber(text)
+        .map(number -> Math.clamp(number.stripTrailingZeros().scale(), 0, DIGITS_MAX + 1))
+        .orElse(0);
   }
 
   private static String rounds(String operand, int scale) {

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 class ExactFiltersIT {
   private static final String NINES = "0." + "9".repeat(37);
-  private static final String SUM = "`measures`: [{`aggregate`: `Sum`, `field`: `flag`}]";
+  private static final String SUM =
+      "`measures`: [{`name`: `flags`, `aggregate`: `Sum`, `field`: `flag`}]";
 
   /** A selection, and the sum of the flags of the rows that it matches. */
   private record Case(String json, int flags) {}
@@ -41,6 +42,12 @@ class ExactFiltersIT {
           filter("price", "`values`: [`1234567890123456.51`, `1.005`]", 2),
           filter("price-range", "`min`: 1234567890123456.51", 2),
           filter("part-range", "`min`: `" + NINES + "9`", 2),
+          filter("part-range", "`min`: -5, `max`: 1", 7),
+          filter("part-range", "`min`: 1", 0),
+          filter("price-range", "`min`: 1e-30, `max`: 1e37", 7),
+          filter("price-range", "`min`: 1.010000000000000000000000000001", 3),
+          filter("id", "`values`: [3.0, 1e-30]", 4),
+          filter("price", "`values`: [1234567890123456.51, 1e300]", 2),
           filter("ratio", "`values`: [0.30000000000000004, 1e300]", 6),
           filter("ratio", "`values`: [`0.3`, `1e300`]", 5),
           filter("tenth", "`values`: [0.1, 0.4, 1e300]", 5),
@@ -53,6 +60,9 @@ class ExactFiltersIT {
       List.of(
           new Case("`field`: `id`, `operator`: `In`, `values`: [`9007199254740992.4`, `3.0`]", 4),
           new Case("`field`: `id`, `operator`: `Range`, `min`: `9.007199254740993e15`", 2),
+          new Case("`field`: `id`, `operator`: `Range`, `min`: `" + NINES + "`", 7),
+          new Case("`field`: `part`, `operator`: `LessThan`, `values`: [`1e3`]", 7),
+          new Case("`field`: `tenth`, `operator`: `Range`, `max`: `1e-1`", 1),
           new Case("`field`: `price`, `operator`: `In`, `values`: [1234567890123456.51]", 2),
           new Case("`field`: `price`, `operator`: `NotIn`, `values`: [`1234567890123456.501`]", 15),
           new Case("`field`: `part`, `operator`: `GreaterThan`, `values`: [`" + NINES + "8`]", 2));
@@ -95,6 +105,13 @@ class ExactFiltersIT {
                 .as(each.json())
                 .isEqualTo(each.flags());
           }
+          String having =
+              "{`query`: {`table`: `#_n`, `dimensions`: [{`field`: `flag`}], %s, `filters`: [{`measure`: `flags`, `operator`: `Range`, `min`: `4.%s1`}]}}"
+                  .formatted(SUM, "0".repeat(40));
+          softly
+              .assertThat(
+                  flags(admin.post("/api/v1/structured-queries/data", json(access.named(having)))))
+              .isEqualTo(8);
           String huge = json("{`filters`: {`id`: {`values`: [1e999999999]}}}");
           softly.assertThat(admin.post(data, huge).body()).contains("scale of at most 400");
         });

@@ -21,11 +21,11 @@ import java.util.stream.Stream;
  * or date that was parsed first. Pure functions.
  */
 final class ConditionSql {
-  private static final Pattern NUMBER =
-      Pattern.compile("[-+]?(\\d{1,400}(\\.\\d{0,400})?|\\.\\d{1,400})([eE][-+]?\\d{1,3})?");
-
-  /** A small DOUBLE as it is printed. As a DECIMAL, its scale could overflow the comparison. */
-  private static final Pattern SMALL_DOUBLE = Pattern.compile("-?[\\d.]{1,18}[eE]-\\d+");
+  /**
+   * A bound that remains a plain literal, which is readable and lets the planner skip files. It is
+   * comparable with all values of up to 29 digits before the point and 18 after it.
+   */
+  private static final Pattern SHORT_NUMBER = Pattern.compile("[-+]?\\d{0,20}(\\.\\d{0,9})?");
 
   private ConditionSql() {}
 
@@ -44,16 +44,14 @@ final class ConditionSql {
       case NOT_IN -> "(" + membership(filter, operand) + ") IS NOT TRUE";
       case RANGE ->
           bounds(
-              filter,
-              min -> operand + " >= " + bound(min, operand),
-              max -> operand + " <= " + bound(max, operand));
+              filter, min -> comparison(operand, ">=", min), max -> comparison(operand, "<=", max));
       case DATE_RANGE ->
           bounds(
               filter,
               min -> timeBound(filter, operand, min, false, calendar),
               max -> timeBound(filter, operand, max, true, calendar));
-      case GREATER_THAN -> operand + " > " + bound(filter.values().getFirst(), operand);
-      case LESS_THAN -> operand + " < " + bound(filter.values().getFirst(), operand);
+      case GREATER_THAN -> comparison(operand, ">", filter.values().getFirst());
+      case LESS_THAN -> comparison(operand, "<", filter.values().getFirst());
       case CONTAINS -> text("contains", operand, filter);
       case NOT_CONTAINS -> text("contains", operand, filter) + " IS NOT TRUE";
       case STARTS_WITH -> text("starts_with", operand, filter);
@@ -107,14 +105,15 @@ final class ConditionSql {
   }
 
   /** Numbers are not quoted, because a quoted bound would be rounded to the column's type. */
-  private static String bound(String value, String operand) {
-    String text = value.strip();
-    if (!NUMBER.matcher(text).matches()) {
-      return FilterLiterals.bound(requireNoNul(value), operand);
+  private static String comparison(String operand, String operator, String value) {
+    String left = operand + " " + operator + " ";
+    BigDecimal number = FilterLiterals.parseNumber(value).orElse(null);
+    if (number == null) {
+      return left + FilterLiterals.bound(requireNoNul(value), operand);
     }
-    return SMALL_DOUBLE.matcher(text).matches()
-        ? text
-        : FilterLiterals.number(new BigDecimal(text));
+    return SHORT_NUMBER.matcher(value.strip()).matches()
+        ? left + FilterLiterals.number(number)
+        : FilterLiterals.numberComparison(operand, operator, number);
   }
 
   private static String timeBound(

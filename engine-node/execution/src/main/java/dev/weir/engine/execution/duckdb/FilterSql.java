@@ -30,11 +30,11 @@ final class FilterSql {
       case GE -> comparison(filter, bounded(filter, column, zone), ">=");
       case BETWEEN -> {
         requireValues(filter, 2);
-        yield column
-            + " BETWEEN "
-            + bound(filter.values().get(0), column)
+        yield "("
+            + bound(column, ">=", filter.values().get(0))
             + " AND "
-            + bound(filter.values().get(1), column);
+            + bound(column, "<=", filter.values().get(1))
+            + ")";
       }
       case IN -> membership(filter, column);
       case NOT_IN -> {
@@ -65,17 +65,18 @@ final class FilterSql {
     requireValues(filter, 1);
     Object value = filter.values().getFirst();
     boolean equality = operator.equals("=") || operator.equals("<>");
-    return column
-        + " "
-        + operator
-        + " "
-        + (equality ? literal(value, column) : bound(value, column));
+    return equality
+        ? column + " " + operator + " " + literal(value, column)
+        : bound(column, operator, value);
   }
 
-  private static String bound(@Nullable Object value, String column) {
-    return value instanceof String text
-        ? FilterLiterals.bound(text, column)
-        : literal(value, column);
+  private static String bound(String column, String operator, @Nullable Object value) {
+    if (value instanceof BigDecimal number) {
+      return FilterLiterals.numberComparison(column, operator, number);
+    }
+    String limit =
+        value instanceof String text ? FilterLiterals.bound(text, column) : literal(value, column);
+    return column + " " + operator + " " + limit;
   }
 
   private static String membership(TableFilter filter, String column) {
