@@ -1,3 +1,4 @@
+import { compareNumerals } from '../../ui/decimals.ts';
 import { toNumber } from '../../ui/format.ts';
 import type { Tokens } from '../../ui/theme.ts';
 import { mixColors } from './colors.ts';
@@ -40,8 +41,9 @@ function matches({ operator, value, text }: ColorRule, cell: unknown): boolean {
   if (text != null) return String(cell).toLowerCase() === text.toLowerCase();
   const number = toNumber(cell);
   if (number === null || value == null) return false;
-  if (number === value) return operator === 'Equal' || operator === 'AtMost' || operator === 'AtLeast';
-  return number < value
+  const order = typeof cell === 'string' ? compareNumerals(cell, String(value)) : number - value;
+  if (order === 0) return operator === 'Equal' || operator === 'AtMost' || operator === 'AtLeast';
+  return order < 0
     ? operator === 'LessThan' || operator === 'AtMost'
     : operator === 'GreaterThan' || operator === 'AtLeast';
 }

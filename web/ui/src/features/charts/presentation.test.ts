@@ -347,6 +347,17 @@ describe('conditional colors', () => {
     expect(reportTexts(spec, numbers)).toContain('N: red if less than 0; amber if at most 0.');
   });
 
+  it.each([
+    [9007199254740992, '9007199254740992', '9007199254740993'],
+    [1e21, '1000000000000000000000', '1000000000000000000001'],
+    [-0.1, '-0.10', '-0.09999999999999999999'],
+  ])('should compare every digit of a cell with %d', (value, equal, greater) => {
+    const data = result({ n: 'DECIMAL' }, [[equal], [greater]]);
+    const t = tokensOf('light');
+    const paint = cellPainter(table({ rules: [{ operator: 'GreaterThan', value, color: 'Red' }] }), data, t);
+    expect(data.rows.map((row) => paint(row, 0)?.color)).toEqual([undefined, t.bad]);
+  });
+
   it.each(['light', 'dark'] as const)('should have a contrast of 4.5:1 in the %s theme', (theme) => {
     const luminance = (hex: string) =>
       [0.2126, 0.7152, 0.0722].reduce((sum, weight, i) => {

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { type ChartValueRange, loadChartValues, type ReportSpec } from '../../api/reports.ts';
+import { roundingError } from '../../ui/decimals.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { locale } from '../../ui/format.ts';
 import { asPeriod } from '../../ui/periods.ts';
@@ -139,7 +140,10 @@ function Comparison({ spec, source, condition, onChange }: ConditionFieldsProps 
             step="any"
             required
             defaultValue={Number.isNaN(condition.threshold) ? '' : condition.threshold}
-            onChange={(event) => onChange({ ...condition, threshold: event.target.valueAsNumber })}
+            onChange={({ target }) => {
+              target.setCustomValidity(roundingError(target.value));
+              onChange({ ...condition, threshold: target.valueAsNumber });
+            }}
           />
         </label>
       </div>

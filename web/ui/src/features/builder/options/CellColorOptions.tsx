@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { roundingError } from '../../../ui/decimals.ts';
 import { typeKind } from '../../../ui/format.ts';
 import { Plus, X } from '../../../ui/icons.ts';
 import { type CellColors, type ColorRule, OPERATORS, RULE_COLORS } from '../../charts/cellColors.ts';
@@ -106,6 +107,7 @@ function RuleFields({ label, rule, onChange }: RuleFieldsProps) {
   const numeric = rule.text == null;
   // The input can be empty while the user types; the rule keeps its last value.
   const [typed, setTyped] = useState<string>();
+  const error = numeric && roundingError(typed ?? '');
   return (
     <div className="color-rule">
       <select
@@ -144,12 +146,17 @@ function RuleFields({ label, rule, onChange }: RuleFieldsProps) {
         aria-label={`${label}: value`}
         {...(numeric ? { type: 'number', step: 'any' } : { maxLength: 1000 })}
         value={typed ?? rule.text ?? rule.value ?? ''}
-        onBlur={() => setTyped(undefined)}
+        onBlur={() => setTyped(error ? typed : undefined)}
         onChange={({ target: { value } }) => {
           setTyped(value);
           if (value !== '') onChange({ ...rule, ...(numeric ? { value: Number(value) } : { text: value }) });
         }}
       />
+      {error && (
+        <p className="sm bad" role="alert">
+          {error}
+        </p>
+      )}
     </div>
   );
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.Excerpts;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -21,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 public final class SchemaChecker {
   /** The type of a Kubernetes quantity, which no CRD schema can express. */
   static final String QUANTITY = "quantity";
+
+  /** The paths of numbers that are stored as doubles but compared with exact values. */
+  private static final Pattern THRESHOLD =
+      Pattern.compile("\\.(condition\\.threshold|rules\\[\\d+]\\.value)$");
 
   private final List<Problem> problems = new ArrayList<>();
 
@@ -81,6 +86,7 @@ public final class SchemaChecker {
       case "number" -> {
         if (require(path, value.isNumber(), value, "a number")) {
           checkRange(path, value, schema);
+          checkThreshold(path, value);
         }
       }
       case QUANTITY ->
@@ -171,6 +177,18 @@ public final class SchemaChecker {
     }
     if (schema.has("maximum") && number > schema.get("maximum").doubleValue()) {
       add(path, value.asText() + " is more than " + plain(schema.get("maximum")), null);
+    }
+  }
+
+  private void checkThreshold(String path, JsonNode value) {
+    double stored = value.doubleValue();
+    boolean exact =
+        Double.isFinite(stored) && BigDecimal.valueOf(stored).compareTo(value.decimalValue()) == 0;
+    if (!exact && THRESHOLD.matcher(path).find()) {
+      add(
+          path,
+          value.asText() + " would be rounded to " + stored,
+          "use at most 15 significant digits, or subtract the threshold in SQL and compare with 0");
     }
   }
 

@@ -62,6 +62,25 @@ class ResourceParserTest {
     assertThat(dashboard.getSpec().refresh().everySeconds()).isZero();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "kind: Report\nspec: {warehouseRef: {name: local}, title: T, schedule: {cron: '0 7 * * 1'}, content: {sql: SELECT 1}, format: Csv, recipients: [{mail: {users: [ada]}}], condition: {sql: SELECT 1, operator: Above, threshold: NUMBER}}",
+        "kind: Dashboard\nspec: {warehouseRef: {name: local}, title: T, charts: [{name: c, type: Table, sql: SELECT 1 AS v, display: {cellColors: [{column: v, rules: [{operator: Equal, color: Red, value: NUMBER}]}]}}]}"
+      })
+  void shouldRefuseAThresholdThatWouldBeRounded(String body) {
+    String text = "apiVersion: weir.dev/v1alpha1\nmetadata: {name: a}\n" + body;
+
+    for (String exact :
+        List.of("0", "0.10", "0.30000000000000004", "9007199254740992", "1.0e+30")) {
+      assertThat(ResourceParser.parse("a.yaml", text.replace("NUMBER", exact))).hasSize(1);
+    }
+    for (String rounded : List.of("9007199254740993", "1234567890123456.51", "1.0e+999")) {
+      assertThatThrownBy(() -> ResourceParser.parse("a.yaml", text.replace("NUMBER", rounded)))
+          .hasMessageContaining("would be rounded");
+    }
+  }
+
   @Test
   void shouldReadJsonAsItReadsYaml() {
     // Given
