@@ -1,5 +1,6 @@
 package dev.weir.engine.execution.duckdb;
 
+import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.PivotLists;
 import dev.weir.sql.EditedText;
@@ -22,6 +23,10 @@ final class PivotValues {
       " FROM duckdb_types() WHERE starts_with(type_name, '__pivot_enum_')";
 
   private static final String DESCRIBE = "DESCRIBE ";
+
+  private static final String LIST_HINT =
+      "A PIVOT has columns only for the values in its rows, after any filters. For fixed columns,"
+          + " list the values: ON column IN (…).";
 
   private PivotValues() {}
 
@@ -61,10 +66,24 @@ final class PivotValues {
       try {
         filled = filled.replacing(original, mark(i), values(connection, open.text()));
       } catch (SQLException e) {
-        throw errors.of(e, open, DESCRIBE.length());
+        throw explain(errors.of(e, open, DESCRIBE.length()));
       }
     }
     return filled;
+  }
+
+  /** Adds the remedy for missing columns. DuckDB has no error type for a result without any. */
+  private static WeirException explain(WeirException failure) {
+    String message = String.valueOf(failure.getMessage());
+    String hint = LIST_HINT;
+    if (message.startsWith("SELECT list is empty")) {
+      message = "the result has no columns";
+    } else if (failure.code() != ErrorCode.COLUMN_NOT_FOUND) {
+      return failure;
+    } else if (failure.hint() != null) {
+      hint = failure.hint() + " " + LIST_HINT;
+    }
+    return new WeirException(failure.code(), message, hint, failure.position(), failure.getCause());
   }
 
   private static String values(DuckDBConnection connection, String sql) throws SQLException {

@@ -95,6 +95,19 @@ class PivotIT {
   }
 
   @Test
+  void shouldExplainTheMissingColumnsOfAnEmptyPivot() {
+    for (String sql :
+        List.of(
+            "PIVOT empty ON k USING sum(n)",
+            "SELECT spring FROM (PIVOT empty ON k USING count(*) GROUP BY n)")) {
+      assertThatThrownBy(() -> node.run(sql))
+          .isInstanceOfSatisfying(
+              WeirException.class, e -> assertThat(e.hint()).contains("list the values"));
+      assertThat(columns(sql.replace("ON k", "ON k IN ('spring')"))).containsExactly("spring");
+    }
+  }
+
+  @Test
   void shouldReportErrorPosition() {
     assertThatThrownBy(() -> node.run("PIVOT sold ON saeson USING sum(n)"))
         .isInstanceOfSatisfying(
