@@ -40,7 +40,7 @@ public record ChartFileRequest(
     return toRows(result, GuestColumns.UNCHANGED);
   }
 
-  /** Like {@link #toRows(QueryHandle)}, for a viewer who may be a guest. */
+  /** Like {@link #toRows(QueryHandle)}, with the column names replaced by {@code names}. */
   public ReportRows toRows(QueryHandle result, GuestColumns names) {
     // The writer names a sheet after its chart's title.
     ObjectNode spec = JsonNodeFactory.instance.objectNode();
