@@ -165,17 +165,39 @@ class UnsavedChartsIT {
     assertThat(admin.post(chart + "csv", "{\"grain\": \"Quarter\"}").body())
         .contains("incomplete_through")
         .doesNotContain("comparison_note");
+    assertThat(firstNote(chart, weeks)).isEqualTo("c: " + changed);
+  }
+
+  @Test
+  void shouldMarkIncompletePeriodsInFiles() throws IOException, InterruptedException {
+    setUp("partial");
+    String query =
+        "{`table`: `#_sales`, `dimensions`: [{`field`: `sold`, `grain`: `Year`}], `measures`: [{`aggregate`: `Count`}], `filters`: [{`field`: `sold`, `operator`: `DateRange`, `max`: `2024-03-15`}]}";
+    String charts = "`charts`: [{`name`: `c`, `type`: `Table`, `structuredQuery`: " + query + "}]";
+    String chart =
+        access.put(admin, "Dashboard", "#-sales", charts.replace('`', '"')) + "/charts/c/";
+    String marked = "{\"markIncomplete\": true}";
+    String lastDay = ok(admin.post(chart + "data", marked)).at("/rows/0/2").asText();
+
+    assertThat(lastDay).isEqualTo("2024-03-15");
+    assertThat(admin.post(chart + "csv", marked).body())
+        .contains(",incomplete_through\r\n", "," + lastDay)
+        .isEqualTo(post(admin, "csv", "{`markIncomplete`: true, `query`: " + query + "}").body());
+    assertThat(admin.post(chart + "csv", "{}").body()).doesNotContain("incomplete");
+    assertThat(firstNote(chart, "{}")).contains("may be incomplete");
+  }
+
+  private String firstNote(String chart, String body) throws IOException, InterruptedException {
     HttpRequest excel =
         admin
             .request(chart + "excel")
             .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofString(weeks))
+            .POST(BodyPublishers.ofString(body))
             .build();
     try (HttpClient client = HttpClient.newHttpClient();
         ReadableWorkbook book =
             new ReadableWorkbook(client.send(excel, BodyHandlers.ofInputStream()).body())) {
-      assertThat(book.findSheet("Notes").orElseThrow().read().getFirst().getCellText(0))
-          .isEqualTo("c: " + changed);
+      return book.findSheet("Notes").orElseThrow().read().getFirst().getCellText(0);
     }
   }
 

@@ -24,10 +24,8 @@ import java.util.function.Supplier;
 
 /** Runs the query of a chart and encodes its rows. */
 final class ChartRunner {
-  static final String INCOMPLETE_PERIODS =
-      "The current period, and those at the ends of the data or of a date filter, may be incomplete.";
   private static final String UNMARKED_PERIODS =
-      INCOMPLETE_PERIODS + " Set 'markIncomplete' in the request to mark them.";
+      CompiledQuery.INCOMPLETE_PERIODS + " Set 'markIncomplete' in the request to mark them.";
   private static final String EQUAL_PARTS =
       "An incomplete period is compared with an equal part of the earlier one, but a comparison is not shortened if the data begins partway through the earlier period. Set 'markIncomplete' in the request to see which periods are affected.";
 

@@ -41,7 +41,8 @@ public final class QueryDownloads {
           "'title' has more than " + TITLE_MAX + " characters.",
           "Use a shorter title.");
     }
-    PreparedChart prepared = queries.prepareAny(caller, request, ResultOptions.FILE);
+    PreparedChart prepared =
+        queries.prepareAny(caller, request, ResultOptions.forFile(request.markIncomplete()));
     ChartDataRequest limit = new ChartDataRequest(null, null, null, request.rowsMax(), null);
     return files.write(
         "chart", title == null || title.isBlank() ? null : title, prepared, limit, format);

@@ -95,7 +95,7 @@ public final class StructuredQueryService {
     List<String> notices = new ArrayList<>(compiled(prepared).notices());
     if (QueryCompiler.groupsByPeriod(request.query())
         && !QueryCompiler.comparesPeriods(request.query())) {
-      notices.add(ChartRunner.INCOMPLETE_PERIODS);
+      notices.add(CompiledQuery.INCOMPLETE_PERIODS);
     }
     return ChartRunner.explained(
         gateway, prepared, () -> runner.apply(prepared.request(), notices));

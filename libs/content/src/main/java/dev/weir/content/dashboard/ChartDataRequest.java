@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param crossFilters the marks selected on charts; each filters all charts but its own
  * @param grain replaces the calendar grain of a structured chart; null for the chart's own
  * @param markIncomplete true to append the column {@code _incomplete} to a structured chart with
- *     periods; files ignore it
+ *     periods; a file names it {@code incomplete_through}
  */
 public record ChartDataRequest(
     @Nullable Map<String, FilterValue> filters,

@@ -303,7 +303,7 @@ public final class DashboardView {
 
   private ResultOptions options(Chart chart, StructuredQuery query, Output output) {
     return switch (output) {
-      case FILE -> ResultOptions.FILE;
+      case FILE -> ResultOptions.forFile(request.markIncomplete());
       case CONDITION -> ResultOptions.markingComparisons(query);
       case LOOKUP, SELF_CONTAINED -> ResultOptions.PLAIN;
       case CHART, DRILL ->

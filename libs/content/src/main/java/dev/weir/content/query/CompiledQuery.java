@@ -37,6 +37,10 @@ public record CompiledQuery(
    */
   public static final String INCOMPLETE = "_incomplete";
 
+  /** The notice of a result whose incomplete periods are not marked. */
+  public static final String INCOMPLETE_PERIODS =
+      "The current period, and those at the ends of the data or of a date filter, may be incomplete.";
+
   /**
    * The result column with the first day of the data, as an ISO date string, in the rows whose
    * earlier period contains that day but starts before it. It is NULL in other rows.

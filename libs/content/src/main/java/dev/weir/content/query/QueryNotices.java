@@ -48,6 +48,10 @@ final class QueryNotices {
       notices.add(
           "The date range has more than 100,000 periods, so empty ones may be omitted. Use a coarser time grain or a shorter range.");
     }
+    boolean marked = options.markIncomplete() || QueryCompiler.comparesPeriods(query);
+    if (options.labels() && !marked && QueryCompiler.groupsByPeriod(query)) {
+      notices.add(CompiledQuery.INCOMPLETE_PERIODS);
+    }
     return notices.stream().distinct().toList();
   }
 

@@ -25,7 +25,7 @@ public record ResultOptions(
   /** The result for API clients, and of the SQL that users see. */
   public static final ResultOptions PLAIN = new ResultOptions(false, false, false);
 
-  public static final ResultOptions FILE = new ResultOptions(true, false, false, true, null);
+  public static final ResultOptions FILE = forFile(false);
 
   private static final Set<ChartType> WITH_AXIS =
       Set.of(ChartType.TIME_SERIES, ChartType.LINE, ChartType.AREA, ChartType.BAR);
@@ -37,6 +37,11 @@ public record ResultOptions(
 
   public ResultOptions withComparisonNote(@Nullable String note) {
     return new ResultOptions(labels, markIncomplete, fillPeriods, markBeginning, note);
+  }
+
+  /** Returns the options for a file. Marking is optional, because it adds a column. */
+  public static ResultOptions forFile(@Nullable Boolean markIncomplete) {
+    return new ResultOptions(true, Boolean.TRUE.equals(markIncomplete), false, true, null);
   }
 
   /** Returns the options for plain rows that mark the periods that are compared only in part. */

@@ -23,7 +23,7 @@ final class ResultSql {
   private static final String GROUPS = "_groups";
   private static final String POSITIONS = FilterReach.POSITIONS;
 
-  /** A CSV file has no place for notices, so these columns describe its comparisons. */
+  /** A CSV file has no place for notices, so these columns describe its periods. */
   private static final String INCOMPLETE_IN_FILE = "incomplete_through";
 
   private static final String BEGINS_IN_FILE = "data_begins";
@@ -85,10 +85,10 @@ final class ResultSql {
     }
     if (extent != null && (options.markIncomplete() || comparesInFile)) {
       from.append("\nCROSS JOIN _extent");
-      String name = options.markIncomplete() ? CompiledQuery.INCOMPLETE : INCOMPLETE_IN_FILE;
+      String name = options.labels() ? INCOMPLETE_IN_FILE : CompiledQuery.INCOMPLETE;
       columns.add(extent.incomplete(value(axis.dimension())) + " AS " + name);
       if (options.markBeginning() && QueryCompiler.comparesPeriods(query)) {
-        String begins = options.markIncomplete() ? CompiledQuery.BEGINS : BEGINS_IN_FILE;
+        String begins = options.labels() ? BEGINS_IN_FILE : CompiledQuery.BEGINS;
         columns.add(extent.begins(value(axis.dimension())) + " AS " + begins);
       }
     }
