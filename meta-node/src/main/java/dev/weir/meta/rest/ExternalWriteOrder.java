@@ -79,10 +79,15 @@ public final class ExternalWriteOrder {
    * only then omits the parameter.
    */
   private static boolean declinesToWait(RestRequest request) {
-    return "backlog=skip".equals(request.header("Prefer"))
-        || String.valueOf(request.header("User-Agent")).startsWith("duckdb/")
+    return skipsBacklog(request)
         || (String.valueOf(request.header("X-Client-Version")).startsWith("Apache Iceberg")
             && !request.query().containsKey(RESTCatalogProperties.SNAPSHOTS_QUERY_PARAMETER));
+  }
+
+  /** Returns whether none of the client's loads wait. Its commits have the same headers. */
+  private static boolean skipsBacklog(RestRequest request) {
+    return "backlog=skip".equals(request.header("Prefer"))
+        || String.valueOf(request.header("User-Agent")).startsWith("duckdb/");
   }
 
   /**
@@ -158,6 +163,7 @@ public final class ExternalWriteOrder {
             user(call),
             snapshot.orElse(0),
             appends,
+            skipsBacklog(call.request()),
             commitInterval(table.properties())));
   }
 

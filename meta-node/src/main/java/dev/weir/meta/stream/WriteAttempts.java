@@ -45,6 +45,8 @@ public final class WriteAttempts {
    *
    * @param table the table's UUID
    * @param user the principal's ID
+   * @param skipsBacklog whether the client's loads never wait, so that a recorded load belongs to
+   *     another job of the user
    * @param commitInterval the longest time that a write can take between two commits of the stream
    */
   public record Write(
@@ -53,13 +55,15 @@ public final class WriteAttempts {
       String user,
       long snapshotId,
       boolean onlyAppends,
+      boolean skipsBacklog,
       Duration commitInterval) {
     private byte[] retryKey() {
       return StreamKeys.writeAttempt(tenant, table, user, Long.toString(snapshotId));
     }
 
     private byte[] repetitionKey() {
-      return StreamKeys.writeAttempt(tenant, table, user, onlyAppends ? "append" : "change");
+      String kind = (onlyAppends ? "append" : "change") + (skipsBacklog ? "-skip" : "");
+      return StreamKeys.writeAttempt(tenant, table, user, kind);
     }
   }
 
@@ -136,7 +140,8 @@ public final class WriteAttempts {
     if (retried.isPresent()) {
       return retried.getAsLong() <= state.applied() ? OptionalLong.empty() : retried;
     }
-    if (hasLoaded(write.user(), state, LOAD_WINDOW.plus(write.commitInterval()))
+    if (!write.skipsBacklog()
+        && hasLoaded(write.user(), state, LOAD_WINDOW.plus(write.commitInterval()))
         && !log.read(view -> BacklogBarrier.hasError(view, state))) {
       return OptionalLong.empty();
     }

@@ -120,8 +120,28 @@ class ExternalWriteLimitsIT {
     assertThat(attempts.begin(write("bob", 1))).hasValue(2);
   }
 
+  @Test
+  void shouldSeparateAClientThatSkipsTheBacklogFromTheUsersOtherJobs() {
+    setLog(0, 1);
+    assertThat(attempts.begin(write("ada", 1))).hasValue(1);
+    setLog(1, 2);
+    attempts.recordLoad(TENANT, table, "ada");
+
+    assertThat(attempts.begin(skippingWrite(2))).hasValue(2);
+
+    attempts.finish(write("ada", 1));
+    setLog(2, 3);
+    assertThat(attempts.begin(skippingWrite(3))).isEmpty();
+  }
+
+  private WriteAttempts.Write skippingWrite(long snapshotId) {
+    return new WriteAttempts.Write(
+        TENANT, table, "ada", snapshotId, false, true, Duration.ofSeconds(5));
+  }
+
   private WriteAttempts.Write write(String user, long snapshotId) {
-    return new WriteAttempts.Write(TENANT, table, user, snapshotId, false, Duration.ofSeconds(5));
+    return new WriteAttempts.Write(
+        TENANT, table, user, snapshotId, false, false, Duration.ofSeconds(5));
   }
 
   private void setLog(long applied, long appended) {

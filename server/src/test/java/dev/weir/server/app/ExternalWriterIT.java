@@ -40,6 +40,7 @@ class ExternalWriterIT {
   private static HttpServer http;
   private static RESTSessionCatalog client;
   private static volatile Callable<?> beforeCommit = () -> null;
+  private static volatile boolean asDuckDb;
 
   @BeforeAll
   static void start(@TempDir Path root) throws IOException {
@@ -61,6 +62,7 @@ class ExternalWriterIT {
   @AfterEach
   void stopStreaming() {
     beforeCommit = () -> null;
+    asDuckDb = false;
   }
 
   @AfterAll
@@ -156,6 +158,25 @@ class ExternalWriterIT {
   }
 
   @Test
+  void shouldNotBeginAWriteByDuckDbWithTheLoadOfAnotherJob() throws Exception {
+    TestingLog sender = create("jobs");
+    local.run(
+        "ALTER TABLE jobs SET (commit_interval = '1 hour', 'commit.retry.num-retries' = '0')");
+    sender.awaitVisible(sender.append("{'id':2}"));
+    Table unused = load("jobs");
+    var earlier = sender.append("{'id':1}");
+    asDuckDb = true;
+
+    assertThatThrownBy(() -> deleteAll(load("jobs")))
+        .isInstanceOf(CommitFailedException.class)
+        .hasMessageContaining("Earlier streamed rows");
+    sender.awaitVisible(earlier);
+    deleteAll(load("jobs"));
+
+    assertThat(rows("jobs")).isEqualTo("[]");
+  }
+
+  @Test
   void shouldAppendWithoutAKeyButNotDeleteWhileTheBacklogFails() throws Exception {
     local.run("CREATE TABLE u AS SELECT 1 AS id");
     local.run("ALTER TABLE u SET (stream_cluster = 'missing', 'commit.retry.num-retries' = '0')");
@@ -206,6 +227,10 @@ class ExternalWriterIT {
     try (exchange) {
       Map<String, String> headers = new HashMap<>();
       exchange.getRequestHeaders().forEach((name, values) -> headers.put(name, values.getFirst()));
+      if (asDuckDb) {
+        headers.keySet().removeIf("User-Agent"::equalsIgnoreCase);
+        headers.put("User-Agent", "duckdb/v1.5.5(linux_amd64)");
+      }
       if (exchange.getRequestMethod().equals("POST")
           && !exchange.getRequestURI().getPath().endsWith("/metrics")) {
         beforeCommit.call();
