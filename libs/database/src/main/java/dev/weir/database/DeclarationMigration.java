@@ -46,7 +46,7 @@ final class DeclarationMigration {
   }
 
   private static int migrateStored(Connection connection, Key key) throws SQLException {
-    Optional<String> unmarked =
+    Optional<ObjectNode> marked =
         JdbcStatements.find(
                 connection,
                 "SELECT * FROM content" + BY_KEY + " AND uid IS NULL FOR UPDATE",
@@ -54,14 +54,18 @@ final class DeclarationMigration {
                 key.tenant(),
                 key.kind(),
                 key.name())
-            .flatMap(DeclarationMigration::unmark);
-    if (unmarked.isEmpty() || wasAdopted(connection, key)) {
+            .filter(row -> ContentIdentity.isMarkedAsDeclared(resource(row)));
+    if (marked.isEmpty()) {
+      return 0;
+    }
+    List<Version> versions = listVersions(connection, key);
+    if (wasAdopted(versions) || (isTrusted(marked.get()) && !wasMarkedByUser(versions))) {
       return 0;
     }
     return JdbcStatements.update(
         connection,
         "UPDATE content SET resource = ?" + BY_KEY,
-        unmarked.get(),
+        unmark(marked.get()),
         key.tenant(),
         key.kind(),
         key.name());
@@ -76,7 +80,8 @@ final class DeclarationMigration {
                 key.tenant(),
                 key.name())
             .filter(row -> !row.has("uid"))
-            .flatMap(row -> unmark(row).map(resource -> row.put("resource", resource)));
+            .filter(row -> ContentIdentity.isMarkedAsDeclared(resource(row)) && !isTrusted(row))
+            .map(row -> row.put("resource", unmark(row)));
     if (unmarked.isEmpty()) {
       return 0;
     }
@@ -88,34 +93,47 @@ final class DeclarationMigration {
         key.name());
   }
 
-  /** Returns a row's resource without the annotation; empty if that is absent or trusted. */
-  private static Optional<String> unmark(ObjectNode row) {
-    String resource = row.path("resource").asText();
-    String trusted =
-        ContentIdentity.unbound(
-                RowJson.parse(resource),
-                row.path("owner").asText(),
-                row.path("authors").textValue())
-            .withoutUntrustedMark(resource);
-    return trusted.equals(resource) ? Optional.empty() : Optional.of(trusted);
+  private static boolean isTrusted(ObjectNode row) {
+    return ContentIdentity.unbound(
+            resource(row), row.path("owner").asText(), row.path("authors").textValue())
+        .declared();
+  }
+
+  private static ObjectNode resource(ObjectNode row) {
+    return RowJson.parse(row.path("resource").asText());
+  }
+
+  private static String unmark(ObjectNode row) {
+    return ContentIdentity.withoutMark(row.path("resource").asText());
+  }
+
+  private static List<Version> listVersions(Connection connection, Key key) throws SQLException {
+    return JdbcStatements.list(
+        connection,
+        "SELECT saved_by, resource FROM content_version" + BY_KEY + " ORDER BY version",
+        row ->
+            new Version(
+                row.getString(1),
+                ContentIdentity.isMarkedAsDeclared(RowJson.parse(row.getString(2)))),
+        key.tenant(),
+        key.kind(),
+        key.name());
+  }
+
+  /**
+   * Returns whether the present annotation first appears in a user's version. An editor who changes
+   * no query does not become an author.
+   */
+  private static boolean wasMarkedByUser(List<Version> versions) {
+    List<Version> newestFirst = versions.reversed().stream().takeWhile(Version::marked).toList();
+    return !newestFirst.isEmpty() && !newestFirst.getLast().savedBy().equals(Ids.BUILT_IN_ADMIN);
   }
 
   /**
    * Returns whether the history shows that a resource adopted a user's object: it begins without
    * the annotation, and only the built-in administrator saved it. Reports have no history.
    */
-  private static boolean wasAdopted(Connection connection, Key key) throws SQLException {
-    List<Version> versions =
-        JdbcStatements.list(
-            connection,
-            "SELECT saved_by, resource FROM content_version" + BY_KEY + " ORDER BY version",
-            row ->
-                new Version(
-                    row.getString(1),
-                    ContentIdentity.isMarkedAsDeclared(RowJson.parse(row.getString(2)))),
-            key.tenant(),
-            key.kind(),
-            key.name());
+  private static boolean wasAdopted(List<Version> versions) {
     return !versions.isEmpty()
         && !versions.getFirst().marked()
         && versions.getLast().marked()

@@ -37,8 +37,9 @@ public final class TestingUnboundContent {
     store(database, marked("applied", "admin", "admin"));
     store(database, marked("edited", "admin", "ada"));
     store(database, marked("forged", "ada", "admin"));
-    storeWithHistory(database, "adopted", "admin");
-    storeWithHistory(database, "carried", "ada");
+    storeWithHistory(database, "adopted", "ada", "admin", "admin");
+    storeWithHistory(database, "carried", "ada", "ada", "admin");
+    insertEditedByUser(database);
     trash(database, marked("discarded", "ada", "ada"));
     trash(database, report("trashed", "kept"));
     store(database, row("model", "trips", 10, "", "{}"));
@@ -50,6 +51,12 @@ public final class TestingUnboundContent {
             20,
             "",
             "{\"charts\": [{\"structuredQuery\": {\"model\": \"trips\"}}]}"));
+  }
+
+  /** Stores two notebooks of the administrator. A user added the annotation of the first. */
+  public static void insertEditedByUser(MetadataDatabase database) {
+    storeWithHistory(database, "annotated", "admin", "ada", "admin");
+    storeWithHistory(database, "retitled", "admin", "admin", "ada");
   }
 
   /** Checks the references after the migration. */
@@ -68,25 +75,34 @@ public final class TestingUnboundContent {
     assertThat(resolve(database, ContentKind.REPORT, "taken")).isEqualTo("ops~taken-2");
     assertThat(resolve(database, ContentKind.REPORT, "trashed-2")).isEqualTo("ops~kept");
     for (String slug :
-        List.of("applied", "edited", "forged", "adopted", "carried", "discarded-2")) {
+        List.of(
+            "applied",
+            "edited",
+            "forged",
+            "adopted",
+            "carried",
+            "annotated",
+            "retitled",
+            "discarded-2")) {
       StoredContent stored =
           new ContentRepository(database)
               .find(new ContentKey("t", ContentKind.NOTEBOOK, slug))
               .orElseThrow();
       assertThat(stored.summary().identity().declared())
           .as(slug)
-          .isEqualTo(slug.equals("applied") || slug.equals("adopted"))
+          .isEqualTo(List.of("applied", "adopted", "retitled").contains(slug))
           .isEqualTo(stored.resource().contains("managed-by"));
     }
   }
 
-  /** Stores a user's notebook that {@code marker} annotated and the administrator saved last. */
-  private static void storeWithHistory(MetadataDatabase database, String slug, String marker) {
-    ObjectNode current = marked(slug, "ada", "ada").put("version", 3);
+  /** Stores a notebook that {@code marker} annotated and {@code editor} saved last. */
+  private static void storeWithHistory(
+      MetadataDatabase database, String slug, String owner, String marker, String editor) {
+    ObjectNode current = marked(slug, owner, owner).put("version", 3);
     store(database, current);
-    storeVersion(database, row("notebook", slug, 10, "", "{}"), 1, "ada");
+    storeVersion(database, row("notebook", slug, 10, "", "{}"), 1, owner);
     storeVersion(database, current, 2, marker);
-    storeVersion(database, current, 3, "admin");
+    storeVersion(database, current, 3, editor);
   }
 
   private static void storeVersion(

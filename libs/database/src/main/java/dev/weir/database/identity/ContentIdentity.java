@@ -53,7 +53,12 @@ public record ContentIdentity(String id, boolean declared, Map<ContentName, Stri
    * would consider the object up to date.
    */
   public String withoutUntrustedMark(String resource) {
-    if (declared || !resource.contains(MANAGED_BY)) {
+    return declared ? resource : withoutMark(resource);
+  }
+
+  /** Removes the {@code managed-by} annotation from a stored resource. */
+  public static String withoutMark(String resource) {
+    if (!resource.contains(MANAGED_BY)) {
       return resource;
     }
     JsonNode document = InternalJson.readTree(JsonMappers.EXACT_DECIMALS, resource);

@@ -173,6 +173,8 @@ class DatabaseDumpIT {
     insertDeclared(old, "edited", "admin", "ada\nadmin");
     insertDeclared(old, "forged", "ada", "admin");
     insertDeclared(old, "team", Teams.id("sales"), Teams.id("sales"));
+    TestingUnboundContent.insertEditedByUser(old);
+    update(old, "UPDATE content SET uid = slug, declared = 1, refs = '{}' WHERE uid IS NULL");
     MetadataDatabase target = postgres();
 
     prepare(target, dump(old), IN_PLACE).load();
@@ -180,7 +182,7 @@ class DatabaseDumpIT {
     assertThat(new ContentRepository(target).list("t", ContentKind.NOTEBOOK))
         .filteredOn(summary -> summary.identity().declared())
         .extracting(summary -> summary.key().slug())
-        .containsExactlyInAnyOrder("applied", "team");
+        .containsExactlyInAnyOrder("applied", "retitled", "team");
   }
 
   private static void insertDeclared(
