@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * The positions of one data file's deleted rows. SQL refers to a bitmap by its {@link #handle}. The
@@ -165,6 +166,10 @@ public final class DeleteBitmap {
   }
 
   private long[] page(long number) {
+    return loadPage(number, System::nanoTime);
+  }
+
+  long[] loadPage(long number, LongSupplier nanoTime) {
     if (!file.pageNumbers().contains(number)) {
       return EMPTY_PAGE;
     }
@@ -183,7 +188,7 @@ public final class DeleteBitmap {
       throw unreadable(e);
     }
     synchronized (PAGES) {
-      long now = System.nanoTime();
+      long now = nanoTime.getAsLong();
       PAGES.put(key, new Page(words, now));
       while (PAGES.size() > CACHED_PAGES_MAX
           || now - PAGES.firstEntry().getValue().loadedNanos() > PAGE_NANOS) {

@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -95,6 +96,21 @@ class DeleteBitmapTest {
 
     assertThatThrownBy(() -> positionsOf(bitmap)).isInstanceOf(WeirException.class);
     assertThat(bitmap.isDamaged()).isTrue();
+    bitmap.release();
+  }
+
+  @Test
+  void shouldEvictOnlyOldPagesWhileTheCacheHasRoom() throws IOException {
+    DeleteBitmap bitmap = open(List.of(1L, PAGE + 2, 2 * PAGE + 3));
+    long start = System.nanoTime();
+    long later = start + Duration.ofMinutes(6).toNanos();
+    long[] old = bitmap.loadPage(0, () -> start);
+    long[] recent = bitmap.loadPage(1, () -> start + Duration.ofMinutes(2).toNanos());
+
+    assertThat(bitmap.loadPage(2, () -> later)).startsWith(1L << 3);
+
+    assertThat(bitmap.loadPage(1, () -> later)).isSameAs(recent);
+    assertThat(bitmap.loadPage(0, () -> later)).isNotSameAs(old).isEqualTo(old);
     bitmap.release();
   }
 
