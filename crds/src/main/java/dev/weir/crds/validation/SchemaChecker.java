@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.Excerpts;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -26,6 +27,9 @@ public final class SchemaChecker {
   /** The paths of numbers that are stored as doubles but compared with exact values. */
   private static final Pattern THRESHOLD =
       Pattern.compile("\\.(condition\\.threshold|rules\\[\\d+]\\.value)$");
+
+  /** Keeps the long approximation of a fraction valid, such as 1/3 with 20 digits. */
+  private static final double THRESHOLD_ERROR_MAX = 1e-9;
 
   private final List<Problem> problems = new ArrayList<>();
 
@@ -182,9 +186,14 @@ public final class SchemaChecker {
 
   private void checkThreshold(String path, JsonNode value) {
     double stored = value.doubleValue();
-    boolean exact =
-        Double.isFinite(stored) && BigDecimal.valueOf(stored).compareTo(value.decimalValue()) == 0;
-    if (!exact && THRESHOLD.matcher(path).find()) {
+    boolean retained =
+        Double.isFinite(stored)
+            && BigDecimal.valueOf(stored)
+                    .subtract(value.decimalValue(), MathContext.DECIMAL64)
+                    .abs()
+                    .doubleValue()
+                < THRESHOLD_ERROR_MAX;
+    if (!retained && THRESHOLD.matcher(path).find()) {
       add(
           path,
           value.asText() + " would be rounded to " + stored,

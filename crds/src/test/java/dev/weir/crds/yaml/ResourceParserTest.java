@@ -71,9 +71,15 @@ class ResourceParserTest {
   void shouldRefuseAThresholdThatWouldBeRounded(String body) {
     String text = "apiVersion: weir.dev/v1alpha1\nmetadata: {name: a}\n" + body;
 
-    for (String exact :
-        List.of("0", "0.10", "0.30000000000000004", "9007199254740992", "1.0e+30")) {
-      assertThat(ResourceParser.parse("a.yaml", text.replace("NUMBER", exact))).hasSize(1);
+    for (String valid :
+        List.of(
+            "0",
+            "0.10",
+            "0.33333333333333333333",
+            "0.30000000000000004",
+            "9007199254740992",
+            "1.0e+30")) {
+      assertThat(ResourceParser.parse("a.yaml", text.replace("NUMBER", valid))).hasSize(1);
     }
     for (String rounded : List.of("9007199254740993", "1234567890123456.51", "1.0e+999")) {
       assertThatThrownBy(() -> ResourceParser.parse("a.yaml", text.replace("NUMBER", rounded)))
