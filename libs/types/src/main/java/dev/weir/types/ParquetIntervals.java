@@ -11,7 +11,8 @@ import org.apache.arrow.vector.types.pojo.Field;
 
 /**
  * Refuses the intervals that Parquet cannot hold. It stores unsigned parts and the time as 32 bits
- * of milliseconds, to which DuckDB truncates. Stateless.
+ * of milliseconds, to which DuckDB truncates. DuckDB also writes each 24 hours as a day, which
+ * compares equal. Stateless.
  */
 public final class ParquetIntervals {
   private static final String INEXACT =
@@ -30,6 +31,14 @@ public final class ParquetIntervals {
     return inexact.isEmpty()
         ? ""
         : " WHERE CASE WHEN " + inexact + " THEN error('" + INEXACT + "') ELSE true END";
+  }
+
+  /**
+   * Returns further options for COPY, with a leading comma; empty if no column has intervals. A
+   * dictionary would merge intervals that compare equal, such as 1 month and 30 days.
+   */
+  public static String copyOptions(List<Field> fields) {
+    return anyInexact(fields, _ -> "NULL").isEmpty() ? "" : ", DICTIONARY_SIZE_LIMIT 0";
   }
 
   /** Throws VALUE_ERROR with the hint if the guard caused the failure. */

@@ -66,7 +66,7 @@ public final class ResultFile implements AutoCloseable {
     copy(
         rows,
         columns -> select(columns, ResultFile::csvValue, ResultFile::csvName),
-        "FORMAT csv, HEADER true" + lineEnd);
+        _ -> "FORMAT csv, HEADER true" + lineEnd);
     if (options.excelCsv()) {
       Path marked = directory.resolve("marked");
       try (OutputStream out = Files.newOutputStream(marked)) {
@@ -84,7 +84,7 @@ public final class ResultFile implements AutoCloseable {
         columns ->
             select(columns, ResultFile::parquetValue, UnaryOperator.identity())
                 + ParquetIntervals.guard(columns, i -> "r.c" + i),
-        "FORMAT parquet, COMPRESSION zstd");
+        columns -> "FORMAT parquet, COMPRESSION zstd" + ParquetIntervals.copyOptions(columns));
   }
 
   /**
@@ -120,14 +120,18 @@ public final class ResultFile implements AutoCloseable {
     }
   }
 
-  private void copy(ArrowResultSource rows, Function<List<Field>, String> query, String format)
+  private void copy(
+      ArrowResultSource rows,
+      Function<List<Field>, String> query,
+      Function<List<Field>, String> format)
       throws IOException {
     String target = SqlText.string(path.toString());
     scan(
         rows,
         (statement, columns) ->
             statement.execute(
-                "COPY (%s) TO %s (%s)".formatted(query.apply(columns), target, format)));
+                "COPY (%s) TO %s (%s)"
+                    .formatted(query.apply(columns), target, format.apply(columns))));
   }
 
   private void scan(ArrowResultSource rows, ArrowStreamScanner.Scan scan) throws IOException {

@@ -106,6 +106,25 @@ class ResultFileTest {
   }
 
   @Test
+  void shouldNotMergeIntervalsThatCompareEqual() throws Exception {
+    try (ResultFile file = ResultFile.create(FileOptions.EXPORT);
+        Connection engine = DriverManager.getConnection("jdbc:duckdb:")) {
+      file.writeParquet(
+          rows(
+              "SELECT t::INTERVAL AS v FROM unnest(['30 days', '1 month', '1192 hours']) a(t), range(100)"));
+      var written =
+          engine
+              .createStatement()
+              .executeQuery(
+                  "SELECT list_sort(list(DISTINCT v::VARCHAR))::VARCHAR FROM read_parquet('"
+                      + file.path()
+                      + "')");
+      assertThat(written.next()).isTrue();
+      assertThat(written.getString(1)).contains("1 month", "30 days", "49 days 16:00:00");
+    }
+  }
+
+  @Test
   void shouldEscapeFormulasButNotNegativeNumbers() throws IOException {
     String text =
         csv(

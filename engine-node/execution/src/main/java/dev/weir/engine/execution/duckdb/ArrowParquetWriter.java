@@ -36,7 +36,8 @@ public final class ArrowParquetWriter implements AutoCloseable {
   }
 
   /**
-   * Writes all of {@code rows} to a file. The caller retains ownership of the reader.
+   * Writes all of {@code rows} to a file. DuckDB may close the reader, so closing it must be
+   * idempotent.
    *
    * @param file a path that does not exist yet
    * @throws IOException if the stream fails or the file cannot be written
@@ -56,7 +57,9 @@ public final class ArrowParquetWriter implements AutoCloseable {
               + ParquetIntervals.guard(fields, i -> SqlText.name(fields.get(i).getName()))
               + ") TO "
               + SqlText.string(file.toString())
-              + " (FORMAT parquet)");
+              + " (FORMAT parquet"
+              + ParquetIntervals.copyOptions(fields)
+              + ")");
     } catch (SQLException failure) {
       ParquetIntervals.throwIfRefused(
           failure, "No rows were written. Send the intervals as strings.");

@@ -1,0 +1,52 @@
+package dev.weir.engine.execution.duckdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.error.WeirException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.memory.RootAllocator;
+import org.apache.arrow.vector.ipc.ArrowReader;
+import org.duckdb.DuckDBResultSet;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ArrowParquetWriterTest {
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%s", "[NULL, {'i': %s}]"})
+  void shouldWriteAnIntervalExactlyOrNotAtAll(String shape) throws Exception {
+    assertThat(
+            writeAndRead(shape.formatted("if(range < 50, INTERVAL '30 days', INTERVAL '1 month')")))
+        .contains("30 days", "1 month");
+    assertThatThrownBy(() -> writeAndRead(shape.formatted("INTERVAL '1 microsecond'")))
+        .isInstanceOf(WeirException.class)
+        .hasMessageContaining("has microseconds");
+  }
+
+  private String writeAndRead(String value) throws Exception {
+    Path file = folder.resolve(value.hashCode() + ".parquet");
+    try (BufferAllocator allocator = new RootAllocator();
+        ArrowParquetWriter writer = new ArrowParquetWriter(allocator);
+        Connection engine = DriverManager.getConnection("jdbc:duckdb:");
+        Statement statement = engine.createStatement()) {
+      try (DuckDBResultSet rows =
+          (DuckDBResultSet)
+              statement.executeQuery("SELECT " + value + " AS \"a %\" FROM range(100)")) {
+        writer.write((ArrowReader) rows.arrowExportStream(allocator, 100), file);
+      }
+      try (ResultSet written =
+          statement.executeQuery("SELECT list(#1)::VARCHAR FROM '" + file + "'")) {
+        assertThat(written.next()).isTrue();
+        return written.getString(1);
+      }
+    }
+  }
+}
