@@ -170,7 +170,7 @@ class UnsavedChartsIT {
 
   @Test
   void shouldMarkIncompletePeriodsInFiles() throws IOException, InterruptedException {
-    setUp("partial");
+    setUp("periodfiles");
     String query =
         "{`table`: `#_sales`, `dimensions`: [{`field`: `sold`, `grain`: `Year`}], `measures`: [{`aggregate`: `Count`}], `filters`: [{`field`: `sold`, `operator`: `DateRange`, `max`: `2024-03-15`}]}";
     String charts = "`charts`: [{`name`: `c`, `type`: `Table`, `structuredQuery`: " + query + "}]";
