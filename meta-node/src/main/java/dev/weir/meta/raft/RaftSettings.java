@@ -125,7 +125,8 @@ final class RaftSettings {
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
     RaftServerConfigKeys.Log.setPurgeGap(
         properties, (int) Math.min(1024, config.snapshotEveryEntries()));
-    RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("8MB"));
+    // A snapshot frees only closed segments, and the open one stays on the heap.
+    RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("2MB"));
     RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
     // Set the segment count so high that only the size limit of the cache applies. If the count is
     // exceeded, Ratis 3.3 can deadlock when closing the log, because closing holds the lock that
