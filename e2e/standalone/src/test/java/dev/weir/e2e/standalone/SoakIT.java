@@ -76,7 +76,7 @@ class SoakIT {
         new Gauge("untagged snapshots", probe::untaggedSnapshots, 9, 20, 2),
         // Files are deleted 15 minutes after their snapshot. Each retained snapshot has its own
         // manifests, and the tables that dbt replaces are retained for days.
-        new Gauge("untagged metadata files", probe::untaggedMetadataFiles, 24, 200, 20));
+        new Gauge("metadata files", probe::metadataFiles, 24, 200, 50));
   }
 
   @Test

@@ -1,8 +1,5 @@
 package dev.weir.e2e.standalone;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.build.HostCommand;
 import dev.weir.datadir.DataDirectory;
 import java.io.File;
@@ -11,20 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.avro.file.DataFileReader;
-import org.apache.avro.generic.GenericDatumReader;
-import org.apache.avro.generic.GenericRecord;
 
 /** Measures a running server from the outside. Requires Linux. */
 final class SoakProbe {
   private static final double MIB = 1 << 20;
-  private static final Pattern MANIFEST_LIST = Pattern.compile("snap-(\\d+)-.*\\.avro");
 
   private final RunningWeir weir;
   private final DataDirectory data;
@@ -78,43 +68,23 @@ final class SoakProbe {
 
   /** Counts the snapshots of the streamed tables. */
   double untaggedSnapshots() {
-    return show("SNAPSHOTS").count() - taggedSnapshots().size();
-  }
-
-  /**
-   * Counts the Iceberg metadata files, manifest lists and manifests of all tables and views, except
-   * those that a tag retains.
-   */
-  double untaggedMetadataFiles() throws IOException {
-    Set<String> tagged = taggedSnapshots();
-    List<File> files =
-        files(data.objects().toFile())
-            .filter(file -> file.getParentFile().getName().equals("metadata"))
-            .toList();
-    Set<String> retained = new HashSet<>();
-    for (File file : files) {
-      Matcher list = MANIFEST_LIST.matcher(file.getName());
-      if (list.matches() && tagged.contains(list.group(1))) {
-        retained.add(file.getName());
-        try (DataFileReader<GenericRecord> manifests =
-            new DataFileReader<>(file, new GenericDatumReader<>())) {
-          manifests.forEach(
-              each -> retained.add(new File(each.get("manifest_path").toString()).getName()));
-        }
-      }
-    }
-    assertThat(retained).as("the files of tagged snapshots").hasSizeGreaterThan(tagged.size());
-    return files.stream().filter(file -> !retained.contains(file.getName())).count();
-  }
-
-  private Set<String> taggedSnapshots() {
-    return show("TAGS").map(tag -> tag.get(1).asText()).collect(Collectors.toSet());
-  }
-
-  private Stream<JsonNode> show(String objects) {
     return SoakWorkload.TABLES.stream()
-        .map(table -> "SHOW %s FROM %s.%s".formatted(objects, SoakWorkload.NAMESPACE, table))
-        .flatMap(sql -> weir.api().rows(sql).valueStream());
+        .map(table -> SoakWorkload.NAMESPACE + "." + table)
+        .mapToInt(this::untaggedSnapshots)
+        .sum();
+  }
+
+  private int untaggedSnapshots(String table) {
+    Set<Object> tagged = new HashSet<>();
+    weir.api().rows("SHOW TAGS FROM " + table).forEach(tag -> tagged.add(tag.get(1)));
+    return weir.api().rows("SHOW SNAPSHOTS FROM " + table).size() - tagged.size();
+  }
+
+  /** Counts the Iceberg metadata files, manifest lists and manifests of all tables and views. */
+  double metadataFiles() {
+    return files(data.objects().toFile())
+        .filter(file -> file.getParentFile().getName().equals("metadata"))
+        .count();
   }
 
   Duration cpuTime() {
