@@ -9,6 +9,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -33,6 +35,8 @@ final class EmbeddedDatabase implements AutoCloseable {
   /** Transactions share this lock, and reopening holds it exclusively. */
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
 
+  private final Lock writers = new ReentrantLock(true);
+
   private volatile H2Instance instance;
   private volatile long writableRetryNanos = System.nanoTime();
   private volatile boolean closed;
@@ -42,7 +46,10 @@ final class EmbeddedDatabase implements AutoCloseable {
     this.instance = new H2Instance(config, false);
   }
 
-  /** Returns the current pool. Its connections fail when the database is reopened. */
+  /**
+   * Returns the current pool. Its connections fail when the database is reopened, and take no
+   * {@link WriterPermit}.
+   */
   DataSource pool() {
     return instance.pool();
   }
@@ -57,12 +64,13 @@ final class EmbeddedDatabase implements AutoCloseable {
       AtomicBoolean committingChanges = new AtomicBoolean();
       lock.readLock().lock();
       H2Instance used = instance;
-      try (Connection connection = used.pool().getConnection()) {
+      try (WriterPermit permit = new WriterPermit(writers);
+          Connection connection = used.pool().getConnection()) {
         T committed =
             Transactions.run(
                 connection,
                 open -> {
-                  T result = work.run(open);
+                  T result = work.run(permit.guard(open));
                   committingChanges.set(H2Instance.hasChanges(open));
                   return result;
                 });

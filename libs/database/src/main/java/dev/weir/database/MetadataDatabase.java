@@ -15,7 +15,6 @@ import dev.weir.database.jdbc.ServerMonitor;
 import io.agroal.api.AgroalDataSource;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
@@ -66,7 +65,10 @@ public final class MetadataDatabase implements AutoCloseable {
   /** A unit of work in a transaction. An exception rolls the transaction back. */
   @FunctionalInterface
   public interface Work<T> {
-    /** Runs the work. It must not commit or roll back, and may run again after a rollback. */
+    /**
+     * Runs the work. It must not commit, roll back or wait for another thread, and may run again
+     * after a rollback.
+     */
     T run(Connection connection) throws SQLException;
   }
 
@@ -269,10 +271,8 @@ public final class MetadataDatabase implements AutoCloseable {
     boolean unused =
         transact(
             connection -> {
-              try (PreparedStatement backup = connection.prepareStatement("BACKUP TO ?")) {
-                backup.setString(1, zip.toAbsolutePath().toString());
-                return backup.execute();
-              }
+              H2Instance.backUp(connection, zip);
+              return true;
             });
   }
 

@@ -1,19 +1,38 @@
 package dev.weir.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.DatabaseConfig;
+import dev.weir.database.MetadataDatabase.Work;
+import dev.weir.database.jdbc.JdbcStatements;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+import java.util.concurrent.locks.LockSupport;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
+import org.h2.mvstore.MVMap;
+import org.h2.mvstore.MVStore;
+import org.h2.mvstore.RootReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EmbeddedDatabaseTest {
   private static final int ROWS = 3000;
   private static final int ROW_BYTES = 200;
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   @TempDir Path folder;
 
@@ -40,6 +59,102 @@ class EmbeddedDatabaseTest {
     try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(copy))) {
       assertThat(execute(database, "SELECT sum(length(s)) FROM t")).isEqualTo(ROWS * ROW_BYTES);
     }
+  }
+
+  @Test
+  void shouldNotStorePartOfAConcurrentTransaction() throws Exception {
+    Path copy = Files.createDirectory(folder.resolve("copy"));
+    try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(folder))) {
+      // Given a hook that H2 visits after the large objects and table a, and before table b
+      MVStore store = database.transact(EmbeddedDatabaseTest::storeOf);
+      execute(database, "CREATE TABLE a (id INT PRIMARY KEY)");
+      AtomicReference<Runnable> hook = addHook(store);
+      execute(database, "CREATE TABLE b (body CLOB)");
+      FutureTask<Long> concurrent = new FutureTask<>(() -> insertIntoBoth(database, 2));
+      hook.set(() -> startAndAwaitBlocking(concurrent));
+
+      // When the file is copied before the second transaction can be stored
+      FutureTask<Path> first =
+          new FutureTask<>(
+              () -> {
+                insertIntoBoth(database, 1);
+                return Files.copy(folder.resolve("web.mv.db"), copy.resolve("web.mv.db"));
+              });
+      store.executeFilestoreOperation(first);
+      assertThat(first.get()).exists();
+      assertThat(concurrent).succeedsWithin(TIMEOUT);
+    }
+
+    // Then
+    try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(copy))) {
+      assertThat(execute(database, "SELECT count(*) FROM a")).isEqualTo(1);
+      assertThat(execute(database, "SELECT count(*) FROM b WHERE body LIKE '%x'")).isEqualTo(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"INSERT INTO t VALUES 1", "SELECT id FROM t WHERE id = 0 FOR UPDATE"})
+  void shouldQueueWritersButNotReaders(String sql) throws Exception {
+    try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(folder))) {
+      execute(database, "CREATE TABLE t (id INT PRIMARY KEY) AS VALUES 0");
+      FutureTask<Long> write = new FutureTask<>(() -> execute(database, sql));
+      FutureTask<Long> read = new FutureTask<>(() -> execute(database, "SELECT min(id) FROM t"));
+      Work<Integer> failing =
+          connection -> {
+            JdbcStatements.update(connection, "INSERT INTO t VALUES -1");
+            Thread.ofPlatform().start(read);
+            assertThat(read).succeedsWithin(TIMEOUT).isEqualTo(0L);
+            startAndAwaitBlocking(write);
+            assertThat(write).isNotDone();
+            return JdbcStatements.update(connection, "INSERT INTO t VALUES 0");
+          };
+
+      assertThatThrownBy(() -> database.transact(failing))
+          .isInstanceOf(SQLIntegrityConstraintViolationException.class);
+
+      assertThat(write).succeedsWithin(TIMEOUT);
+    }
+  }
+
+  private static MVStore storeOf(Connection connection) throws SQLException {
+    SessionLocal session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
+    return session.getDatabase().getStore().getMvStore();
+  }
+
+  /** Adds a map that runs an action once, while a commit collects the maps in creation order. */
+  private static AtomicReference<Runnable> addHook(MVStore store) {
+    AtomicReference<Runnable> hook = new AtomicReference<>(() -> {});
+    store.openMap(
+        "hook",
+        new MVMap.Builder<Long, Long>() {
+          @Override
+          protected MVMap<Long, Long> create(Map<String, Object> config) {
+            return new MVMap<>(config, getKeyType(), getValueType()) {
+              @Override
+              public RootReference<Long, Long> flushAndGetRoot() {
+                hook.getAndSet(() -> {}).run();
+                return super.flushAndGetRoot();
+              }
+            };
+          }
+        });
+    return hook;
+  }
+
+  /** Returns when the task has finished or waits for a lock. */
+  private static void startAndAwaitBlocking(Runnable task) {
+    Thread thread = Thread.ofPlatform().start(task);
+    while (thread.isAlive()
+        && !(LockSupport.getBlocker(thread) instanceof AbstractOwnableSynchronizer)) {
+      LockSupport.parkNanos(1_000_000);
+    }
+  }
+
+  private static long insertIntoBoth(EmbeddedDatabase database, int id) throws SQLException {
+    return database.transact(
+        connection ->
+            JdbcStatements.update(connection, "INSERT INTO a VALUES ?", id)
+                + JdbcStatements.update(connection, "INSERT INTO b VALUES ?", "x".repeat(9000)));
   }
 
   private static long execute(EmbeddedDatabase database, String sql) throws SQLException {
