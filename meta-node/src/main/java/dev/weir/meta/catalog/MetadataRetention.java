@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.storage.iceberg.LocationGuard;
+import dev.weir.storage.iceberg.ManifestMerging;
 import dev.weir.storage.iceberg.MetadataFileName;
 import java.time.Duration;
 import java.util.HashMap;
@@ -40,9 +41,8 @@ public final class MetadataRetention {
           "true",
           TableProperties.METADATA_PREVIOUS_VERSIONS_MAX,
           Integer.toString(PREVIOUS_VERSIONS_MAX),
-          // Every write opens all manifests, and Iceberg's default lets 100 of them accumulate.
           TableProperties.MANIFEST_MIN_MERGE_COUNT,
-          "16");
+          ManifestMerging.MIN_COUNT);
 
   private static final Duration BACKUP_DURATION_MAX = Duration.ofHours(24);
   private static final int HELD_MAX = 1_000_000;

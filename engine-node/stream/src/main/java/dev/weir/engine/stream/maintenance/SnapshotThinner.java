@@ -3,6 +3,7 @@ package dev.weir.engine.stream.maintenance;
 import dev.weir.contracts.meta.MetaServiceCalls;
 import dev.weir.contracts.meta.v1.ListTransactionSnapshotsRequest;
 import dev.weir.engine.stream.maintenance.ThinningPolicy.Holds;
+import dev.weir.storage.iceberg.ManifestMerging;
 import dev.weir.storage.iceberg.ThinnedHistory;
 import java.io.IOException;
 import java.time.Instant;
@@ -61,7 +62,11 @@ final class SnapshotThinner {
       if (before.snapshots().size() >= Math.min(START_SNAPSHOTS_MIN, config.snapshotsMin())) {
         SnapshotRef tag = SnapshotRef.tagBuilder(current.snapshotId()).build();
         operations.commit(
-            before, TableMetadata.buildFrom(before).setRef(ThinnedHistory.TAG, tag).build());
+            before,
+            TableMetadata.buildFrom(before)
+                .setRef(ThinnedHistory.TAG, tag)
+                .setProperties(ManifestMerging.forThinnedHistory(before.properties()))
+                .build());
       }
       return;
     }

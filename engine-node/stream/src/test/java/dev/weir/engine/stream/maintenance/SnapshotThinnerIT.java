@@ -66,6 +66,8 @@ class SnapshotThinnerIT {
                 : "UPDATE t SET n = n + 1 WHERE id % 50 = " + round);
         long id = db.table("t").currentSnapshot().snapshotId();
         rows.put(id, db.rows("SELECT sum(n), count(*) FROM t"));
+        assertThat(db.table("t").currentSnapshot().dataManifests(db.table("t").io()))
+            .hasSizeLessThan(4);
         if (round == 6) {
           db.table("t").manageSnapshots().createTag("audit", id).commit();
         }
@@ -148,6 +150,7 @@ class SnapshotThinnerIT {
       // Then
       assertThat(db.table("t").newIncrementalAppendScan().fromSnapshotExclusive(start).planFiles())
           .hasSize(6);
+      assertThat(db.table("t").currentSnapshot().dataManifests(db.table("t").io())).hasSize(7);
       assertThat(db.run("SHOW CREATE TABLE t").rows().toString())
           .containsPattern("snapshot_thinning = '?false");
       assertThatThrownBy(() -> db.run("ALTER TABLE t SET (snapshot_thinning = 'never')"))
