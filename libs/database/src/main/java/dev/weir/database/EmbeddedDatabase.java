@@ -68,9 +68,9 @@ final class EmbeddedDatabase implements AutoCloseable {
           Connection connection = used.pool().getConnection()) {
         T committed =
             Transactions.run(
-                connection,
+                permit.guard(connection),
                 open -> {
-                  T result = work.run(permit.guard(open));
+                  T result = work.run(open);
                   committingChanges.set(H2Instance.hasChanges(open));
                   return result;
                 });

@@ -39,7 +39,7 @@ final class WriterPermit implements AutoCloseable {
 
   private @Nullable Object invoke(Object target, Method method, Object @Nullable [] arguments)
       throws Throwable {
-    if (!acquired && arguments != null && arguments[0] instanceof String sql && mayWrite(sql)) {
+    if (!acquired && mayWrite(method, arguments)) {
       writers.lock();
       acquired = true;
     }
@@ -53,8 +53,12 @@ final class WriterPermit implements AutoCloseable {
     }
   }
 
-  private static boolean mayWrite(String sql) {
-    return !sql.startsWith("SELECT") || sql.contains("FOR UPDATE");
+  private static boolean mayWrite(Method method, Object @Nullable [] arguments) {
+    if (arguments != null && arguments[0] instanceof String sql) {
+      return !sql.startsWith("SELECT") || sql.contains("FOR UPDATE");
+    }
+    // H2 stores all pending changes after a rollback, even of a transaction that has only read.
+    return method.getName().equals("rollback");
   }
 
   @Override

@@ -116,6 +116,26 @@ class EmbeddedDatabaseTest {
     }
   }
 
+  @Test
+  void shouldNotStoreARunningTransactionWhenAReaderFails() throws Exception {
+    try (EmbeddedDatabase database = new EmbeddedDatabase(DatabaseConfig.onDisk(folder))) {
+      execute(database, "CREATE TABLE t (id INT PRIMARY KEY) AS VALUES 0");
+      FutureTask<Long> read = new FutureTask<>(() -> execute(database, "SELECT 1 / id FROM t"));
+
+      long storedVersions =
+          database.transact(
+              connection -> {
+                JdbcStatements.update(connection, "INSERT INTO t VALUES 1");
+                long before = storeOf(connection).getCurrentVersion();
+                startAndAwaitBlocking(read);
+                return storeOf(connection).getCurrentVersion() - before;
+              });
+
+      assertThat(storedVersions).isZero();
+      assertThatThrownBy(read::get).hasMessageContaining("Division by zero");
+    }
+  }
+
   private static MVStore storeOf(Connection connection) throws SQLException {
     SessionLocal session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
     return session.getDatabase().getStore().getMvStore();
