@@ -20,12 +20,11 @@ public final class ManifestMerging {
 
   private ManifestMerging() {}
 
-  /** Returns the properties to set when thinning starts; none if the table has its own settings. */
+  /** Returns the properties that thinning sets; none if the table has its own settings. */
   public static Map<String, String> forThinnedHistory(Map<String, String> properties) {
     boolean hasDefaults =
         properties.getOrDefault(MANIFEST_MIN_MERGE_COUNT, MIN_COUNT).equals(MIN_COUNT)
-            && !properties.containsKey(MANIFEST_TARGET_SIZE_BYTES)
-            && Boolean.parseBoolean(properties.getOrDefault(ThinnedHistory.ENABLED, "true"));
+            && !properties.containsKey(MANIFEST_TARGET_SIZE_BYTES);
     return hasDefaults ? THINNED : Map.of();
   }
 }

@@ -62,11 +62,7 @@ final class SnapshotThinner {
       if (before.snapshots().size() >= Math.min(START_SNAPSHOTS_MIN, config.snapshotsMin())) {
         SnapshotRef tag = SnapshotRef.tagBuilder(current.snapshotId()).build();
         operations.commit(
-            before,
-            TableMetadata.buildFrom(before)
-                .setRef(ThinnedHistory.TAG, tag)
-                .setProperties(ManifestMerging.forThinnedHistory(before.properties()))
-                .build());
+            before, TableMetadata.buildFrom(before).setRef(ThinnedHistory.TAG, tag).build());
       }
       return;
     }
@@ -84,7 +80,12 @@ final class SnapshotThinner {
       return;
     }
     List<Long> ids = removed.stream().map(Snapshot::snapshotId).toList();
-    operations.commit(before, TableMetadata.buildFrom(before).removeSnapshots(ids).build());
+    operations.commit(
+        before,
+        TableMetadata.buildFrom(before)
+            .removeSnapshots(ids)
+            .setProperties(ManifestMerging.forThinnedHistory(before.properties()))
+            .build());
     deletions.add(
         UnreferencedFiles.find(before, removed, operations.current(), table.io()),
         now.plus(config.deleteDelay()));

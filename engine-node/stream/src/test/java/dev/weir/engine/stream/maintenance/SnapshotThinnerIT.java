@@ -66,8 +66,6 @@ class SnapshotThinnerIT {
                 : "UPDATE t SET n = n + 1 WHERE id % 50 = " + round);
         long id = db.table("t").currentSnapshot().snapshotId();
         rows.put(id, db.rows("SELECT sum(n), count(*) FROM t"));
-        assertThat(db.table("t").currentSnapshot().dataManifests(db.table("t").io()))
-            .hasSizeLessThan(4);
         if (round == 6) {
           db.table("t").manageSnapshots().createTag("audit", id).commit();
         }
@@ -165,6 +163,12 @@ class SnapshotThinnerIT {
               () ->
                   db.table("t").newIncrementalAppendScan().fromSnapshotExclusive(start).planFiles())
           .hasMessageContaining("not a parent ancestor");
+      for (int id = 7; id <= 10; id++) {
+        db.run("INSERT INTO t VALUES (" + id + ")");
+        assertThat(db.table("t").currentSnapshot().dataManifests(db.table("t").io()))
+            .hasSizeLessThan(4);
+      }
+      assertThat(db.rows("SELECT count(*), sum(id) FROM t")).containsExactly("11,55");
     }
   }
 
