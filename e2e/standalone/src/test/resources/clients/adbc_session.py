@@ -87,6 +87,17 @@ with connect(os.environ["WEIR_TOKEN"]) as connection, connection.cursor() as cur
     fails(lambda: cursor.adbc_ingest("nowhere", wrong, mode="append"), "TABLE_NOT_FOUND")
     cursor.execute("DROP TABLE readings")
 
+    # nanoseconds are refused, not dropped
+    cursor.execute("CREATE TABLE spans (span INTERVAL, began TIMESTAMPTZ)")
+    inexact = pa.array([None, 1_000_000_001], pa.duration("ns"))
+    for spans in (inexact, inexact.dictionary_encode(), pa.array([(0, 0, 1)], pa.month_day_nano_interval())):
+        fails(lambda spans=spans: cursor.adbc_ingest("spans", pa.table({"span": spans}), mode="append"), "VALUE_ERROR", "nanoseconds")
+    began = pa.table({"began": pa.array([1], pa.timestamp("ns", "UTC"))})
+    fails(lambda: cursor.adbc_ingest("spans", began, mode="append"), "began")
+    assert cursor.adbc_ingest("spans", pa.table({"span": pa.array([None, 1_500_000_000], pa.duration("ns"))}), mode="append") == 2
+    assert one(cursor, "SELECT count(*), max(span)::VARCHAR FROM spans") == (2, "00:00:01.5")
+    cursor.execute("DROP TABLE spans")
+
     # data frames
     frame = pandas.DataFrame({"day": pandas.to_datetime(["2025-07-01 10:00"]), "kind": pandas.Categorical(["a"])})
     for mode, rows in (("fail", 1), ("append", 2), ("replace", 1)):

@@ -7,6 +7,11 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.arrow.vector.DurationVector;
+import org.apache.arrow.vector.FieldVector;
+import org.apache.arrow.vector.IntervalMonthDayNanoVector;
+import org.apache.arrow.vector.dictionary.DictionaryProvider;
+import org.apache.arrow.vector.types.pojo.DictionaryEncoding;
 import org.apache.arrow.vector.types.pojo.Field;
 
 /**
@@ -46,6 +51,35 @@ public final class ParquetIntervals {
     if (String.valueOf(failure.getMessage()).contains("Error: " + INEXACT)) {
       throw new WeirException(ErrorCode.VALUE_ERROR, INEXACT, hint, failure);
     }
+  }
+
+  /**
+   * Refuses the nanoseconds of an interval at any depth. DuckDB drops them when it imports the
+   * column, before the {@link #guard} runs.
+   */
+  public static void requireNoNanoseconds(FieldVector column, DictionaryProvider dictionaries) {
+    if (hasNanoseconds(column, dictionaries)) {
+      throw new WeirException(
+          ErrorCode.VALUE_ERROR,
+          "an interval in the column " + SqlText.name(column.getName()) + " has nanoseconds",
+          "No rows were written. Round the intervals to milliseconds.");
+    }
+  }
+
+  private static boolean hasNanoseconds(FieldVector vector, DictionaryProvider dictionaries) {
+    DictionaryEncoding encoding = vector.getField().getDictionary();
+    FieldVector values =
+        encoding == null ? vector : dictionaries.lookup(encoding.getId()).getVector();
+    IntStream rows = IntStream.range(0, values.getValueCount()).filter(row -> !values.isNull(row));
+    return switch (values) {
+      case IntervalMonthDayNanoVector intervals ->
+          rows.anyMatch(row -> intervals.getObject(row).getDuration().getNano() % 1_000 != 0);
+      case DurationVector durations ->
+          rows.anyMatch(row -> durations.getObject(row).getNano() % 1_000 != 0);
+      default ->
+          values.getChildrenFromFields().stream()
+              .anyMatch(child -> hasNanoseconds(child, dictionaries));
+    };
   }
 
   private static String anyInexact(List<Field> fields, IntFunction<String> value) {

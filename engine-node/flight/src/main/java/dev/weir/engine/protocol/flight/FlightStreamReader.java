@@ -1,10 +1,12 @@
 package dev.weir.engine.protocol.flight;
 
+import dev.weir.types.ParquetIntervals;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.arrow.flight.FlightStream;
 import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.dictionary.Dictionary;
 import org.apache.arrow.vector.ipc.ArrowReader;
@@ -32,12 +34,15 @@ final class FlightStreamReader extends ArrowReader {
 
   @Override
   public boolean loadNextBatch() {
-    if (batchPending) {
-      batchPending = false;
-      return true;
-    }
     try {
-      return stream.next();
+      if (!batchPending && !stream.next()) {
+        return false;
+      }
+      batchPending = false;
+      for (FieldVector column : stream.getRoot().getFieldVectors()) {
+        ParquetIntervals.requireNoNanoseconds(column, this);
+      }
+      return true;
     } catch (RuntimeException e) {
       failure = e;
       throw e;
