@@ -96,6 +96,14 @@ with connect(os.environ["WEIR_TOKEN"]) as connection, connection.cursor() as cur
     fails(lambda: cursor.adbc_ingest("spans", began, mode="append"), "began")
     assert cursor.adbc_ingest("spans", pa.table({"span": pa.array([None, 1_500_000_000], pa.duration("ns"))}), mode="append") == 2
     assert one(cursor, "SELECT count(*), max(span)::VARCHAR FROM spans") == (2, "00:00:01.5")
+
+    # encoded intervals are neither truncated nor merged
+    micros = pa.array([1500], pa.duration("us"))
+    for spans in (micros.dictionary_encode(), pa.RunEndEncodedArray.from_arrays([3], micros)):
+        fails(lambda spans=spans: cursor.adbc_ingest("spans", pa.table({"span": spans}), mode="append"), "VALUE_ERROR", "microseconds")
+    equal = pa.array([(1, 0, 0), (0, 30, 0)] * 20, pa.month_day_nano_interval()).dictionary_encode()
+    assert cursor.adbc_ingest("spans", pa.table({"span": equal}), mode="replace") == 40
+    assert one(cursor, "SELECT min(span::VARCHAR), max(span::VARCHAR) FROM spans") == ("1 month", "30 days")
     cursor.execute("DROP TABLE spans")
 
     # data frames

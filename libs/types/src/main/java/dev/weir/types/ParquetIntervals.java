@@ -105,6 +105,7 @@ public final class ParquetIntervals {
                       + ", "
                       + SqlText.string(children.get(i).getName())
                       + ")");
+      case RunEndEncoded -> inexact(children.getLast(), value);
       case Map -> anyElement(children, "map_entries(" + value + ")");
       case List, LargeList, FixedSizeList, ListView, LargeListView -> anyElement(children, value);
       default -> "";

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.vector.ipc.ArrowReader;
 import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.apache.arrow.vector.types.pojo.Field;
+import org.apache.arrow.vector.util.DictionaryUtility;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +45,11 @@ public final class ArrowParquetWriter implements AutoCloseable {
    * @throws IOException if the stream fails or the file cannot be written
    */
   public void write(ArrowReader rows, Path file) throws IOException {
-    List<Field> fields = rows.getVectorSchemaRoot().getSchema().getFields();
+    // In the message format, a dictionary has the type of its values instead of its indexes.
+    List<Field> fields =
+        rows.getVectorSchemaRoot().getSchema().getFields().stream()
+            .map(field -> DictionaryUtility.toMessageFormat(field, rows, new HashSet<>()))
+            .toList();
     try (DuckDBConnection connection = connect();
         ArrowArrayStream stream = ArrowArrayStream.allocateNew(allocator);
         Statement statement = connection.createStatement()) {
