@@ -113,6 +113,8 @@ CREATE MACRO pg_op_long_product(a, b) AS
     a::DECIMAL(38, 18), b::DECIMAL(38, 18), trunc(a)::DECIMAL(20, 0), trunc(b)::DECIMAL(20, 0));
 
 CREATE MACRO pg_op_product_as(tag STRUCT(long BOOL), a, b) AS pg_op_long_product(a, b),
+  -- pg_op_long_product would round a factor with more than 18 decimal places.
+  (tag STRUCT(precise BOOL), a, b) AS weir_product(a::VARCHAR, b::VARCHAR)::DECIMAL(38, 18),
   -- DuckDB multiplies short decimals in 18 digits, of which a long fraction leaves too few.
   (tag STRUCT(wide BOOL), a, b) AS a * 1::DECIMAL(19, 0) * b,
   (tag, a, b) AS pg_op_operand(a, b) * pg_op_operand(b, a);
@@ -120,6 +122,7 @@ CREATE MACRO pg_op_product_as(tag STRUCT(long BOOL), a, b) AS pg_op_long_product
 CREATE MACRO pg_op_product_kind(a_type, b_type) AS
   CASE
     WHEN regexp_matches(a_type || b_type, 'DOUBLE|FLOAT|INTERVAL') THEN 'other'
+    WHEN regexp_matches(a_type || b_type, ',(19|[23]\d)\)') THEN 'precise'
     WHEN pg_op_scale(a_type) + pg_op_scale(b_type) > 18 THEN 'long'
     WHEN (a_type || b_type) LIKE '%DECIMAL%' THEN 'wide'
     ELSE 'other' END;

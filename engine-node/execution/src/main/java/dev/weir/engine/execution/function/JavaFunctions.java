@@ -21,6 +21,7 @@ public final class JavaFunctions {
 
   static {
     add("div", VARCHAR, a -> MathFunctions.divide(a.text(0), a.text(1)), VARCHAR, VARCHAR);
+    add("product", VARCHAR, a -> MathFunctions.product(a.text(0), a.text(1)), VARCHAR, VARCHAR);
     add("quotient", VARCHAR, a -> MathFunctions.quotient(a.text(0), a.text(1)), VARCHAR, VARCHAR);
     add(
         "raise",

@@ -39,6 +39,14 @@ final class MathFunctions {
     return divide(dividend, divisor, QUOTIENT_SCALE, RoundingMode.HALF_UP);
   }
 
+  /** Returns the product with the scale of a quotient. The factors are not rounded. */
+  static String product(String left, String right) {
+    return decimal(left)
+        .multiply(decimal(right))
+        .setScale(QUOTIENT_SCALE, RoundingMode.HALF_UP)
+        .toPlainString();
+  }
+
   private static String divide(String dividend, String divisor, int scale, RoundingMode rounding) {
     if (decimal(divisor).signum() == 0) {
       throw new FunctionException(DIVISION_BY_ZERO, "division by zero");

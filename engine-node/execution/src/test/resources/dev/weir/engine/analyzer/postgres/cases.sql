@@ -385,3 +385,6 @@ coalesce(label, code) = 'east', coalesce(paid, false) = 't', tags[1] IN ('a', 'b
 (SELECT count(*) FROM items i WHERE coalesce(t.label, 'x') = 'east' OR CASE WHEN i.id = t.id THEN code END IN ('k', 'Z')), EXISTS (SELECT 1 FROM items WHERE (SELECT t.code) = 'k')
 SELECT coalesce(a.code, b.code) = 'k', count(*) FILTER (WHERE nullif(a.label, '') <> 'east'), (SELECT max(a.label) = 'east') FROM t a LEFT JOIN t b ON coalesce(a.code, b.code) = 'Z' GROUP BY coalesce(a.code, b.code) HAVING min(a.label) <> 'x' ORDER BY 1, 2, 3
 SELECT id FROM t WHERE id IN (WITH c AS (SELECT id FROM items) SELECT id FROM c WHERE c.id IN (SELECT g.id FROM gauges g WHERE g.i < qty) ORDER BY 1 LIMIT 2) AND code NOT IN (SELECT unnest(tags)) ORDER BY id
+
+-- Factors with more than 18 decimal places
+SELECT w * 1000000000000000 AS a, -2500000000000000.5 * w AS b, w * qty * 0 AS c FROM (SELECT 0.00000000000000000001::numeric(38, 30) AS w, qty FROM t) s ORDER BY c
