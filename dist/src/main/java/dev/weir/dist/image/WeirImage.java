@@ -81,6 +81,8 @@ public enum WeirImage {
             "-Xlog:cds*=off",
             "-XX:+UseSerialGC",
             "-XX:MaxRAMPercentage=50",
+            // The JVM exits if the cache's objects do not fit in the initial old generation.
+            "-XX:MinHeapSize=32m",
             "-XX:TieredStopAtLevel=1",
             "-XX:+ExitOnOutOfMemoryError",
             "-Dsun.net.inetaddr.ttl=5",
