@@ -128,7 +128,7 @@ public final class ColumnProfiler {
                     found, summary.path("low").asDouble(), summary.path("high").asDouble()));
     String bins =
         scale
-            .map(found -> found.index(axis.orElseThrow().position("v")))
+            .map(found -> found.index(axis.orElseThrow(), "v"))
             .map("UNION ALL SELECT 'bin', NULL, %s, sum(n) FROM counts GROUP BY 3"::formatted)
             .orElse("");
     String sql =

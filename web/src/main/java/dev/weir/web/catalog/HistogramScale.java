@@ -1,5 +1,6 @@
 package dev.weir.web.catalog;
 
+import dev.weir.sql.FractionalBins;
 import dev.weir.types.SqlType;
 import java.math.BigDecimal;
 import java.util.List;
@@ -80,12 +81,17 @@ record HistogramScale(BigDecimal width) {
         .orElse(power.scaleByPowerOfTen(1));
   }
 
-  /** Returns SQL for the bin of a position. */
-  String index(String position) {
-    String quotient = "(%s) / '%s'::DOUBLE".formatted(position, width);
-    // Without rounding, 0.3 / 0.1 would fall into the bin below 0.3.
-    return "floor(%s)::BIGINT"
-        .formatted(width.compareTo(BigDecimal.ONE) < 0 ? "round(" + quotient + ", 9)" : quotient);
+  /** Returns SQL for the bin of a value. */
+  String index(Axis axis, String value) {
+    String divisor = "'" + width + "'::DOUBLE";
+    if (width.compareTo(BigDecimal.ONE) >= 0) {
+      return "floor((%s) / %s)::BIGINT".formatted(axis.position(value), divisor);
+    }
+    // A direct cast would turn the FLOAT 0.7 into 0.699999988.
+    String number =
+        "if(typeof(%1$s) = 'FLOAT', %1$s::VARCHAR::DOUBLE, %1$s::DOUBLE)".formatted(value);
+    return FractionalBins.index("(" + axis.position(number) + ")", divisor, width.scale())
+        + "::BIGINT";
   }
 
   double lowerBound(long index) {

@@ -2,6 +2,11 @@ package dev.weir.web.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,5 +28,26 @@ class HistogramScaleTest {
       HistogramScale.Axis axis, double low, double high, Double width) {
     assertThat(HistogramScale.of(axis, low, high).map(scale -> scale.width().doubleValue()))
         .isEqualTo(Optional.ofNullable(width));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "FLOAT, 0, -3",
+    "DOUBLE, 1234567000, -3",
+    "'DECIMAL(38, 18)', -5000, -3",
+    "DOUBLE, 0, -20"
+  })
+  void shouldAssignEachBoundToItsOwnBin(String type, long first, int exponent) throws SQLException {
+    HistogramScale scale = new HistogramScale(BigDecimal.TWO.scaleByPowerOfTen(exponent + 1));
+    String sql =
+        "SELECT count_if(%s = floor(i / 20)) FROM (SELECT i, (i || 'e%s')::%s AS v FROM range(%s, %s) t(i))"
+            .formatted(
+                scale.index(HistogramScale.Axis.REAL, "v"), exponent, type, first, first + 10_000);
+
+    try (Connection duckDb = DriverManager.getConnection("jdbc:duckdb:");
+        ResultSet correct = duckDb.createStatement().executeQuery(sql)) {
+      correct.next();
+      assertThat(correct.getLong(1)).isEqualTo(10_000);
+    }
   }
 }

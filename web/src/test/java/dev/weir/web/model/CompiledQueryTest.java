@@ -75,13 +75,34 @@ class CompiledQueryTest {
   void shouldNotRoundFilterValuesOrBins() {
     database.execute("DELETE FROM orders; ALTER TABLE orders ADD COLUMN rate DOUBLE");
     database.execute("ALTER TABLE orders ALTER amount TYPE INTEGER");
-    database.execute("INSERT INTO orders (amount, rate) VALUES (3, 0.3)");
+    database.execute("INSERT INTO orders (amount, rate) VALUES (3, 0.3), (3, 0.7::DOUBLE - 0.4)");
     String bins =
         """
         {"model": "sales", "dimensions": [{"field": "rate", "binWidth": 0.1}], "filters": [{"field": "amount", "operator": "%s", "values": ["2.5"]}]}""";
 
     assertThat(run(bins.formatted("In"))).isEmpty();
     assertThat(run(bins.formatted("GreaterThan"))).hasToString("[[0.3]]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "FLOAT, -5000",
+    "DOUBLE, 1234567000",
+    "'DECIMAL(18, 3)', -123456789012000",
+    "'DECIMAL(38, 18)', -5000",
+    "'DECIMAL(38, 10)', 1234567000"
+  })
+  void shouldAssignEachBoundToItsOwnBin(String type, long firstThousandth) {
+    database.execute(
+        "DELETE FROM orders; ALTER TABLE orders ADD COLUMN rate %s; INSERT INTO orders (rate) SELECT ((i + %s) * 0.001)::VARCHAR FROM range(10000) t(i)"
+            .formatted(type, firstThousandth));
+    String bins =
+        """
+        {"model": "sales", "dimensions": [{"field": "rate", "binWidth": 0.01}], "measures": [{"aggregate": "Min", "field": "rate"}, {"aggregate": "Count"}]}""";
+
+    assertThat(run(bins))
+        .hasSize(1000)
+        .allSatisfy(bin -> assertThat(bin).containsExactly(bin.get(1), bin.get(0), 10.0));
   }
 
   @Test

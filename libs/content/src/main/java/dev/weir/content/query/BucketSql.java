@@ -1,6 +1,7 @@
 package dev.weir.content.query;
 
 import dev.weir.crds.query.Grain;
+import dev.weir.sql.FractionalBins;
 import dev.weir.sql.SqlText;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
@@ -76,11 +77,9 @@ final class BucketSql {
           "'binWidth' is out of range: " + binWidth + ".", "Use a number from 1e-12 to 1e18.");
     }
     BigDecimal width = BigDecimal.valueOf(binWidth).stripTrailingZeros();
-    // In binary, 0.3 / 0.1 is slightly less than 3, and 3 * 0.1 slightly more than 0.3.
     return width.scale() <= 0
         ? "floor(%s / %2$s) * %2$s".formatted(value, width.toPlainString())
-        : "round(floor(round(%s / %2$s, 9)) * %2$s, %3$s)"
-            .formatted(value, width.toPlainString(), width.scale());
+        : FractionalBins.lowerBound(value, width.toPlainString(), width.scale());
   }
 
   /** Returns the sort key of a bucket. Names of days and months sort in calendar order. */

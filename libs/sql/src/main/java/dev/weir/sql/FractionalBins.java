@@ -1,0 +1,27 @@
+package dev.weir.sql;
+
+/**
+ * Writes the SQL that assigns a number to a bin whose width has decimal places. In binary, 0.3 /
+ * 0.1 is slightly less than 3, and the error grows with the quotient. The number is therefore
+ * compared with the nearest bound, which is rounded to the width's decimal places. Pure functions.
+ */
+public final class FractionalBins {
+  private FractionalBins() {}
+
+  /** Returns the bin's index, as a floating-point number. The bin that starts at 0 has index 0. */
+  public static String index(String value, String width, int scale) {
+    String nearest = "round(%s / %s)".formatted(value, width);
+    // The tolerance puts a computed double such as 1 - 0.9 into the bin of 0.1.
+    return "(%s - CAST((%s - %s) / %s > 5e-10 AS INTEGER))"
+        .formatted(nearest, bound(nearest, width, scale), value, width);
+  }
+
+  /** Returns the bin's inclusive lower bound. */
+  public static String lowerBound(String value, String width, int scale) {
+    return bound(index(value, width, scale), width, scale);
+  }
+
+  private static String bound(String index, String width, int scale) {
+    return "round(%s * %s, %s)".formatted(index, width, scale);
+  }
+}
