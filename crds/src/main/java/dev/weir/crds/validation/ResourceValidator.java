@@ -46,6 +46,22 @@ public final class ResourceValidator {
     return problems;
   }
 
+  /**
+   * Returns a warning for each threshold that binding a document to its class would round.
+   *
+   * @param document a document that the API server has validated
+   */
+  public static List<String> listRoundedThresholds(Kind kind, ObjectNode document) {
+    // Loading the other kinds' schemas would only delay their admission.
+    if (kind != Kind.DASHBOARD && kind != Kind.NOTEBOOK && kind != Kind.REPORT) {
+      return List.of();
+    }
+    return validateTree(kind, document.deepCopy()).stream()
+        .filter(problem -> SchemaChecker.THRESHOLD.matcher(problem.path()).find())
+        .map(Problem::text)
+        .toList();
+  }
+
   /** Validates a document against the schema and fills in the defaults in place. */
   public static List<Problem> validateTree(Kind kind, ObjectNode tree) {
     return SchemaChecker.check(tree, Schemas.of(kind));

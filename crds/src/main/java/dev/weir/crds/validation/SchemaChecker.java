@@ -25,7 +25,7 @@ public final class SchemaChecker {
   static final String QUANTITY = "quantity";
 
   /** The paths of numbers that are stored as doubles but compared with exact values. */
-  private static final Pattern THRESHOLD =
+  static final Pattern THRESHOLD =
       Pattern.compile("\\.(condition\\.threshold|rules\\[\\d+]\\.value)$");
 
   /** Keeps the long approximation of a fraction valid, such as 1/3 with 20 digits. */

@@ -1,11 +1,13 @@
 package dev.weir.operator.admission;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.client.apply.ApplyResult;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.attachment.WarehouseKey;
 import dev.weir.crds.backup.Backup;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Reason;
+import dev.weir.crds.validation.ResourceValidator;
 import dev.weir.crds.validation.UnimplementedField;
 import dev.weir.crds.warehouse.Team;
 import dev.weir.crds.warehouse.Warehouse;
@@ -67,7 +69,10 @@ public final class SpecValidator {
     if (labels.isPresent()) {
       return Verdict.refused(labels.get());
     }
-    return check(resource).withWarnings(UnimplementedField.warnings(resource));
+    return check(resource)
+        .withWarnings(UnimplementedField.warnings(resource))
+        .withWarnings(
+            ResourceValidator.listRoundedThresholds(request.kind(), (ObjectNode) request.object()));
   }
 
   private Verdict check(WeirResource<?, ?> resource) {

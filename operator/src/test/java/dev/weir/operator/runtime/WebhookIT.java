@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -327,7 +328,7 @@ class WebhookIT {
   }
 
   @Test
-  void shouldWarnOfEachUnimplementedFieldAndOfASpillLimitThatCannotFit() throws Exception {
+  void shouldWarnOfEachSettingThatCannotApplyAsWritten() throws Exception {
     startOperator(webhook.config());
     webhook.awaitActive();
 
@@ -347,18 +348,29 @@ class WebhookIT {
     assertWarnings(cluster.formatted(""));
     assertWarnings(cluster.formatted("spill: 3Gi"));
     assertWarnings(cluster.formatted("spill: 3073Mi"), "spec.limits.spill");
+    String alert =
+        "kind: Report\nspec: {warehouseRef: {name: local}, title: T, schedule: {cron: '0 7 * * 1'}, content: {sql: SELECT 1}, format: Csv, recipients: [{mail: {users: [ada]}}], condition: {sql: SELECT 1, operator: Above, threshold: %s}}";
+    assertThat(warningsOf(alert.formatted("9007199254740993")))
+        .anyMatch(text -> text.contains("threshold: 9007199254740993 would be rounded"));
+    for (String exact : List.of("0.1", "9007199254740992", "1.0e+20")) {
+      assertThat(warningsOf(alert.formatted(exact))).noneMatch(text -> text.contains("rounded"));
+    }
   }
 
-  private void assertWarnings(String yaml, String... paths) throws Exception {
+  private List<String> warningsOf(String yaml) {
     GenericKubernetesResource resource =
         Serialization.unmarshal(
             "apiVersion: weir.dev/v1alpha1\nmetadata: {name: later}\n" + yaml,
             GenericKubernetesResource.class);
+    var unused = warnings.take();
+    client.resource(resource).inNamespace(namespace).dryRun().create();
+    return warnings.take();
+  }
+
+  private void assertWarnings(String yaml, String... paths) throws Exception {
     Eventually.holds(
         () -> {
-          var unused = warnings.take();
-          client.resource(resource).inNamespace(namespace).dryRun().create();
-          assertThat(warnings.take())
+          assertThat(warningsOf(yaml))
               .map(
                   warning ->
                       warning.replaceFirst(
