@@ -42,9 +42,6 @@ class HelmReleaseIT {
   private static final String OPERATOR = "weir-operator";
   private static final String IN_OWN = "--namespace=" + OWN;
 
-  /** The number of operator objects with the chart's default values. */
-  private static final int OBJECTS = 15;
-
   @TempDir static Path folder;
   private TestingControlPlane controlPlane;
   private KubernetesClient client;
@@ -82,6 +79,28 @@ class HelmReleaseIT {
         .<HasMetadata>flatMap(List::stream)
         .filter(object -> object.getMetadata().getName().startsWith("weir"))
         .toList();
+  }
+
+  private void assertDefaultObjects() {
+    assertThat(operatorObjects())
+        .extracting(object -> object.getKind() + " " + object.getMetadata().getName())
+        .containsExactlyInAnyOrder(
+            "Deployment weir-operator",
+            "Service weir-operator",
+            "ServiceAccount weir-operator",
+            "ClusterRole weir-operator",
+            "ClusterRole weir-view",
+            "ClusterRole weir-edit",
+            "ClusterRole weir-admin",
+            "ClusterRole weir-team",
+            "ClusterRoleBinding weir-operator",
+            "Role weir-operator-leases",
+            "RoleBinding weir-operator-leases",
+            "Role weir-operator-webhook",
+            "RoleBinding weir-operator-webhook",
+            "ClusterRole weir-operator-webhook-weir-system",
+            "ClusterRoleBinding weir-operator-webhook-weir-system",
+            "ValidatingWebhookConfiguration weir-operator-weir-system");
   }
 
   private CustomResourceDefinition crd(Kind kind) {
@@ -140,25 +159,7 @@ class HelmReleaseIT {
         helm.run("install", "weir", olderChart().toString(), IN_OWN, "--create-namespace");
 
     assertThat(printed).contains("STATUS: deployed").contains("installed in namespace weir-system");
-    assertThat(operatorObjects())
-        .extracting(object -> object.getKind() + " " + object.getMetadata().getName())
-        .containsExactlyInAnyOrder(
-            "Deployment weir-operator",
-            "Service weir-operator",
-            "ServiceAccount weir-operator",
-            "ClusterRole weir-operator",
-            "ClusterRole weir-view",
-            "ClusterRole weir-edit",
-            "ClusterRole weir-admin",
-            "ClusterRole weir-team",
-            "ClusterRoleBinding weir-operator",
-            "Role weir-operator-leases",
-            "RoleBinding weir-operator-leases",
-            "Role weir-operator-webhook",
-            "RoleBinding weir-operator-webhook",
-            "ClusterRole weir-operator-webhook-weir-system",
-            "ClusterRoleBinding weir-operator-webhook-weir-system",
-            "ValidatingWebhookConfiguration weir-operator-weir-system");
+    assertDefaultObjects();
     client
         .resource(new NamespaceBuilder().withNewMetadata().withName(DATA).endMetadata().build())
         .create();
@@ -307,7 +308,7 @@ class HelmReleaseIT {
   void shouldAdoptExistingResourcesOnReinstall() {
     helm.run("install", "weir", Helm.chart(), IN_OWN);
 
-    assertThat(operatorObjects()).hasSize(OBJECTS);
+    assertDefaultObjects();
     assertThat(lake()).isEqualTo(warehouse);
     helm.run("uninstall", "weir", IN_OWN);
   }
@@ -322,7 +323,7 @@ class HelmReleaseIT {
 
     helm.run(Stream.concat(Stream.of(other), Stream.of("--take-ownership")).toArray(String[]::new));
 
-    assertThat(operatorObjects()).hasSize(OBJECTS);
+    assertDefaultObjects();
     assertThat(lake()).isEqualTo(warehouse);
     helm.run("uninstall", "other", IN_OWN);
   }
@@ -345,7 +346,7 @@ class HelmReleaseIT {
 
     helm.run("install", "weir", Helm.chart(), IN_OWN, "--take-ownership");
 
-    assertThat(operatorObjects()).hasSize(OBJECTS);
+    assertDefaultObjects();
     assertThat(lake()).isEqualTo(warehouse);
     helm.run("uninstall", "weir", IN_OWN);
     assertThat(operatorObjects()).isEmpty();
