@@ -84,14 +84,15 @@ record HistogramScale(BigDecimal width) {
   /** Returns SQL for the bin of a value. */
   String index(Axis axis, String value) {
     String divisor = "'" + width + "'::DOUBLE";
-    if (width.compareTo(BigDecimal.ONE) >= 0) {
-      return "floor((%s) / %s)::BIGINT".formatted(axis.position(value), divisor);
-    }
-    // A direct cast would turn the FLOAT 0.7 into 0.699999988.
-    String number =
-        "if(typeof(%1$s) = 'FLOAT', %1$s::VARCHAR::DOUBLE, %1$s::DOUBLE)".formatted(value);
-    return FractionalBins.index("(" + axis.position(number) + ")", divisor, width.scale())
-        + "::BIGINT";
+    String position = "(" + axis.position(value) + ")";
+    String index =
+        width.compareTo(BigDecimal.ONE) >= 0
+            ? "floor(%s / %s)".formatted(position, divisor)
+            : FractionalBins.index(position, divisor, width.scale());
+    // The FLOAT 0.7 is 0.699999988, so it equals its bound only in single precision.
+    String nearest = "round(%s / %s)".formatted(position, divisor);
+    return "if(typeof(%s) = 'FLOAT' AND try_cast(%s * %s AS FLOAT) = %s, %s, %s)::BIGINT"
+        .formatted(value, nearest, divisor, position, nearest, index);
   }
 
   double lowerBound(long index) {

@@ -33,6 +33,7 @@ class HistogramScaleTest {
   @ParameterizedTest
   @CsvSource({
     "FLOAT, 0, -3",
+    "FLOAT, -5000, 8",
     "DOUBLE, 1234567000, -3",
     "'DECIMAL(38, 18)', -5000, -3",
     "DOUBLE, 0, -20"
