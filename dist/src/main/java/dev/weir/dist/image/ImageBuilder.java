@@ -89,7 +89,7 @@ public record ImageBuilder(
     }
     Path launcher = checkout.root().resolve("dist/src/main/image/weir-server");
     SortedMap<String, byte[]> documents = legal.read(image.module());
-    InputHash hash = hash(app, own).addFile(launcher);
+    InputHash hash = hash(app, own).addFile(launcher).add(WeirImage.FLAGS);
     documents.values().forEach(hash::add);
     return extend(
         new Step(image, base, "application", image.startup(false)),
@@ -99,6 +99,7 @@ public record ImageBuilder(
           for (Path file : own) {
             copy(app.resolve(file), layer.resolve(APP).resolve(file));
           }
+          Files.writeString(layer.resolve(WeirImage.FLAGS_FILE), WeirImage.FLAGS);
           if (image == WeirImage.SERVER) {
             copy(launcher, layer.resolve(WeirImage.HOME).resolve("bin/weir-server"));
           }

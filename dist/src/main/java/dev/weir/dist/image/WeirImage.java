@@ -17,6 +17,15 @@ public enum WeirImage {
   /** The directory of Weir's files in an image. */
   static final String HOME = "opt/weir";
 
+  /**
+   * The file with {@link #FLAGS}, which {@code weir-server} also names. Unlike the command line, it
+   * has a lower precedence than {@code JDK_JAVA_OPTIONS}.
+   */
+  static final String FLAGS_FILE = HOME + "/jvm.flags";
+
+  /** The JVM exits if the AOT cache's objects, about 9 MB, exceed the initial old generation. */
+  static final String FLAGS = "MinHeapSize=32m\n";
+
   /** A non-root user, as the restricted Pod Security Standard requires. */
   private static final String USER = "10001:10001";
 
@@ -81,8 +90,7 @@ public enum WeirImage {
             "-Xlog:cds*=off",
             "-XX:+UseSerialGC",
             "-XX:MaxRAMPercentage=50",
-            // The JVM exits if the cache's objects do not fit in the initial old generation.
-            "-XX:MinHeapSize=32m",
+            "-XX:Flags=/" + FLAGS_FILE,
             "-XX:TieredStopAtLevel=1",
             "-XX:+ExitOnOutOfMemoryError",
             "-Dsun.net.inetaddr.ttl=5",

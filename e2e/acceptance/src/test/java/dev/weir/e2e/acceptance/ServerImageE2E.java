@@ -23,6 +23,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the server from its unpacked image, with the files that a container would see. */
 @Tag("long")
@@ -119,6 +121,19 @@ class ServerImageE2E {
     assertThat(printed)
         .anyMatch(line -> line.contains("WEIR_META_TARGET is not set"))
         .noneMatch(line -> line.matches(".*(\\[(aot|cds)|AOT cache|shared spaces).*"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-XX:MaxRAM=512m", "-Xms16m"})
+  void shouldStartWithASmallInitialHeap(String memory) {
+    List<String> printed = new ArrayList<>();
+    Map<String, String> settings =
+        Map.of("JDK_JAVA_OPTIONS", memory, "WEIR_ROLE", "gateway", "WEIR_DATA", "/tmp");
+
+    assertThatThrownBy(() -> image.command(settings).follow("run", printed::add))
+        .isInstanceOf(WeirException.class);
+
+    assertThat(printed).anyMatch(line -> line.matches(".*WEIR_\\w+ is not set.*"));
   }
 
   /** Runs the training with an option that ends in a file name; the compute node adds a suffix. */
