@@ -17,6 +17,7 @@ import {
 describe('numbers', () => {
   it('should separate thousands and use a true minus', () => {
     expect(exact(3_000_000)).toBe('3,000,000');
+    expect([exact(-0.00001234), exact(0.1 + 0.2 - 0.3)]).toEqual(['−0.0000123', '0']);
     expect(exact(-1116)).toBe('−1,116');
     expect(exact(9.67691938, 1)).toBe('9.7');
   });

@@ -46,8 +46,15 @@ function numberFormat(options: Intl.NumberFormatOptions): Intl.NumberFormat {
 /** Replaces the hyphen of a negative number with the typographic minus sign. */
 const trueMinus = (text: string) => text.replace(/^(\D*)-/, '$1−');
 
-/** Formats a number with thousands separators and `decimals` decimal places (by default, up to four). */
+/** Smaller values are usually the error of floating-point arithmetic. */
+const SIZE_MIN = 1e-9;
+
+/**
+ * Formats a number with thousands separators and `decimals` decimal places. The default is up to four, or
+ * three significant digits below 0.001.
+ */
 export function exact(value: number, decimals?: number | null): string {
+  if (decimals == null && Math.abs(value) >= SIZE_MIN && Math.abs(value) < 0.001) return compact(value);
   const options =
     decimals == null
       ? { maximumFractionDigits: 4 }
@@ -297,8 +304,6 @@ export function columnFormat(
 
 const FLOATING = /^(DOUBLE|FLOAT|REAL)/i;
 const DECIMALS_MAX = 4;
-/** Smaller values are usually the error of floating-point arithmetic. */
-const SIZE_MIN = 1e-9;
 
 /**
  * Gives all numbers of a column the same decimal places, unless the format sets them: as many as they have, up
@@ -371,7 +376,7 @@ export const isAmount = (type: string, format?: NumberFormat | null) =>
   typeKind(type) === 'number' && format?.kind !== 'Identifier';
 
 /** Formats a double with all significant digits and thousands separators. */
-function exactCell(value: number): string {
+export function exactCell(value: number): string {
   return trueMinus(numberFormat({ maximumFractionDigits: 12, maximumSignificantDigits: 15 }).format(value));
 }
 

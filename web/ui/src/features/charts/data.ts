@@ -1,5 +1,13 @@
 import type { ChartSpec, NumberFormatSpec, ResultColumn } from '../../api/types.ts';
-import { dataTime, formatCell, formatNumber, type Grain, toNumber, typeKind } from '../../ui/format.ts';
+import {
+  dataTime,
+  exact,
+  formatCell,
+  formatNumber,
+  type Grain,
+  toNumber,
+  typeKind,
+} from '../../ui/format.ts';
 import { humanize, type Titles } from '../../ui/labels.ts';
 import { type Calendar, localTime, type Period, periodLabel } from '../../ui/periods.ts';
 
@@ -149,7 +157,21 @@ export function labelOf(data: ResultData, row: unknown[], at: number): string {
   if (!isNumber(data, at)) return visible(formatCell(cell, typeAt(data, at)) ?? 'null');
   // An integer used as a label is not a quantity, so it gets no thousands separators.
   const whole = /^-?\d+$/.test(String(cell));
+  if (!whole && hasCloseNumbers(data, at))
+    return formatCell(toNumber(cell) ?? cell, typeAt(data, at)) ?? 'null';
   return formatCell(cell, typeAt(data, at), { kind: whole ? 'Identifier' : 'Number' }) ?? 'null';
+}
+
+const closeColumns = new WeakMap<ResultData['rows'], boolean[]>();
+
+/** Whether different numbers of a column would have the same rounded label. */
+function hasCloseNumbers({ rows }: ResultData, at: number): boolean {
+  const close = closeColumns.get(rows) ?? [];
+  closeColumns.set(rows, close);
+  const distinct = (text: (value: number) => string) =>
+    new Set(rows.map((row) => numberAt(row, at)).map((value) => value === null || text(value))).size;
+  close[at] ??= distinct(exact) < distinct((value) => value.toPrecision(15));
+  return close[at];
 }
 
 /** Formats a cell as a quantity. */

@@ -61,7 +61,7 @@ describe('axes and marks', () => {
     ]);
     expect(reportTexts(spec, stacks)).toContain('100%');
     expect(draw(spec, byState([...stacks.rows, ['Feb', 'NY', -4]])).notices).toEqual([
-      '1 row not shown: a 100% stack has no negative values.',
+      '1 result row not shown: a 100% stack has no negative values.',
     ]);
   });
 
@@ -86,6 +86,41 @@ describe('axes and marks', () => {
     expect(
       reportTexts(chart('Histogram', { x: 'bin', y: ['n'] }, { format: { kind: 'Duration' } }), bins),
     ).toContain('4k');
+  });
+
+  it('should label every round fractional bin', () => {
+    const bins = result(
+      { bin: 'DOUBLE', n: 'INTEGER' },
+      [0.1, 0.2, 0.7].map((start) => [start, 100]),
+    );
+    expect(reportTexts(chart('Histogram', { x: 'bin', y: ['n'] }), bins)).toEqual(
+      expect.arrayContaining(['0.3', '0.5', '0.7']),
+    );
+  });
+
+  it('should give close fractions distinct labels', () => {
+    const rates = result({ rate: 'DOUBLE', n: 'INTEGER' }, [
+      [1.00001, 5],
+      [1.00002, 7],
+    ]);
+    expect(reportTexts(chart('Bar', { x: 'rate', y: ['n'] }), rates)).toEqual(
+      expect.arrayContaining(['1.00001', '1.00002']),
+    );
+  });
+
+  it.each([
+    { starts: [-0.00001, 0.00002, 0.00003], labels: '−0.00001 0 0.00001 0.00002 0.00003' },
+    { starts: [0.00002], labels: '0.00002' },
+    { starts: [4320, 4320.5, 4321.5], labels: '4,320 4,320.5 4,321 4,321.5' },
+    { starts: [1e12, 1e12 + 1, 1e12 + 3], labels: '1000000000000 1000000000001 1000000000002 1000000000003' },
+  ])('should label full and empty bins alike: $labels', ({ starts, labels }) => {
+    const bins = result(
+      { bin: 'DOUBLE', n: 'INTEGER' },
+      starts.map((start) => [start, 1]),
+    );
+    expect(draw(chart('Histogram', { x: 'bin', y: ['n'] }), bins).option).toMatchObject({
+      xAxis: { data: labels.split(' ') },
+    });
   });
 });
 

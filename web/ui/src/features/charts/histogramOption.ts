@@ -1,4 +1,4 @@
-import { compact, exact, percent } from '../../ui/format.ts';
+import { compact, exact, exactCell, percent } from '../../ui/format.ts';
 import { colorsInOrder } from './colors.ts';
 import { encoded, isTime, labelOf, measureName, numberAt } from './data.ts';
 import { styleOf } from './measures.ts';
@@ -44,7 +44,7 @@ const BOTH_NOTES_WIDTH = 240;
 
 /** Whether a bin gets a label: it starts at a multiple of `tick`, or is not numeric. */
 const isRound = (start: number | null, tick: number) =>
-  start === null || Math.abs(start % tick) < tick * 1e-6;
+  start === null || Math.abs(start / tick - Math.round(start / tick)) < 1e-6;
 
 interface Bin {
   start: number | null;
@@ -52,6 +52,14 @@ interface Bin {
   count: number;
   row: number;
 }
+
+/** Rounds a bin's bound to enough decimal places to distinguish it from the next bound. */
+function roundBound(bound: number, width: number): number {
+  const places = Math.min(100, Math.max(4, 4 - Math.floor(Math.log10(width))));
+  return Number(bound.toFixed(places)) || 0;
+}
+
+const formatBound = (bound: number, width: number): string => exactCell(roundBound(bound, width));
 
 /** Gaps are not filled if that would produce more bins than this. */
 const BINS_MAX = 500;
@@ -68,11 +76,11 @@ export function fillGaps(bins: Bin[]): Bin[] {
   if (count > BINS_MAX || steps.some((step) => Math.abs(step - Math.round(step)) > 1e-6)) return sorted;
   const known = new Map(sorted.map((bin, i) => [Math.round(steps[i] ?? 0), bin]));
   return Array.from({ length: Math.round(count) }, (_, i) => {
-    const start = Number((first + i * width).toPrecision(12));
+    const start = roundBound(first + i * width, width);
     return (
       known.get(i) ?? {
         start,
-        label: Number.isInteger(start) ? String(start).replace('-', '−') : exact(start),
+        label: String(start).replace('-', '−'),
         count: 0,
         row: -1,
       }
@@ -98,7 +106,10 @@ export function histogramOption(input: ChartInput): Option {
   const bins = fillGaps(rawBins);
   const pairs = bins.map((bin): [number, number] => [bin.start ?? 0, bin.count]);
   const starts = pairs.map(([start]) => start);
-  const width = binWidth(starts);
+  const width = binWidth(rawBins.map((bin) => bin.start ?? 0));
+  // The width of a single bin is unknown.
+  const single = bins.length === 1;
+  const plain = single || starts.every(Number.isInteger);
   const sum = pairs.reduce((total, [, count]) => total + count, 0) || 1;
   const { threshold } = spec;
   const { labels = false, xAxis, yAxis } = spec.display ?? {};
@@ -127,13 +138,15 @@ export function histogramOption(input: ChartInput): Option {
         const bin = bins[p.dataIndex];
         if (!bin) return '';
         const head =
-          bin.start === null ? bin.label : `${exact(bin.start)} to ${exact(bin.start + width)}${unit}`;
+          bin.start === null || single
+            ? bin.label
+            : `${formatBound(bin.start, width)} to ${formatBound(bin.start + width, width)}${unit}`;
         return tooltipHtml(head, [`${exact(bin.count)}, ${percent(bin.count / sum)}`]);
       },
     },
     xAxis: {
       type: 'category',
-      data: bins.map((bin) => bin.label),
+      data: bins.map(({ start, label }) => (plain || start === null ? label : formatBound(start, width))),
       ...axisStyle(t),
       ...axisTitle(t, xAxis?.title),
       axisLabel: {
@@ -151,11 +164,13 @@ export function histogramOption(input: ChartInput): Option {
             ...(input.width < BOTH_NOTES_WIDTH
               ? []
               : [
-                  note(`${percent(1 - beyond)} below ${exact(threshold ?? 0)}${unit}`, t['accent-text'], {
+                  note(`${percent(1 - beyond)} below ${exactCell(threshold ?? 0)}${unit}`, t['accent-text'], {
                     left: 12,
                   }),
                 ]),
-            note(`${percent(beyond)} from ${exact(threshold ?? 0)}${unit}`, t['cat-2-text'], { right: 12 }),
+            note(`${percent(beyond)} from ${exactCell(threshold ?? 0)}${unit}`, t['cat-2-text'], {
+              right: 12,
+            }),
           ],
     series: [
       {

@@ -37,12 +37,12 @@ describe('region maps', () => {
 
   it('should list unmatched names, and refuse two values for one state', () => {
     expect(mapOf(['Texas', 'Ohio', 'Txas', null, 'TX']).notices).toEqual([
-      '1 row not shown: no value for place.',
-      '1 row not shown: the map of United States of America has no Txas.',
-      '2 rows not shown: different values for the same place. Aggregate them in the query.',
+      '1 result row not shown: no value for place.',
+      '1 result row not shown: the map of United States of America has no Txas.',
+      '2 result rows not shown: different values for the same place. Aggregate them in the query.',
     ]);
     const unknown = Array.from({ length: 13 }, (_, i) => `x${i}`);
-    expect(mapOf(unknown, 'place', 'FR').notices[0]).toMatch(/^13 rows .* x9 and 3 more\.$/);
+    expect(mapOf(unknown, 'place', 'FR').notices[0]).toMatch(/^13 result rows .* x9 and 3 more\.$/);
   });
 
   it('should identify a US state by name, postal code, ISO code and FIPS code', () => {
@@ -83,6 +83,9 @@ describe('region maps', () => {
       ['NaN', 1],
     ]);
     const { notices, series } = draw(chart('PointMap', { x: 'lon', y: ['lat'] }), points);
-    expect([series[0]?.data.length, notices]).toEqual([2, ['3 rows not shown: no valid coordinates.']]);
+    expect([series[0]?.data.length, notices]).toEqual([
+      2,
+      ['3 result rows not shown: no valid coordinates.'],
+    ]);
   });
 });

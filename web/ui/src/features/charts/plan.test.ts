@@ -145,7 +145,7 @@ describe('notices', () => {
       ['N', '2 rows', '7'],
       ['M', '2 rows', '2'],
     ]);
-    expect(plan.notices.join()).toContain('2 rows not shown: different values for the same a, b.');
+    expect(plan.notices.join()).toContain('2 result rows not shown: different values for the same a, b.');
     expect(planChart(chart('HeatMap', { ...grid, values: ['m'] }), data).notices).toContain('Not shown: m.');
   });
 

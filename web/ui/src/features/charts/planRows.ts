@@ -106,11 +106,11 @@ export function summed(group: Group, measures: number[]): PlanRow {
   return { cells, source: group[0].source };
 }
 
-/** Removes the rows that a chart cannot render. `reason` completes "3 rows not shown: …". */
+/** Removes the rows that a chart cannot render. `reason` completes "3 result rows not shown: …". */
 export function omit(state: PlanState, isOmitted: (cells: unknown[]) => boolean, reason: string) {
   const rest = state.rows.filter((row) => !isOmitted(row.cells));
   if (rest.length === state.rows.length) return;
-  state.notices.push(`${counted(state.rows.length - rest.length, 'row')} not shown: ${reason}.`);
+  state.notices.push(`${counted(state.rows.length - rest.length, 'result row')} not shown: ${reason}.`);
   state.rows = rest;
 }
 
@@ -188,10 +188,12 @@ export function refuseDuplicates(state: PlanState, keyOf: KeyOf, dimensions: num
   const names = namesOf(state, dimensions);
   if (conflicting > 0)
     state.notices.push(
-      `${counted(conflicting, 'row')} not shown: different values for the same ${names}. Aggregate them in the query.`,
+      `${counted(conflicting, 'result row')} not shown: different values for the same ${names}. Aggregate them in the query.`,
     );
   if (repeated > 0)
-    state.notices.push(`${counted(repeated, 'row')} not shown: the same ${names} and value as another row.`);
+    state.notices.push(
+      `${counted(repeated, 'result row')} not shown: the same ${names} and value as another row.`,
+    );
 }
 
 /** The groups with the largest absolute total first. */

@@ -36,7 +36,7 @@ interface DrawnSeries {
 export function draw(spec: RenderSpec, data: ResultData, more: Partial<ChartInput> = {}) {
   const plan = planChart(spec, data, SIZE);
   const option = buildOption({ ...plan, tokens: tokensOf('light'), dark: false, ...SIZE, ...more });
-  return { ...plan, series: (option?.series ?? []) as unknown as DrawnSeries[] };
+  return { ...plan, option, series: (option?.series ?? []) as unknown as DrawnSeries[] };
 }
 
 /** Returns the texts of a chart's card in a report. */

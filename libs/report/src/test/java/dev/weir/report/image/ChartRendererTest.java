@@ -154,7 +154,7 @@ class ChartRendererTest {
         .contains(">Total</text>", ">777</text>", ">30.0%</text>", ">Share of sales</text>")
         .doesNotContain("could not be rendered", "grouping");
     assertThat(page.notices())
-        .contains("map: 1 row not shown: the map of United States of America has no Txas.");
+        .contains("map: 1 result row not shown: the map of United States of America has no Txas.");
     Files.write(Path.of("target/options.png"), RENDERER.png(page)); // for visual inspection
   }
 
