@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  *
  * @param outcome whether the request is admitted
  * @param message the message for the user; may be empty
- * @param warnings the warnings about unimplemented fields and broken content, each shown on its own
- *     line
+ * @param warnings the warnings about unimplemented fields, rounded thresholds and broken content,
+ *     each shown on its own line
  */
 public record Verdict(Outcome outcome, String message, List<String> warnings) {
   /** Admits the resource without a message. */
