@@ -62,7 +62,7 @@ public final class RunningWeir implements AutoCloseable {
     return this;
   }
 
-  Path data() {
+  public Path data() {
     return data;
   }
 

@@ -3,12 +3,14 @@ package dev.weir.e2e.standalone.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import dev.weir.contracts.config.CredentialKeyFile;
 import dev.weir.contracts.files.UncheckedIo;
 import dev.weir.e2e.standalone.RunningWeir;
 import dev.weir.storage.iceberg.TestingRestCatalog;
 import dev.weir.storage.s3.TestingForeignBucket;
 import dev.weir.storage.s3.TestingS3Server;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,8 +95,10 @@ final class SharedServer implements AutoCloseable {
           String backups = folder.resolve("backups" + restarts.size()).toString();
           weir.succeed("backup", backups);
           weir.killHard();
+          Path original = weir.data();
           weir = inNewDirectory();
           weir.succeed("restore", backups);
+          copyCredentialKey(original, weir.data());
         }
       }
       // The exit code is 1 while a resource is not ready, as a second claim should be.
@@ -103,6 +107,15 @@ final class SharedServer implements AutoCloseable {
       restarts.add(restart);
     } finally {
       lock.writeLock().unlock();
+    }
+  }
+
+  /** No backup contains the key, so the manual tells users to copy it. */
+  private static void copyCredentialKey(Path from, Path to) {
+    Path key = Path.of("secrets", CredentialKeyFile.NAME);
+    if (Files.exists(from.resolve(key))) {
+      UncheckedIo.call(() -> Files.createDirectories(to.resolve(key).getParent()));
+      UncheckedIo.call(() -> Files.copy(from.resolve(key), to.resolve(key)));
     }
   }
 
