@@ -2,7 +2,7 @@
 //   ADDRESS, PORT  where to listen (default: a free loopback port, which is printed)
 //   ISSUER         the issuer URL (default: the listening address)
 //   KEY_STORE      a PKCS #12 file with the password "secret"; adds an HTTPS port, which becomes the issuer
-import { generateKeyPairSync, randomUUID, sign } from 'node:crypto';
+import { createPrivateKey, generateKeyPairSync, randomUUID, sign } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import http from 'node:http';
@@ -18,7 +18,13 @@ let provider;
 let handleProtocol;
 
 function startWithNewKey(issuer) {
-  key = { id: randomUUID(), ...generateKeyPairSync('rsa', { modulusLength: 2048 }) };
+  // A generated KeyObject shares a mutex with its job. Node.js 20 deadlocks if it collects that job during an export.
+  const { privateKey: pem } = generateKeyPairSync('rsa', {
+    modulusLength: 2048,
+    publicKeyEncoding: { type: 'spki', format: 'pem' },
+    privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
+  });
+  key = { id: randomUUID(), privateKey: createPrivateKey(pem) };
   provider = new Provider(issuer, {
     clients: ['weir', 'other'].map((id) => ({
       client_id: id,
