@@ -137,10 +137,9 @@ export function histogramOption(input: ChartInput): Option {
       formatter: (p: { dataIndex: number }) => {
         const bin = bins[p.dataIndex];
         if (!bin) return '';
-        const head =
-          bin.start === null || single
-            ? bin.label
-            : `${formatBound(bin.start, width)} to ${formatBound(bin.start + width, width)}${unit}`;
+        const range = (start: number): string =>
+          single ? exactCell(start) : `${formatBound(start, width)} to ${formatBound(start + width, width)}`;
+        const head = bin.start === null ? bin.label : range(bin.start) + unit;
         return tooltipHtml(head, [`${exact(bin.count)}, ${percent(bin.count / sum)}`]);
       },
     },
