@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Properties;
+import java.util.UUID;
 import org.apache.arrow.driver.jdbc.ArrowFlightJdbcDriver;
 import org.apache.arrow.flight.CallOption;
 import org.apache.arrow.flight.FlightCallHeaders;
@@ -199,6 +200,26 @@ class FlightTransactionsIT {
           .hasMessageContaining("TABLE_NOT_FOUND");
     }
     awaitInHistory("DISCARD TEMP");
+  }
+
+  @Test
+  void shouldContinueTheTransactionOfAClientThatDiscardedItsCookie() throws Exception {
+    try (FlightSqlClient client = client()) {
+      CallOption stale = initialCookies();
+      client.executeUpdate("BEGIN", AS_ADMIN, stale);
+      client.executeUpdate("INSERT INTO t VALUES (9101, 0)", AS_ADMIN, stale);
+      client.executeUpdate("ROLLBACK", AS_ADMIN, stale);
+      client.executeUpdate("INSERT INTO t VALUES (9102, 0)", AS_ADMIN, stale);
+    }
+
+    assertThat(committedValue("sum(id) FROM t WHERE id IN (9101, 9102)")).isEqualTo(9102);
+  }
+
+  /** Returns the cookies of a new session, which no response changes. */
+  private static CallOption initialCookies() {
+    FlightCallHeaders headers = new FlightCallHeaders();
+    headers.insert("cookie", "weir_cluster=c;weir_session=" + UUID.randomUUID());
+    return new HeaderCallOption(headers);
   }
 
   /** Waits for a statement that the server runs on its own. */

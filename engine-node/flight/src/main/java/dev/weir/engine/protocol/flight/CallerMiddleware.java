@@ -7,6 +7,7 @@ import dev.weir.contracts.query.Caller;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.apache.arrow.flight.CallHeaders;
 import org.apache.arrow.flight.CallInfo;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class CallerMiddleware implements FlightServerMiddleware {
   static final Key<CallerMiddleware> KEY = Key.of("weir-caller");
   private static final String AUTHORIZATION = "authorization";
+  private static final String USER_ATTRIBUTE = "weir-user";
   private static final String BEARER = "bearer ";
   private static final String BASIC = "basic ";
   private static final String USER = "token";
@@ -43,6 +45,11 @@ final class CallerMiddleware implements FlightServerMiddleware {
   /** Returns the authenticated caller. */
   static Caller callerOf(CallContext context) {
     return context.getMiddleware(KEY).caller;
+  }
+
+  /** Returns a unique key of the authenticated user, for middleware that is created later. */
+  static String userOf(RequestContext context) {
+    return Objects.requireNonNull(context.get(USER_ATTRIBUTE));
   }
 
   /** Returns the caller as it is now, or throws if its token is no longer valid. */
@@ -70,7 +77,9 @@ final class CallerMiddleware implements FlightServerMiddleware {
     public CallerMiddleware onCallStarted(
         CallInfo info, CallHeaders incoming, RequestContext context) {
       try {
-        return authenticate(incoming.get(AUTHORIZATION));
+        CallerMiddleware call = authenticate(incoming.get(AUTHORIZATION));
+        context.put(USER_ATTRIBUTE, call.caller.tenant() + "/" + call.caller.id());
+        return call;
       } catch (RuntimeException failure) {
         throw FlightErrors.translate(failure);
       }

@@ -24,7 +24,7 @@ final class FlightSessions {
   private static final Logger LOG = LoggerFactory.getLogger(FlightSessions.class);
   private static final int SESSIONS_MAX = 100_000;
   private static final int TRANSACTIONS_PER_SESSION_MAX = 100;
-  private static final Duration IDLE_MAX = Duration.ofDays(7);
+  static final Duration IDLE_MAX = Duration.ofDays(7);
 
   /** Separates the session ID from the random part of a transaction handle. */
   private static final char SEPARATOR = '/';

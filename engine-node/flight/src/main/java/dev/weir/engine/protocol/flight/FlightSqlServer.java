@@ -92,6 +92,7 @@ public final class FlightSqlServer implements AutoCloseable {
                 grpc.intercept(GrpcTracing.PUBLIC_SERVER), sessions::disconnected);
     StatementCalls statements =
         new StatementCalls(config, gateway, catalog, sent, sessions, allocator, streams);
+    IssuedCookies cookies = new IssuedCookies();
     RowPuts rowPuts = rows == null ? null : new RowPuts(rows);
     SqlProducer producer =
         new SqlProducer(
@@ -102,7 +103,7 @@ public final class FlightSqlServer implements AutoCloseable {
                 .allocator(allocator)
                 .producer(new TranslatingProducer(producer))
                 .middleware(CallerMiddleware.KEY, new CallerMiddleware.Factory(authenticator))
-                .middleware(SessionMiddleware.KEY, new SessionMiddleware.Factory())
+                .middleware(SessionMiddleware.KEY, new SessionMiddleware.Factory(cookies))
                 .maxInboundMessageSize(config.messageBytesMax())
                 .executor(calls);
     try {

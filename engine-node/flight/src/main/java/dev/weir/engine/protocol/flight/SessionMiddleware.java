@@ -3,9 +3,8 @@ package dev.weir.engine.protocol.flight;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.SqlDialect;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.apache.arrow.flight.CallHeaders;
@@ -28,30 +27,12 @@ final class SessionMiddleware implements FlightServerMiddleware {
   static final Key<SessionMiddleware> KEY = Key.of("weir-session");
   private static final String SCHEMA_HEADER = "schema";
   private static final String TIMEOUT_HEADER = "statement_timeout";
-  private static final String COOKIE = "arrow_flight_session_id";
-
   private static final String CLUSTER_HEADER = "cluster";
-
-  /**
-   * The cookie that stores the selected cluster. It is sent to every client, so its presence in
-   * later requests shows that the client supports cookies.
-   */
-  private static final String CLUSTER_COOKIE = "weir_cluster";
-
-  /**
-   * Prefix of the cluster cookie's value. It keeps the value non-empty when no cluster is selected,
-   * because some clients drop cookies with an empty value.
-   */
-  private static final String CLUSTER_PREFIX = "c";
-
-  private static final String DIALECT_COOKIE = "weir_dialect";
   private static final String SESSION_COOKIE = "weir_session";
-  private static final String TRANSACTION_COOKIE = "weir_transaction";
-
-  /** Keeps the transaction cookie non-empty, like {@link #CLUSTER_PREFIX}. */
-  private static final String TRANSACTION_PREFIX = "t";
-
   private static final Pattern SESSION_ID = Pattern.compile("[0-9a-f-]{36}");
+
+  /** Keeps the schema's cookie below gRPC's limit of 8 KiB for headers. */
+  private static final int SCHEMA_LENGTH_MAX = 1024;
 
   /** Headers that show that the connection belongs to a proxy, and may serve several clients. */
   private static final List<String> PROXY_HEADERS =
@@ -62,36 +43,41 @@ final class SessionMiddleware implements FlightServerMiddleware {
   private final String sessionOfCookie;
   private volatile String sessionId;
   private volatile String transaction;
-  private volatile boolean transactionChanged;
   private volatile @Nullable ClientConnection connection;
   private final @Nullable String timeout;
   private final @Nullable String clusterOfHeader;
   private final boolean storesCookies;
   private volatile String clusterOfCookie;
-  private volatile boolean clusterChanged;
   private final @Nullable String dialectOfHeader;
   private volatile String dialectOfCookie;
-  private volatile boolean dialectChanged;
-  private @Nullable String schema;
-  private @Nullable String cookieToSend;
+  private final @Nullable String schemaOfHeader;
+  private volatile String schemaOfCookie;
+  private final IssuedCookies issued;
+  private final IssuedCookies.Key owner;
+  private final SessionCookies received;
 
-  private SessionMiddleware(CallHeaders incoming) {
-    String schemaOfCookie = decode(cookie(incoming, COOKIE));
-    this.schema = schemaOfCookie.isEmpty() ? incoming.get(SCHEMA_HEADER) : schemaOfCookie;
+  /** The settings with which the call started. */
+  private final SessionCookies initial;
+
+  private SessionMiddleware(CallHeaders incoming, String user, IssuedCookies issued) {
+    this.schemaOfHeader = incoming.get(SCHEMA_HEADER);
     this.timeout = incoming.get(TIMEOUT_HEADER);
     this.clusterOfHeader = incoming.get(CLUSTER_HEADER);
-    String cluster = cookie(incoming, CLUSTER_COOKIE);
-    this.storesCookies = cluster.startsWith(CLUSTER_PREFIX);
-    this.clusterOfCookie = storesCookies ? decode(cluster.substring(CLUSTER_PREFIX.length())) : "";
+    this.storesCookies = SessionCookies.areStored(incoming);
     this.dialectOfHeader = incoming.get(SqlDialect.SETTING);
-    this.dialectOfCookie = cookie(incoming, DIALECT_COOKIE);
     this.proxied = PROXY_HEADERS.stream().anyMatch(incoming::containsKey);
     this.adbc = String.valueOf(incoming.get("user-agent")).startsWith("ADBC");
-    String session = cookie(incoming, SESSION_COOKIE);
+    String session = SessionCookies.read(incoming, SESSION_COOKIE);
     this.sessionOfCookie = SESSION_ID.matcher(session).matches() ? session : "";
     this.sessionId = sessionOfCookie;
-    String open = cookie(incoming, TRANSACTION_COOKIE);
-    this.transaction = open.isEmpty() ? "" : open.substring(TRANSACTION_PREFIX.length());
+    this.issued = issued;
+    this.owner = new IssuedCookies.Key(user, sessionOfCookie);
+    this.received = SessionCookies.of(incoming);
+    this.initial = issued.current(owner, received);
+    this.schemaOfCookie = initial.schema();
+    this.clusterOfCookie = initial.cluster();
+    this.dialectOfCookie = initial.dialect();
+    this.transaction = initial.transaction();
   }
 
   /** Records the connection of the call, before the call is dispatched. */
@@ -128,7 +114,6 @@ final class SessionMiddleware implements FlightServerMiddleware {
 
   /** Sets the transaction of later calls. Only effective before the response headers are sent. */
   void setTransaction(String id) {
-    transactionChanged |= !id.equals(transaction);
     transaction = id;
   }
 
@@ -146,13 +131,13 @@ final class SessionMiddleware implements FlightServerMiddleware {
 
   /** Returns the namespace for unqualified names, or null if the client has not set one. */
   @Nullable String schema() {
-    return schema;
+    return schemaOfCookie.isEmpty() ? schemaOfHeader : schemaOfCookie;
   }
 
   /** Returns the client's session settings. */
   ClientSession session() {
     return new ClientSession(
-        schema == null ? "" : schema,
+        Objects.requireNonNullElse(schema(), ""),
         ClientSession.millis(timeout),
         cluster(),
         sessionId,
@@ -171,9 +156,7 @@ final class SessionMiddleware implements FlightServerMiddleware {
    * @param dialect null to fall back to the header's dialect, or else DuckDB's
    */
   void setDialect(@Nullable SqlDialect dialect) {
-    String value = dialect == null ? "" : dialect.settingValue();
-    dialectChanged |= !value.equals(dialectOfCookie);
-    dialectOfCookie = value;
+    dialectOfCookie = dialect == null ? "" : dialect.settingValue();
   }
 
   /** Returns the selected cluster, or an empty string for the default cluster. */
@@ -190,7 +173,6 @@ final class SessionMiddleware implements FlightServerMiddleware {
    */
   void setCluster(String name) {
     clusterOfCookie = name;
-    clusterChanged = true;
   }
 
   /**
@@ -214,31 +196,29 @@ final class SessionMiddleware implements FlightServerMiddleware {
   }
 
   void setSchema(@Nullable String changed) {
-    schema = changed == null || changed.isEmpty() ? null : changed;
-    cookieToSend = schema == null ? COOKIE + "=; Max-Age=0" : COOKIE + "=" + encode(schema);
+    if (changed != null && changed.length() > SCHEMA_LENGTH_MAX) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The schema name has more than " + SCHEMA_LENGTH_MAX + " characters.",
+          "Use a shorter name.");
+    }
+    schemaOfCookie = Objects.requireNonNullElse(changed, "");
   }
 
   @Override
   public void onBeforeSendingHeaders(CallHeaders outgoing) {
-    if (cookieToSend != null) {
-      outgoing.insert("set-cookie", cookieToSend);
-    }
     if (sessionOfCookie.isEmpty()) {
       ClientConnection direct = connection;
       String id = direct == null ? UUID.randomUUID().toString() : direct.newCookieSession();
-      outgoing.insert("set-cookie", SESSION_COOKIE + "=" + id);
+      SessionCookies.write(outgoing, SESSION_COOKIE, id);
     }
-    if (transactionChanged) {
-      outgoing.insert("set-cookie", TRANSACTION_COOKIE + "=" + TRANSACTION_PREFIX + transaction);
+    SessionCookies cookies =
+        new SessionCookies(
+            schemaOfCookie, clusterOfCookie, dialectOfCookie, transaction, initial.revision());
+    if (!cookies.equals(initial)) {
+      cookies = issued.record(owner, initial, cookies);
     }
-    if (dialectChanged) {
-      String value = dialectOfCookie.isEmpty() ? "; Max-Age=0" : dialectOfCookie;
-      outgoing.insert("set-cookie", DIALECT_COOKIE + "=" + value);
-    }
-    if (clusterChanged || !storesCookies) {
-      outgoing.insert(
-          "set-cookie", CLUSTER_COOKIE + "=" + CLUSTER_PREFIX + encode(clusterOfCookie));
-    }
+    cookies.writeChanges(outgoing, received, storesCookies);
   }
 
   @Override
@@ -247,41 +227,13 @@ final class SessionMiddleware implements FlightServerMiddleware {
   @Override
   public void onCallErrored(Throwable failure) {}
 
-  private static String encode(String text) {
-    return Base64.getUrlEncoder()
-        .withoutPadding()
-        .encodeToString(text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  /** Returns the value of a cookie, or an empty string if it is absent. */
-  private static String cookie(CallHeaders incoming, String name) {
-    if (!incoming.containsKey("cookie")) {
-      return "";
-    }
-    for (String header : incoming.getAll("cookie")) {
-      for (String cookie : header.split(";", -1)) {
-        String[] parts = cookie.strip().split("=", 2);
-        if (parts.length == 2 && parts[0].equals(name)) {
-          return parts[1].replace("\"", "");
-        }
-      }
-    }
-    return "";
-  }
-
-  private static String decode(String value) {
-    try {
-      return new String(Base64.getUrlDecoder().decode(value), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException malformed) {
-      return "";
-    }
-  }
-
-  record Factory() implements FlightServerMiddleware.Factory<SessionMiddleware> {
+  /** Must be registered after the factory of {@link CallerMiddleware}. */
+  record Factory(IssuedCookies issued)
+      implements FlightServerMiddleware.Factory<SessionMiddleware> {
     @Override
     public SessionMiddleware onCallStarted(
         CallInfo info, CallHeaders incoming, RequestContext context) {
-      return new SessionMiddleware(incoming);
+      return new SessionMiddleware(incoming, CallerMiddleware.userOf(context), issued);
     }
   }
 }

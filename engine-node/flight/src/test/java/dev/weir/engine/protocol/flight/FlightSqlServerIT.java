@@ -12,18 +12,22 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.apache.arrow.flight.CallOption;
 import org.apache.arrow.flight.CancelFlightInfoRequest;
 import org.apache.arrow.flight.CancelStatus;
 import org.apache.arrow.flight.CloseSessionRequest;
+import org.apache.arrow.flight.FlightCallHeaders;
 import org.apache.arrow.flight.FlightClient;
 import org.apache.arrow.flight.FlightInfo;
 import org.apache.arrow.flight.FlightRuntimeException;
 import org.apache.arrow.flight.FlightStatusCode;
 import org.apache.arrow.flight.FlightStream;
 import org.apache.arrow.flight.GetSessionOptionsRequest;
+import org.apache.arrow.flight.HeaderCallOption;
 import org.apache.arrow.flight.Location;
+import org.apache.arrow.flight.SessionOptionValue;
 import org.apache.arrow.flight.SessionOptionValueFactory;
 import org.apache.arrow.flight.SetSessionOptionsRequest;
 import org.apache.arrow.flight.Ticket;
@@ -433,6 +437,85 @@ class FlightSqlServerIT {
       session.closeSession(new CloseSessionRequest(), ADA);
       assertThatThrownBy(() -> session.execute("FROM t", ADA)).isNotNull();
     }
+  }
+
+  @Test
+  void shouldResendTheSettingsThatAClientDiscarded() throws Exception {
+    // Given: the response to a change does not reach the cookie store
+    CallOption session = cookie("weir_session=" + UUID.randomUUID());
+    CallOption stored = cookie("weir_cluster=c");
+    client.setSessionOptions(option("schema", "sales"), ADA, session, stored);
+    client.setSessionOptions(option("dialect", "postgresql"), ADA, session, stored);
+
+    try (FlightSqlClient storing =
+        new FlightSqlClient(
+            FlightClient.builder(
+                    server.allocator(), Location.forGrpcInsecure("127.0.0.1", server.port()))
+                .intercept(new ClientCookieMiddleware.Factory())
+                .build())) {
+      // When
+      var options = options(storing, ADA, session);
+
+      // Then: the cookies alone have the settings, as another gateway requires
+      assertThat(options)
+          .containsAllEntriesOf(option("schema", "sales").getSessionOptions())
+          .containsKey("dialect");
+      assertThat(options(storing, ADA)).isEqualTo(options);
+    }
+  }
+
+  @Test
+  void shouldResendSettingsOnlyToTheirUserAndSessionUntilTheyArrive() {
+    // Given
+    CallOption session = cookie("weir_session=" + UUID.randomUUID());
+    client.setSessionOptions(option("schema", "sales"), ADA, session);
+
+    // When / Then
+    assertThat(options(client, ADA, session)).containsKey("schema");
+    assertThat(options(client, BOB, session)).doesNotContainKey("schema");
+    assertThat(options(client, ADA, cookie("weir_session=" + UUID.randomUUID())))
+        .doesNotContainKey("schema");
+    assertThat(options(client, ADA, session, cookie("weir_revision=1")))
+        .as("another gateway has since removed the schema")
+        .doesNotContainKey("schema");
+  }
+
+  @Test
+  void shouldRejectASchemaThatDoesNotFitInACookie() {
+    // When / Then
+    assertThatThrownBy(() -> client.setSessionOptions(option("schema", "s".repeat(1025)), ADA))
+        .hasMessageContaining("more than 1024 characters");
+  }
+
+  @Test
+  void shouldMergeTheSettingsOfOverlappingCalls() {
+    // Given
+    IssuedCookies issued = new IssuedCookies();
+    IssuedCookies.Key key = new IssuedCookies.Key("ada", "session");
+    SessionCookies start = new SessionCookies("", "", "", "", 0);
+    issued.record(key, start, new SessionCookies("sales", "", "", "", 0));
+
+    // When / Then
+    assertThat(issued.current(key, start.withTransaction("elsewhere")))
+        .isEqualTo(new SessionCookies("sales", "", "", "elsewhere", 1));
+    assertThat(issued.record(key, start, start.withTransaction("slow")))
+        .isEqualTo(new SessionCookies("sales", "", "", "slow", 2));
+  }
+
+  private static CallOption cookie(String cookie) {
+    FlightCallHeaders headers = new FlightCallHeaders();
+    headers.insert("cookie", cookie);
+    return new HeaderCallOption(headers);
+  }
+
+  private static SetSessionOptionsRequest option(String name, String value) {
+    return new SetSessionOptionsRequest(
+        Map.of(name, SessionOptionValueFactory.makeSessionOptionValue(value)));
+  }
+
+  private static Map<String, SessionOptionValue> options(
+      FlightSqlClient client, CallOption... headers) {
+    return client.getSessionOptions(new GetSessionOptionsRequest(), headers).getSessionOptions();
   }
 
   @Test
