@@ -100,6 +100,7 @@ describe('axes and marks', () => {
 
   it.each([
     { starts: [5], head: '5 min' },
+    { starts: [1234567890123456], head: '456 min' },
     { starts: [0.00001, 0.00002], head: '0.00001 to 0.00002 min' },
   ])("should show a bin's bounds and unit in its tooltip: $head", ({ starts, head }) => {
     const bins = result(

@@ -137,8 +137,9 @@ export function histogramOption(input: ChartInput): Option {
       formatter: (p: { dataIndex: number }) => {
         const bin = bins[p.dataIndex];
         if (!bin) return '';
+        const value = (start: number): string => (Number.isInteger(start) ? bin.label : exactCell(start));
         const range = (start: number): string =>
-          single ? exactCell(start) : `${formatBound(start, width)} to ${formatBound(start + width, width)}`;
+          single ? value(start) : `${formatBound(start, width)} to ${formatBound(start + width, width)}`;
         const head = bin.start === null ? bin.label : range(bin.start) + unit;
         return tooltipHtml(head, [`${exact(bin.count)}, ${percent(bin.count / sum)}`]);
       },
