@@ -24,7 +24,8 @@ final class UpgradeLoad implements AutoCloseable {
    * Such an insert must change nothing. {@link WriteDuringShutdown} covers this build.
    */
   private static final Pattern COMMIT_AFTER_SIGTERM =
-      Pattern.compile("could not commit to \\S+ Task \\S+ rejected from \\S*ThreadPoolExecutor");
+      Pattern.compile(
+          "could not commit to \\S+ Task .+ rejected from \\S*ThreadPoolExecutor\\S+\\[(Shutting down|Terminated),");
 
   private final URI web;
   private final String token;
