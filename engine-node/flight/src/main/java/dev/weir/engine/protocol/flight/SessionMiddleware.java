@@ -3,6 +3,7 @@ package dev.weir.engine.protocol.flight;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.SqlDialect;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -32,7 +33,7 @@ final class SessionMiddleware implements FlightServerMiddleware {
   private static final Pattern SESSION_ID = Pattern.compile("[0-9a-f-]{36}");
 
   /** Keeps the schema's cookie below gRPC's limit of 8 KiB for headers. */
-  private static final int SCHEMA_LENGTH_MAX = 1024;
+  private static final int SCHEMA_BYTES_MAX = 5000;
 
   /** Headers that show that the connection belongs to a proxy, and may serve several clients. */
   private static final List<String> PROXY_HEADERS =
@@ -196,11 +197,11 @@ final class SessionMiddleware implements FlightServerMiddleware {
   }
 
   void setSchema(@Nullable String changed) {
-    if (changed != null && changed.length() > SCHEMA_LENGTH_MAX) {
+    if (changed != null && changed.getBytes(StandardCharsets.UTF_8).length > SCHEMA_BYTES_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "The schema name has more than " + SCHEMA_LENGTH_MAX + " characters.",
-          "Use a shorter name.");
+          "The schema name has more than " + SCHEMA_BYTES_MAX + " bytes.",
+          "Use qualified table names instead.");
     }
     schemaOfCookie = Objects.requireNonNullElse(changed, "");
   }

@@ -483,8 +483,10 @@ class FlightSqlServerIT {
   @Test
   void shouldRejectASchemaThatDoesNotFitInACookie() {
     // When / Then
-    assertThatThrownBy(() -> client.setSessionOptions(option("schema", "s".repeat(1025)), ADA))
-        .hasMessageContaining("more than 1024 characters");
+    assertThat(client.setSessionOptions(option("schema", "s".repeat(5000)), ADA).hasErrors())
+        .isFalse();
+    assertThatThrownBy(() -> client.setSessionOptions(option("schema", "s".repeat(5001)), ADA))
+        .hasMessageContaining("more than 5000 bytes");
   }
 
   @Test
