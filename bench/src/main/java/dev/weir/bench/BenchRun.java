@@ -33,12 +33,14 @@ public final class BenchRun implements AutoCloseable {
    * Creates a run.
    *
    * @param baseline the earlier commit to compare with, if any
+   * @param parent the directory in which the run creates its temporary directory
    */
-  public BenchRun(BenchReport report, BenchOptions options, @Nullable WeirBuild baseline)
+  public BenchRun(
+      BenchReport report, BenchOptions options, @Nullable WeirBuild baseline, Path parent)
       throws IOException {
     this.report = report;
     this.options = options;
-    this.directory = Files.createTempDirectory("weir-bench");
+    this.directory = Files.createTempDirectory(parent, "weir-bench");
     this.current = withFlights(WeirBuild.current(), "data");
     this.baseline = baseline == null ? null : withFlights(baseline, "baseline");
   }

@@ -167,7 +167,7 @@ public final class WeirBench implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     BenchReport report = new BenchReport(new PrintStream(System.out, true, StandardCharsets.UTF_8));
-    int failed = run(report);
+    int failed = run(report, Path.of(System.getProperty("java.io.tmpdir")));
     System.out.println();
     System.out.print(report.table());
     System.out.println();
@@ -182,7 +182,7 @@ public final class WeirBench implements Callable<Integer> {
   }
 
   /** Runs the selected benchmarks and returns how many failed. */
-  int run(BenchReport report) throws Exception {
+  int run(BenchReport report, Path temporary) throws Exception {
     List<String> names = BENCHMARKS.stream().map(Benchmark::name).toList();
     List<String> selected =
         only.stream()
@@ -197,7 +197,10 @@ public final class WeirBench implements Callable<Integer> {
     int failed = 0;
     try (BenchRun run =
         new BenchRun(
-            report, new BenchOptions(quick, targetsOnly, profiles), buildBaseline(report))) {
+            report,
+            new BenchOptions(quick, targetsOnly, profiles),
+            buildBaseline(report),
+            temporary)) {
       for (Benchmark benchmark : BENCHMARKS) {
         if (only.isEmpty() ? !benchmark.onlyOnRequest() : selected.contains(benchmark.name())) {
           report.progress("measuring " + benchmark.name());

@@ -17,6 +17,8 @@ import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.WeirInstance;
 import dev.weir.contracts.files.FileTrees;
 import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +34,9 @@ public final class SmallCacheBenchmark implements Benchmark {
 
   /** The share of {@code WEIR_CACHE_BYTES} that holds data files, also without a hot tier. */
   private static final double FILE_SHARE = 0.6;
+
+  /** The share of the disk that the cache leaves free, by shrinking if necessary. */
+  private static final double DISK_FREE_SHARE = 0.2;
 
   private static final int COPY_SECONDS_MAX = 120;
 
@@ -69,12 +74,24 @@ public final class SmallCacheBenchmark implements Benchmark {
           new Suite(run, scale, statements, ConformanceCheck.expected(duck, statements), bytes);
       try (WeirInstance remote = run.newInstance(copy(run, data));
           WeirInstance local = run.newInstance(copy(run, data))) {
+        requireFreeDisk(data, 2 * bytes);
         allCached.start(bucket.localSettings());
         ConformanceCheck.require(statements.keySet(), suite.comparison(allCached));
         suite.compare("bucket without latency", local, bucket.localSettings(), allCached);
         String latency = "bucket with " + BenchBucket.LATENCY_MILLIS + " ms of latency";
         suite.compare(latency, remote, bucket.remoteSettings(), allCached);
       }
+    }
+  }
+
+  private static void requireFreeDisk(Path data, long cacheBytes) throws IOException {
+    FileStore disk = Files.getFileStore(data);
+    long required = cacheBytes + (long) (DISK_FREE_SHARE * disk.getTotalSpace());
+    long missing = required - disk.getUsableSpace();
+    if (missing > 0) {
+      throw new IOException(
+          "the caches would shrink below the reported size; free %,d bytes on the disk of %s"
+              .formatted(missing, data));
     }
   }
 

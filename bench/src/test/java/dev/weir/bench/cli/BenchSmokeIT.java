@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.bench.BenchReport;
 import dev.weir.bench.BenchResult;
+import dev.weir.storage.TestingDisk;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -137,8 +138,11 @@ class BenchSmokeIT {
   }
 
   @Test
-  void shouldRunSmallCacheBenchmark() throws Exception {
-    assertResultsAreEqual(measure("small-cache"), 2);
+  void shouldRunSmallCacheBenchmark(@TempDir Path folder) throws Exception {
+    // The benchmark needs a fifth of its disk to be free, which the host's disk may not be.
+    try (TestingDisk disk = TestingDisk.mount(folder.resolve("disk"), 8L << 30)) {
+      assertResultsAreEqual(measure(disk.folder(), "small-cache"), 2);
+    }
   }
 
   @Test
@@ -180,6 +184,11 @@ class BenchSmokeIT {
   }
 
   private static BenchReport measure(String benchmarks, String... options) throws Exception {
+    return measure(Path.of(System.getProperty("java.io.tmpdir")), benchmarks, options);
+  }
+
+  private static BenchReport measure(Path directory, String benchmarks, String... options)
+      throws Exception {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     BenchReport report = new BenchReport(new PrintStream(printed, true, StandardCharsets.UTF_8));
     WeirBench bench = new WeirBench();
@@ -188,7 +197,7 @@ class BenchSmokeIT {
             Stream.concat(Stream.of("--quick", "--only", benchmarks), Stream.of(options))
                 .toArray(String[]::new));
 
-    int failed = bench.run(report);
+    int failed = bench.run(report, directory);
 
     assertThat(failed).as(printed.toString(StandardCharsets.UTF_8)).isZero();
     return report;
