@@ -485,7 +485,7 @@ class FlightSqlServerIT {
     // When / Then
     assertThat(client.setSessionOptions(option("schema", "s".repeat(5000)), ADA).hasErrors())
         .isFalse();
-    assertThatThrownBy(() -> client.setSessionOptions(option("schema", "s".repeat(5001)), ADA))
+    assertThatThrownBy(() -> client.setSessionOptions(option("schema", "é".repeat(2501)), ADA))
         .hasMessageContaining("more than 5000 bytes");
   }
 
