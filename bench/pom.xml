@@ -24,7 +24,7 @@
       <artifactId>client</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <!-- Only the S3 server of the tests, without its client classes. -->
+    <!-- Only TestingDisk and the S3 server of the tests, without its client classes. -->
     <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId><type>test-jar</type></dependency>
     <dependency>
