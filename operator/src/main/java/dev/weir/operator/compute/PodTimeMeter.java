@@ -9,6 +9,7 @@ import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.Labels;
+import dev.weir.operator.component.ObjectNames;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.compute.PodTime.LivePod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -135,6 +136,10 @@ final class PodTimeMeter {
   /** Includes the pods of the engine that the cluster had before. */
   private static List<LivePod> listPods(
       KubernetesClient client, ComputeCluster cluster, Instant now) {
+    if (cluster.getMetadata().getName().length() > ObjectNames.LABEL_MAX) {
+      // No pod can have this name in a label, and the API server would reject the selector.
+      return List.of();
+    }
     Map<String, String> labels = new HashMap<>(ComputeModel.selectorOf(cluster));
     labels.remove(Labels.COMPONENT);
     return client
