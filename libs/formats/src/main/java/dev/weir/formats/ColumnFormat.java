@@ -144,6 +144,19 @@ public record ColumnFormat(
   }
 
   /**
+   * Returns whether the string could be Base64, a bytes literal of Python or PostgreSQL's
+   * hexadecimal form, and would then denote other bytes than in DuckDB's notation.
+   */
+  static boolean isEncoded(String text) {
+    return isBase64(text)
+        || text.startsWith("b'")
+        || text.startsWith("b\"")
+        || (text.length() > 4
+            && text.startsWith("\\x")
+            && text.chars().skip(2).allMatch(HexFormat::isHexDigit));
+  }
+
+  /**
    * Converts Base64 to DuckDB's BLOB notation, such as {@code \\x0A}. Returns null if the input is
    * invalid.
    */

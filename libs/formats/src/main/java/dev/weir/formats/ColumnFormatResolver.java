@@ -22,7 +22,8 @@ final class ColumnFormatResolver {
   private static final Pattern DURATION = Pattern.compile("-?\\d+:\\d\\d(:\\d\\d(\\.\\d+)?)?");
   private static final Pattern WORD_OR_HEX =
       Pattern.compile("[A-Z]?[0-9a-z]+|(0[xX])?\\p{XDigit}+");
-  private static final Pattern POSTGRES_HEX = Pattern.compile("\\\\x\\p{XDigit}*");
+  private static final String NOTATION =
+      " Each \\x precedes one byte, and other characters are not decoded.";
 
   private final TextOptions options;
   private final FileProfile file;
@@ -96,16 +97,19 @@ final class ColumnFormatResolver {
     LocatedValue plain = column.firstNotBase64();
     String choice;
     if (plain != null && plain.value().contains("\\x")) {
-      // A column that starts with a value that only DuckDB writes is in DuckDB's notation.
-      if (plain.equals(first) && !POSTGRES_HEX.matcher(plain.value()).matches()) {
+      LocatedValue encoded = column.firstEncoded();
+      if (encoded == null) {
         return;
       }
       choice =
-          describeValue(name, plain)
-              + "is read in DuckDB's notation, like the whole column: each \\x precedes one byte,"
-              + " and other characters are not decoded.";
+          describeValue(name, encoded)
+              + "is read in DuckDB's notation, like the whole column."
+              + NOTATION;
     } else if (plain != null) {
-      choice = describeValue(name, plain) + "is not Base64, so no value of the column is decoded.";
+      choice =
+          describeValue(name, plain)
+              + "is not Base64, so the whole column is read in DuckDB's notation."
+              + NOTATION;
     } else if (first != null && WORD_OR_HEX.matcher(first.value()).matches()) {
       choice = describeValue(name, first) + "is decoded as Base64, like the whole column.";
     } else {

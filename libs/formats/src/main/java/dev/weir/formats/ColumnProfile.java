@@ -112,6 +112,7 @@ final class ColumnProfile {
   private boolean hasStoredNumbers;
   private boolean isNested;
   private @Nullable LocatedValue notBase64;
+  private @Nullable LocatedValue encoded;
   private boolean isLong = true;
   private boolean isDecimal = true;
   private boolean hasFraction;
@@ -149,6 +150,9 @@ final class ColumnProfile {
     isNested |= stored == StorageKind.JSON && (value.charAt(0) == '{' || value.charAt(0) == '[');
     if (notBase64 == null && !ColumnFormat.isBase64(value)) {
       notBase64 = new LocatedValue(line, value);
+    }
+    if (encoded == null && ColumnFormat.isEncoded(value)) {
+      encoded = new LocatedValue(line, value);
     }
     // Look for units such as "12 kg" only while the type is undecided. A column that has a type has
     // no units, so checking it would waste time.
@@ -364,6 +368,11 @@ final class ColumnProfile {
 
   @Nullable LocatedValue firstNotBase64() {
     return notBase64;
+  }
+
+  /** Returns the first value for which {@link ColumnFormat#isEncoded} holds, or null. */
+  @Nullable LocatedValue firstEncoded() {
+    return encoded;
   }
 
   /**

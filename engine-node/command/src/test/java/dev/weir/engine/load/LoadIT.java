@@ -107,6 +107,25 @@ class LoadIT {
   }
 
   @Test
+  void shouldWarnOfEncodedValuesThatFollowEscapedBytes() throws Exception {
+    db.run("CREATE TABLE t (base64 BLOB, hex BLOB, escaped BLOB, python BLOB)");
+    String rows =
+        """
+        base64,hex,escaped,python
+        \\x0A\\x1B,\\x0A\\x1B,\\x0A,b'\\x00\\xff'
+        YWJj,\\x00ff,a\\x00b,
+        """;
+
+    CommandResult result = db.run(copy(file("b.csv", rows), ""));
+
+    assertThat(result.rows().getFirst().toString())
+        .contains("column base64: 'YWJj' is read in DuckDB's notation")
+        .containsPattern("column hex: '\\S+x00ff' is read in DuckDB's notation")
+        .containsPattern("column python: \\S+ is read in DuckDB's notation")
+        .doesNotContain("column escaped");
+  }
+
+  @Test
   void shouldWarnAboutRoundedValues() throws Exception {
     db.run("CREATE TABLE t (id BIGINT PRIMARY KEY, price DECIMAL(9, 2))");
 
