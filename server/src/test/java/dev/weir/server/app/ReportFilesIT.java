@@ -140,6 +140,36 @@ class ReportFilesIT {
         .isEqualTo("list: first 3 of 25,000 rows.");
   }
 
+  @Test
+  void shouldNameTheFiltersThatADownloadIgnores() throws IOException {
+    put(
+        DASHBOARD,
+        """
+        {"apiVersion": "weir.dev/v1alpha1", "kind": "Dashboard", "metadata": {"name": "parcels"},
+         "spec": {"warehouseRef": {"name": "local"}, "title": "Parcels",
+          "filters": [{"name": "depot", "title": "Home depot", "type": "Values",
+                       "targets": [{"table": "parcels", "column": "depot"}]}],
+          "charts": [{"name": "exempt", "type": "Table", "ignoreFilters": ["depot"],
+                      "sql": "SELECT count(*) AS n FROM parcels"},
+                     {"name": "unreached", "type": "Table", "sql": "SELECT 1 AS n"},
+                     {"name": "filtered", "type": "Table", "sql": "SELECT count(*) AS n FROM parcels"}]}}
+        """);
+
+    for (String chart : List.of("exempt", "unreached")) {
+      String path = "/charts/" + chart;
+      assertThat(sheet(download(admin, path + "/excel", EAST), "Notes").getFirst().getCellText(0))
+          .endsWith("Ignores the filter Home depot.");
+      assertThat(admin.post(DASHBOARD + path + "/csv", "{}").headers().allValues("X-Weir-Notice"))
+          .isEmpty();
+    }
+    assertThat(
+            admin
+                .post(DASHBOARD + "/charts/filtered/csv", EAST)
+                .headers()
+                .allValues("X-Weir-Notice"))
+        .isEmpty();
+  }
+
   private TestingApi guest(String role, String table) {
     admin.succeed("CREATE ROLE " + role);
     admin.succeed("GRANT SELECT ON " + table + " TO ROLE " + role);

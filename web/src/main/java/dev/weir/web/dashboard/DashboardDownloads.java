@@ -6,6 +6,7 @@ import dev.weir.content.dashboard.ChartQuery;
 import dev.weir.content.dashboard.ChartRemarks;
 import dev.weir.content.dashboard.DashboardChartSource;
 import dev.weir.content.dashboard.DashboardLoader;
+import dev.weir.content.dashboard.DashboardView;
 import dev.weir.content.dashboard.DrillRequest;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.PreparedChart;
@@ -37,6 +38,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Generates dashboard downloads with the same writers as reports. Thread-safe. */
@@ -79,9 +81,16 @@ public final class DashboardDownloads {
       @Nullable ChartDataRequest request) {
     LoadedDashboard dashboard = library.load(caller, slug).parsed();
     Chart chart = dashboard.chart(name);
-    PreparedChart prepared = compiler.view(caller, dashboard, request).chartForFile(name);
+    DashboardView view = compiler.view(caller, dashboard, request);
+    PreparedChart prepared = view.chartForFile(name);
     return write(
-        name, chart.title(), prepared, request, format, ChartRunner.columnNames(prepared, chart));
+        name,
+        chart.title(),
+        prepared,
+        request,
+        format,
+        ChartRunner.columnNames(prepared, chart),
+        view);
   }
 
   /**
@@ -98,9 +107,16 @@ public final class DashboardDownloads {
       @Nullable DrillRequest request) {
     DrillRequest drill = Objects.requireNonNullElse(request, new DrillRequest(null, null, null));
     LoadedDashboard dashboard = library.load(caller, slug).parsed();
-    PreparedChart prepared =
-        compiler.view(caller, dashboard, drill.view()).drillForFile(name, drill);
-    return write(name, dashboard.chart(name).title(), prepared, drill.view(), format);
+    DashboardView view = compiler.view(caller, dashboard, drill.view());
+    PreparedChart prepared = view.drillForFile(name, drill);
+    return write(
+        name,
+        dashboard.chart(name).title(),
+        prepared,
+        drill.view(),
+        format,
+        GuestColumns.UNCHANGED,
+        view);
   }
 
   Document write(
@@ -109,7 +125,7 @@ public final class DashboardDownloads {
       PreparedChart prepared,
       @Nullable ChartDataRequest request,
       ReportFormat format) {
-    return write(name, title, prepared, request, format, GuestColumns.UNCHANGED);
+    return write(name, title, prepared, request, format, GuestColumns.UNCHANGED, null);
   }
 
   private Document write(
@@ -118,7 +134,8 @@ public final class DashboardDownloads {
       PreparedChart prepared,
       @Nullable ChartDataRequest request,
       ReportFormat format,
-      GuestColumns names) {
+      GuestColumns names,
+      @Nullable DashboardView view) {
     QueryRequest limited = prepared.request();
     QueryRequest query =
         request == null || request.rowsMax() == null ? limited.withRowsMax(0) : limited;
@@ -127,6 +144,8 @@ public final class DashboardDownloads {
             query.caller(),
             () -> ChartRunner.explained(gateway, prepared, () -> gateway.run(query)));
     ChartRows rows = ResultRows.forFile(gateway, query, result, 0);
+    ChartRemarks remarks = ChartRemarks.of(prepared, result.status());
+    List<String> ignored = view == null ? List.of() : view.describeIgnored(name, remarks.ignored());
     ChartFileRequest file =
         new ChartFileRequest(
             result.id(),
@@ -136,7 +155,7 @@ public final class DashboardDownloads {
             query.timeZone().getId(),
             rows.truncated(),
             rows.totalRows(),
-            ChartRemarks.of(prepared, result.status()).notices());
+            Stream.concat(ignored.stream(), remarks.notices().stream()).toList());
     Caller owner = query.caller();
     if (!jobs.isAvailable(owner)) {
       return writer.write(file.toRows(result, names), format);

@@ -47,6 +47,14 @@ final class ExploredCharts {
     JsonNode unreached = admin.call("POST", PATH + "/charts/computed/data", view);
     assertThat(unreached.path("ignoredFilters")).hasToString("[\"city\"]");
     assertThat(unreached.path("ignoredCrossFilters")).hasToString("[\"parity\"]");
+    assertThat(
+            admin
+                .send("POST", PATH + "/charts/computed/csv", view)
+                .headers()
+                .allValues("X-Weir-Notice"))
+        .singleElement()
+        .asString()
+        .containsIgnoringCase("Ignores the filter city. Ignores the selection in parity.");
 
     String drill =
         "{\"view\": {%s}, \"steps\": [{\"mark\": %s}], \"rows\": true}".formatted(NOT_RENO, ODD);

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,6 +160,23 @@ public final class DashboardView {
   /** Like {@link #chart}, with labels in the cells of totals and of "Other". */
   public PreparedChart chartForFile(String name) {
     return prepare(dashboard.chart(name), Output.FILE);
+  }
+
+  /**
+   * Returns a notice for each filter and cross-filter that is set but does not restrict a chart.
+   */
+  public List<String> describeIgnored(String name, IgnoredFilters unreached) {
+    List<String> exempt = dashboard.chart(name).ignoreFilters();
+    return Stream.concat(
+            dashboard.filters().values().stream()
+                .filter(
+                    filter ->
+                        unreached.filters().contains(filter.name())
+                            || (exempt.contains(filter.name()) && valueOf(filter).restricts()))
+                .map(filter -> RenderedFilters.ignoresFilter(dashboard, filter.name())),
+            unreached.crossFilters().stream()
+                .map(chart -> RenderedFilters.ignoresMark(dashboard, chart)))
+        .toList();
   }
 
   /** Like {@link #chart}, for the condition of an alert. */

@@ -31,8 +31,7 @@ final class RenderedFilters {
                     findings,
                     FilterChoices.filterSelection(filter),
                     tables,
-                    "Ignores the filter %s."
-                        .formatted(FilterValues.title(dashboard.filters().get(filter)))));
+                    ignoresFilter(dashboard, filter)));
     chart
         .crossFilterTables()
         .forEach(
@@ -60,7 +59,11 @@ final class RenderedFilters {
     FilterNotices.addIf(json, selection, open, false, otherwise);
   }
 
-  private static String ignoresMark(LoadedDashboard dashboard, String chart) {
+  static String ignoresFilter(LoadedDashboard dashboard, String filter) {
+    return "Ignores the filter %s.".formatted(FilterValues.title(dashboard.filters().get(filter)));
+  }
+
+  static String ignoresMark(LoadedDashboard dashboard, String chart) {
     return "Ignores the selection in %s."
         .formatted(Objects.requireNonNullElse(dashboard.chart(chart).title(), chart));
   }
