@@ -201,11 +201,17 @@ class TransactionalDdlIT {
   }
 
   @Test
-  void shouldRefuseToRevokeOnAnAmbiguousNamespace() {
+  void shouldRevokeOnAnAmbiguousNamespaceOnlyAGrantWithThatExactName() {
     other.run("CREATE SCHEMA Wages", "CREATE SCHEMA WAGES", "CREATE ROLE tellers");
+    String revoke = "REVOKE SELECT ON SCHEMA wages FROM tellers";
+    other.run("GRANT SELECT ON SCHEMA wages TO tellers");
 
-    other.fails("REVOKE SELECT ON SCHEMA wages FROM tellers", NAMESPACE_NOT_FOUND);
-    other.run("CREATE SCHEMA wages", "REVOKE SELECT ON SCHEMA wages FROM tellers");
+    assertThat(other.submit(revoke).status().warnings())
+        .singleElement()
+        .asString()
+        .contains("remain");
+    other.fails(revoke, NAMESPACE_NOT_FOUND);
+    other.run("CREATE SCHEMA wages", revoke);
   }
 
   @Test

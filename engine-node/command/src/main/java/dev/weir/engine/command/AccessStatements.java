@@ -161,10 +161,15 @@ final class AccessStatements {
     if (!change.objectIsTable() && !change.object().isEmpty()) {
       // Grants are case-sensitive, and one may also exist under the name as written.
       Namespace written = Namespace.of(change.object().toArray(String[]::new));
+      var closest = access.listClosestNamespaces(written, context);
+      if (!change.grant() && closest.size() > 1 && hasGrant(change.roles(), object, caller)) {
+        progress.warn(
+            "Grants on the namespaces that differ from %s only in case remain. To revoke one, write the name in its case."
+                .formatted(object));
+        return changeGrant(change, object, caller);
+      }
       var meant =
-          change.grant()
-              ? access.listClosestNamespaces(written, context).stream().findFirst()
-              : access.findNamespace(written, context);
+          change.grant() ? closest.stream().findFirst() : access.findNamespace(written, context);
       String existing =
           meant.map(found -> SqlText.grantObject(found.getLevelsList())).orElse(object);
       if (!existing.equals(object) && change.grant()) {
@@ -257,6 +262,13 @@ final class AccessStatements {
             + (change.grant() ? " has" : " no longer has")
             + " the role "
             + change.role());
+  }
+
+  private boolean hasGrant(List<String> roles, String object, Caller caller) {
+    return roles(caller).stream()
+        .filter(role -> roles.contains(role.getName()))
+        .flatMap(role -> role.getGrantsList().stream())
+        .anyMatch(grant -> grant.getObject().equals(object));
   }
 
   private boolean hasRole(String user, String role, Caller caller) {
