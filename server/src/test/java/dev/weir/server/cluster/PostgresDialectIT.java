@@ -349,7 +349,7 @@ class PostgresDialectIT {
     assertThat(warning("SELECT 1 FROM reals NATURAL JOIN exacts")).contains("single precision");
     assertThat(warning("SELECT 1 FROM (SELECT v AS id FROM reals) r JOIN exacts USING (id)"))
         .contains("single precision");
-    assertThat(warning("SELECT 1 FROM reals JOIN exacts USING (id)")).isEmpty();
+    assertThat(warning("SELECT r.v AS id FROM reals r JOIN exacts USING (id)")).isEmpty();
     String sql = "SELECT 1 FROM reals WHERE v > ?";
     assertThat(warning(sql, new BigDecimal("0.1"))).contains("single precision");
     assertThat(warning(sql, new BigDecimal("0.5"))).isEmpty();

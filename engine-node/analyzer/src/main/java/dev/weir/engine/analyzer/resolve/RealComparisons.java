@@ -55,7 +55,8 @@ public final class RealComparisons {
     }
     List<Expr.Column> aliased =
         resolution.findAll(statement, Expr.Column.class).stream()
-            .filter(column -> !column.alias().isEmpty())
+            // No join can see the aliases of the outermost query.
+            .filter(column -> !column.alias().isEmpty() && column.parent() != statement.root())
             .toList();
     Set<String> exact =
         listColumns(resolution, Set.of(TypeID.DECIMAL, TypeID.INTEGER, TypeID.LONG));
