@@ -29,6 +29,11 @@ public final class TranslatedSql {
     return isFragment(text) ? text : sql;
   }
 
+  /** Returns whether SQL may contain a stored form. */
+  public static boolean occursIn(String sql) {
+    return sql.contains(OPENING);
+  }
+
   /** Applies an edit to SQL, and also to the user's text if the SQL is a stored form. */
   public static String edit(String sql, UnaryOperator<String> edit) {
     String written = written(sql);

@@ -117,6 +117,17 @@ class ConstraintsIT {
   }
 
   @Test
+  void shouldWarnOfAConditionThatComparesValuesAsStrings() {
+    assertThat(
+            warnings(
+                "CREATE TABLE edits (old JSONB, new JSONB, size ENUM('s', 'm'), CHECK (OLD <> new))"))
+        .contains("JSONB column new is sorted, grouped or compared as text", "JSONB column OLD");
+    assertThat(warnings("ALTER TABLE edits ADD CHECK (size >= 's')")).contains("string order");
+    assertThat(warnings("ALTER TABLE edits ADD CHECK ((new ->> 'id') IS NOT NULL AND size = 's')"))
+        .doesNotContain("column");
+  }
+
+  @Test
   void shouldRecordDefinitionsAndWarnOfThoseWithoutEffect() {
     assertThat(
             warnings(

@@ -128,6 +128,9 @@ class FlightTransactionsIT {
         assertThatThrownBy(() -> update(connection, write.formatted(joined)), "%s", write)
             .hasStackTraceContaining("cannot send the warning: USING");
       }
+      assertThatThrownBy(
+              () -> update(connection, "CREATE TABLE pairs (a jsonb, b jsonb, CHECK (a <> b))"))
+          .hasStackTraceContaining("cannot send the warning: The JSONB column a");
       update(connection, "CREATE SEQUENCE ranks");
       update(connection, "CREATE TABLE ranked (a numeric(10), b numeric)");
       update(connection, "INSERT INTO ranked VALUES (nextval('ranks'), nextval('ranks')::numeric)");
@@ -135,7 +138,12 @@ class FlightTransactionsIT {
       assertThatThrownBy(() -> value(connection, "nextval('ranks') FROM exacts ORDER BY x"))
           .hasStackTraceContaining("cannot send the warning: nextval");
       update(connection, "PREPARE joined AS SELECT " + joined);
+      update(connection, "CREATE VIEW matched AS SELECT " + joined);
+      update(connection, "CREATE VIEW halved AS SELECT 7 / 2 AS half FROM reals");
       update(connection, "SET dialect = 'duckdb'");
+      assertThat(value(connection, "half FROM halved")).isEqualTo(3);
+      assertThatThrownBy(() -> value(connection, "* FROM matched"))
+          .hasStackTraceContaining("cannot send the warning: USING");
       assertThatThrownBy(() -> update(connection, "EXECUTE joined"))
           .hasStackTraceContaining("cannot send the warning: USING");
       assertThat(value(connection, "count(*) FROM exacts")).isOne();

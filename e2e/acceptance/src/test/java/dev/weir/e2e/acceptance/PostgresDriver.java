@@ -129,6 +129,9 @@ final class PostgresDriver {
       assertThat(suite.admin.sql(insert + " RETURNING id, wire")).hasToString("[[1,7],[2,4]]");
       assertThatThrownBy(() -> statement.execute(insert)).hasMessageContaining("seats_wire_key");
       statement.execute("DROP TABLE seats");
+      statement.execute("CREATE TABLE edits (a jsonb, b jsonb, CHECK (a <> b))");
+      assertThat(statement.getWarnings().getMessage()).contains("compared as text");
+      statement.execute("DROP TABLE edits");
     }
   }
 

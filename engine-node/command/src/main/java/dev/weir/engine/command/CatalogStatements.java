@@ -166,9 +166,7 @@ final class CatalogStatements {
     }
     TableDefinition definition =
         constraints.declare(name, declared, create.clauses().constraints(), context);
-    definition
-        .constraints()
-        .forEach(each -> ConstraintStatements.warnIfIneffective(each, progress));
+    ConstraintStatements.warn(definition, context, progress);
     progress.reportLineage(Derivation.ofEmptyTable(name.toString()), List.of());
     if (existing.isPresent() && create.orReplace()) {
       access.require(name, RelationKind.TABLE, Privilege.DROP, context);

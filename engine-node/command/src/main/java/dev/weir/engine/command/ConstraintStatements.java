@@ -21,6 +21,7 @@ import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.TableConstraint;
 import dev.weir.storage.StorageFailures;
 import dev.weir.storage.iceberg.MetadataFiles;
+import dev.weir.types.ColumnTypes;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.iceberg.Schema;
@@ -61,8 +62,19 @@ record ConstraintStatements(CatalogProvider catalogs, TableAccess access, WriteS
             .toList());
   }
 
+  /** Reports the warnings about the constraints of a table that is yet to be created. */
+  static void warn(TableDefinition definition, QueryContext context, Progress progress) {
+    for (TableConstraint each : definition.constraints()) {
+      context
+          .checkDifferences(
+              ConstraintDefinitions.listWarnings(definition.schema(), definition.types(), each))
+          .forEach(progress::warn);
+      warnIfIneffective(each, progress);
+    }
+  }
+
   /** Warns if a constraint is only recorded. */
-  static void warnIfIneffective(TableConstraint constraint, Progress progress) {
+  private static void warnIfIneffective(TableConstraint constraint, Progress progress) {
     String columns = "(" + String.join(", ", constraint.columns()) + ")";
     if (constraint.kind() == TableConstraint.Kind.INDEX) {
       progress.warn(
@@ -88,7 +100,11 @@ record ConstraintStatements(CatalogProvider catalogs, TableAccess access, WriteS
     if (add.ifNotExists() && has(table, constraint.name())) {
       return CommandOutput.status("index " + constraint.name() + " already exists");
     }
+    List<String> warnings =
+        context.checkDifferences(
+            ConstraintDefinitions.listWarnings(table.schema(), ColumnTypes.of(table), constraint));
     change.add(name.name(), resolve(constraint, name, table.schema(), table.sortOrder(), context));
+    warnings.forEach(progress::warn);
     warnIfIneffective(constraint, progress);
     return CommandOutput.status(constraint.kind().isIndex() ? "index created" : "constraint added");
   }

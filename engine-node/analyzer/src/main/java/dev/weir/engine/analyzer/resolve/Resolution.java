@@ -13,6 +13,7 @@ import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.sql.TranslatedSql;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -200,6 +201,12 @@ public record Resolution(
 
   private Stream<ResolvedView> foreignViews() {
     return views().stream().filter(view -> view.definition().foreignDialect() != null);
+  }
+
+  /** Returns whether a view or macro was translated from PostgreSQL's dialect. */
+  public boolean hasTranslatedView() {
+    return views().stream()
+        .anyMatch(view -> TranslatedSql.occursIn(view.definition().statement().text().text()));
   }
 
   /** Returns the views that store macros. */

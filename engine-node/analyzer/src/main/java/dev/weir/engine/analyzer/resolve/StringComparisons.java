@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Warns where an engine compares the values of a {@link LogicalType} as strings. Stateless. */
@@ -27,8 +28,41 @@ public final class StringComparisons {
       return List.of();
     }
     Set<String> warnings = new TreeSet<>();
-    for (Expr.Operation operation : resolution.findAll(statement, Expr.Operation.class)) {
-      if (operation.operands().stream().noneMatch(StringComparisons::isUntyped)) {
+    ComparedValues values = new ComparedValues(statement, resolution, parameters);
+    if (columns.containsValue(LogicalType.Kind.ENUM)) {
+      for (ComparedValues.Comparison test : values.comparisons()) {
+        if (!test.ordering()) {
+          UnknownLabels.warnings(test, values).forEach(warnings::add);
+        } else if (ordersDerivedEnum(test.operands(), values, columns.keySet())) {
+          warnings.add(
+              "An enum value is compared with a string in string order. For the order of the enum, cast the string to the enum's type.");
+        }
+      }
+    }
+    warnings.addAll(
+        ofColumns(
+            resolution.findAll(statement, Node.class),
+            columns,
+            key -> values.has(key, LogicalType.Kind.JSONB)));
+    warnings.addAll(values.warnings());
+    return List.copyOf(warnings);
+  }
+
+  /** Returns the warnings for a condition over one row, given the kinds of its columns by name. */
+  public static List<String> inCondition(Node condition, Map<String, LogicalType.Kind> kinds) {
+    Map<String, LogicalType.Kind> columns = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    columns.putAll(kinds);
+    return List.copyOf(ofColumns(condition.findAll(Node.class), columns, _ -> false));
+  }
+
+  private static Set<String> ofColumns(
+      List<Node> nodes,
+      Map<String, LogicalType.Kind> columns,
+      Predicate<Expr.Column> isDerivedJsonb) {
+    Set<String> warnings = new TreeSet<>();
+    for (Node node : nodes) {
+      if (!(node instanceof Expr.Operation operation)
+          || operation.operands().stream().noneMatch(StringComparisons::isUntyped)) {
         continue;
       }
       Operator operator = operation.operator();
@@ -48,20 +82,10 @@ public final class StringComparisons {
         }
       }
     }
-    ComparedValues values = new ComparedValues(statement, resolution, parameters);
-    if (columns.containsValue(LogicalType.Kind.ENUM)) {
-      for (ComparedValues.Comparison test : values.comparisons()) {
-        if (!test.ordering()) {
-          UnknownLabels.warnings(test, values).forEach(warnings::add);
-        } else if (ordersDerivedEnum(test.operands(), values, columns.keySet())) {
-          warnings.add(
-              "An enum value is compared with a string in string order. For the order of the enum, cast the string to the enum's type.");
-        }
-      }
-    }
     if (columns.containsValue(LogicalType.Kind.JSONB)) {
-      for (Expr.Call call : resolution.findAll(statement, Expr.Call.class)) {
-        if (mayIndexScalar(call)
+      for (Node node : nodes) {
+        if (node instanceof Expr.Call call
+            && mayIndexScalar(call)
             && call.arguments().getFirst() instanceof Expr.Column column
             && columns.get(column.path().getLast()) == LogicalType.Kind.JSONB) {
           warnings.add(
@@ -69,7 +93,7 @@ public final class StringComparisons {
                   .formatted(column.path().getLast()));
         }
       }
-      resolution.findAll(statement, Node.class).stream()
+      nodes.stream()
           .flatMap(node -> listKeys(node).stream())
           .map(key -> key instanceof Expr value ? value.unwidened() : key)
           .filter(Expr.Column.class::isInstance)
@@ -77,7 +101,7 @@ public final class StringComparisons {
           .filter(
               key ->
                   columns.get(key.path().getLast()) == LogicalType.Kind.JSONB
-                      || values.has(key, LogicalType.Kind.JSONB))
+                      || isDerivedJsonb.test(key))
           .map(key -> key.path().getLast())
           .forEach(
               name ->
@@ -85,8 +109,7 @@ public final class StringComparisons {
                       "The JSONB column %s is sorted, grouped or compared as text, so 10 precedes 9, and 1.0 differs from 1. Extract a member, and cast it to its type."
                           .formatted(name)));
     }
-    warnings.addAll(values.warnings());
-    return List.copyOf(warnings);
+    return warnings;
   }
 
   /** Returns the warnings for a statement that Trino runs, which sees only the stored types. */

@@ -43,7 +43,12 @@ public final class StatementWarnings {
           "values may lose digits, and Flight SQL cannot send the warning: " + losses.getFirst(),
           "Use the PostgreSQL protocol or REST, or list only other columns by name, without * in the query and its views.");
     }
-    return Stream.concat(context.checkDifferences(differences).stream(), losses.stream()).toList();
+    // A translated view keeps its dialect in every session.
+    QueryContext reader =
+        !differences.isEmpty() && resolution.hasTranslatedView()
+            ? context.withTranslated(true)
+            : context;
+    return Stream.concat(reader.checkDifferences(differences).stream(), losses.stream()).toList();
   }
 
   /** Returns all warnings of the query inside a command. */

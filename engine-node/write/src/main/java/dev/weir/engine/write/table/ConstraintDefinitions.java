@@ -3,6 +3,7 @@ package dev.weir.engine.write.table;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.StoredConstraints;
+import dev.weir.engine.analyzer.resolve.StringComparisons;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.execution.duckdb.DuckErrors;
@@ -15,8 +16,10 @@ import dev.weir.types.ColumnTypes;
 import dev.weir.types.LogicalType;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -73,6 +76,23 @@ public final class ConstraintDefinitions {
       all.add(each.name().isEmpty() ? bound.withName(generateName(table, bound, names)) : bound);
     }
     return all;
+  }
+
+  /** Returns the warnings that a query would get for the condition of a CHECK constraint. */
+  public static List<String> listWarnings(
+      Schema schema, ColumnTypes types, TableConstraint constraint) {
+    if (constraint.kind() != Kind.CHECK || types.byFieldId().isEmpty()) {
+      return List.of();
+    }
+    Map<String, LogicalType.Kind> kinds = new HashMap<>();
+    for (String name : validateCondition(schema, types, constraint.condition())) {
+      if (types.find(schema.asStruct().field(name)) instanceof LogicalType type) {
+        kinds.put(name, type.kind());
+      }
+    }
+    return kinds.isEmpty()
+        ? List.of()
+        : StringComparisons.inCondition(parse(constraint.condition()), kinds);
   }
 
   /** Returns the names as the schema spells them, and rejects unknown and repeated names. */
@@ -170,11 +190,15 @@ public final class ConstraintDefinitions {
     }
     // A unit or a struct's key can have the name of a column, whose drop must not end the
     // constraint.
+    Set<String> read = listFreeNames(parse(condition));
+    List<String> used =
+        names.stream().filter(name -> read.contains(ColumnReferences.fold(name))).toList();
+    return used.isEmpty() ? names : used;
+  }
+
+  private static Node parse(String condition) {
     try (SandboxedDuckDb duck = SandboxedDuckDb.start()) {
-      Set<String> read = listFreeNames(duck.parse("SELECT (" + condition + "\n)").root());
-      List<String> used =
-          names.stream().filter(name -> read.contains(ColumnReferences.fold(name))).toList();
-      return used.isEmpty() ? names : used;
+      return duck.parse("SELECT (" + condition + "\n)").root();
     } catch (SQLException failure) {
       throw DuckErrors.plain(failure);
     }
