@@ -54,7 +54,7 @@ final class ExploredCharts {
                 .allValues("X-Weir-Notice"))
         .singleElement()
         .asString()
-        .containsIgnoringCase("Ignores the filter city. Ignores the selection in parity.");
+        .contains("Ignores the filter city.", "Ignores the selection in parity.");
 
     String drill =
         "{\"view\": {%s}, \"steps\": [{\"mark\": %s}], \"rows\": true}".formatted(NOT_RENO, ODD);
