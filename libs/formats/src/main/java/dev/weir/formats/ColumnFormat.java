@@ -149,6 +149,7 @@ public record ColumnFormat(
    */
   static boolean isEncoded(String text) {
     return isBase64(text)
+        || text.startsWith("bytearray(b")
         || text.startsWith("b'")
         || text.startsWith("b\"")
         || (text.length() > 4

@@ -108,12 +108,12 @@ class LoadIT {
 
   @Test
   void shouldWarnOfEncodedValuesThatFollowEscapedBytes() throws Exception {
-    db.run("CREATE TABLE t (base64 BLOB, hex BLOB, escaped BLOB, python BLOB)");
+    db.run("CREATE TABLE t (base64 BLOB, hex BLOB, escaped BLOB, python BLOB, mutable BLOB)");
     String rows =
         """
-        base64,hex,escaped,python
-        \\x0A\\x1B,\\x0A\\x1B,\\x0A,b'\\x00\\xff'
-        YWJj,\\x00ff,a\\x00b,
+        base64,hex,escaped,python,mutable
+        \\x0A\\x1B,\\x0A\\x1B,\\x0A,b'\\x00\\xff',\\x0A
+        YWJj,\\x00ff,a\\x00b,,bytearray(b'a')
         """;
 
     CommandResult result = db.run(copy(file("b.csv", rows), ""));
@@ -122,6 +122,7 @@ class LoadIT {
         .contains("column base64: 'YWJj' is read in DuckDB's notation")
         .containsPattern("column hex: '\\S+x00ff' is read in DuckDB's notation")
         .containsPattern("column python: \\S+ is read in DuckDB's notation")
+        .contains("column mutable")
         .doesNotContain("column escaped");
   }
 
