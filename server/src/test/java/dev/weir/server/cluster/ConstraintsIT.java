@@ -123,6 +123,15 @@ class ConstraintsIT {
                 "CREATE TABLE edits (old JSONB, new JSONB, size ENUM('s', 'm'), CHECK (OLD <> new))"))
         .contains("JSONB column new is sorted, grouped or compared as text", "JSONB column OLD");
     assertThat(warnings("ALTER TABLE edits ADD CHECK (size >= 's')")).contains("string order");
+    admin.run("ALTER TABLE edits ADD COLUMN label VARCHAR");
+    for (String condition : List.of("nullif(size, 's') <= 'm'", "size <= label")) {
+      assertThat(warnings("ALTER TABLE edits ADD CHECK (" + condition + ")"))
+          .contains("string order");
+      assertThat(warnings("FROM edits WHERE " + condition)).contains("string order");
+    }
+    assertThat(warnings("ALTER TABLE edits ADD CHECK (size <> 'L')")).contains("labels");
+    assertThat(warnings("FROM edits a, edits b WHERE a.size < b.size AND a.size = b.label"))
+        .doesNotContain("enum");
     assertThat(warnings("ALTER TABLE edits ADD CHECK ((new ->> 'id') IS NOT NULL AND size = 's')"))
         .doesNotContain("column");
   }

@@ -9,6 +9,7 @@ import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
+import dev.weir.types.ColumnTypes;
 import dev.weir.types.LogicalType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +63,15 @@ public final class ComparedValues {
     }
   }
 
-  private final List<ResolvedTable> tables;
+  record TableColumns(String name, Schema schema, ColumnTypes types) {
+    static List<TableColumns> of(Resolution resolution) {
+      return listTables(resolution).stream()
+          .map(table -> new TableColumns(table.name().name(), table.schema(), table.types()))
+          .toList();
+    }
+  }
+
+  private final List<TableColumns> tables;
   private final List<@Nullable Object> parameters;
   private final List<Comparison> comparisons = new ArrayList<>();
   private final Map<String, List<Expr>> aliases = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -69,11 +79,15 @@ public final class ComparedValues {
 
   ComparedValues(
       ParsedStatement statement, Resolution resolution, List<@Nullable Object> parameters) {
-    this.tables = listTables(resolution);
+    this(resolution.findAll(statement, Node.class), TableColumns.of(resolution), parameters);
+  }
+
+  ComparedValues(List<Node> nodes, List<TableColumns> tables, List<@Nullable Object> parameters) {
+    this.tables = tables;
     this.parameters = parameters;
-    for (Expr node : resolution.findAll(statement, Expr.class)) {
-      if (!node.alias().isEmpty()) {
-        addAlias(node.alias(), node);
+    for (Node node : nodes) {
+      if (node instanceof Expr value && !value.alias().isEmpty()) {
+        addAlias(value.alias(), value);
       }
       if (node instanceof Expr.Operation(_, Operator operator, List<Expr> operands)
           && (operator.isComparison() || operator.isOrdering() || operator == Operator.IN)) {
@@ -85,9 +99,10 @@ public final class ComparedValues {
           && any.query() instanceof Query.Select select) {
         List<Expr> sides = List.of(operand, select.items().getFirst());
         comparisons.add(new Comparison(any.comparison().isOrdering(), sides));
+      } else if (node instanceof Query.SetOperation set) {
+        addAliases(set);
       }
     }
-    resolution.findAll(statement, Query.SetOperation.class).forEach(this::addAliases);
   }
 
   private void addAlias(String name, Expr value) {
@@ -252,10 +267,9 @@ public final class ComparedValues {
     }
     List<String> named = direct ? listTableNames(column) : List.of();
     List<Source> found = new ArrayList<>();
-    for (ResolvedTable table : tables) {
+    for (TableColumns table : tables) {
       NestedField field = table.schema().asStruct().caseInsensitiveField(column.path().getLast());
-      if (field != null
-          && (!direct || named.stream().anyMatch(table.name().name()::equalsIgnoreCase))) {
+      if (field != null && (!direct || named.stream().anyMatch(table.name()::equalsIgnoreCase))) {
         found.add(new Source(field.type(), table.types().byFieldId().get(field.fieldId())));
       }
     }

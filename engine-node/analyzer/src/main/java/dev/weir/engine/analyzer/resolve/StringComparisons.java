@@ -1,10 +1,12 @@
 package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.resolve.ComparedValues.TableColumns;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
+import dev.weir.types.ColumnTypes;
 import dev.weir.types.LogicalType;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +14,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.types.Type;
 import org.jspecify.annotations.Nullable;
 
 /** Warns where an engine compares the values of a {@link LogicalType} as strings. Stateless. */
@@ -22,44 +26,27 @@ public final class StringComparisons {
   /** Returns the warnings for a statement that DuckDB runs. Columns are recognized by name. */
   public static List<String> inDuckDb(
       ParsedStatement statement, Resolution resolution, List<@Nullable Object> parameters) {
-    Map<String, LogicalType.Kind> columns = listColumns(resolution);
+    return listWarnings(
+        () -> resolution.findAll(statement, Node.class), TableColumns.of(resolution), parameters);
+  }
+
+  /** Like {@link #inDuckDb}, for a condition over one row of a table. */
+  public static List<String> inCondition(Node condition, Schema schema, ColumnTypes types) {
+    return listWarnings(
+        () -> condition.findAll(Node.class),
+        List.of(new TableColumns("", schema, types)),
+        List.of());
+  }
+
+  private static List<String> listWarnings(
+      Supplier<List<Node>> syntax, List<TableColumns> tables, List<@Nullable Object> parameters) {
+    Map<String, LogicalType.Kind> columns = listColumns(tables);
     if (!columns.containsValue(LogicalType.Kind.ENUM)
         && !columns.containsValue(LogicalType.Kind.JSONB)) {
       return List.of();
     }
     Set<String> warnings = new TreeSet<>();
-    ComparedValues values = new ComparedValues(statement, resolution, parameters);
-    if (columns.containsValue(LogicalType.Kind.ENUM)) {
-      for (ComparedValues.Comparison test : values.comparisons()) {
-        if (!test.ordering()) {
-          UnknownLabels.warnings(test, values).forEach(warnings::add);
-        } else if (ordersDerivedEnum(test.operands(), values, columns.keySet())) {
-          warnings.add(
-              "An enum value is compared with a string in string order. For the order of the enum, cast the string to the enum's type.");
-        }
-      }
-    }
-    warnings.addAll(
-        ofColumns(
-            resolution.findAll(statement, Node.class),
-            columns,
-            key -> values.has(key, LogicalType.Kind.JSONB)));
-    warnings.addAll(values.warnings());
-    return List.copyOf(warnings);
-  }
-
-  /** Returns the warnings for a condition over one row, given the kinds of its columns by name. */
-  public static List<String> inCondition(Node condition, Map<String, LogicalType.Kind> kinds) {
-    Map<String, LogicalType.Kind> columns = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    columns.putAll(kinds);
-    return List.copyOf(ofColumns(condition.findAll(Node.class), columns, _ -> false));
-  }
-
-  private static Set<String> ofColumns(
-      List<Node> nodes,
-      Map<String, LogicalType.Kind> columns,
-      Predicate<Expr.Column> isDerivedJsonb) {
-    Set<String> warnings = new TreeSet<>();
+    List<Node> nodes = syntax.get();
     for (Node node : nodes) {
       if (!(node instanceof Expr.Operation operation)
           || operation.operands().stream().noneMatch(StringComparisons::isUntyped)) {
@@ -82,6 +69,18 @@ public final class StringComparisons {
         }
       }
     }
+    ComparedValues values = new ComparedValues(nodes, tables, parameters);
+    if (columns.containsValue(LogicalType.Kind.ENUM)) {
+      for (ComparedValues.Comparison test : values.comparisons()) {
+        if (!test.ordering()) {
+          UnknownLabels.warnings(test, values).forEach(warnings::add);
+        } else if (ordersDerivedEnum(test.operands(), values, columns.keySet())
+            || pairsEnumWithStringColumn(test.operands(), values)) {
+          warnings.add(
+              "An enum value is compared with a string in string order. For the order of the enum, cast the string to the enum's type.");
+        }
+      }
+    }
     if (columns.containsValue(LogicalType.Kind.JSONB)) {
       for (Node node : nodes) {
         if (node instanceof Expr.Call call
@@ -101,7 +100,7 @@ public final class StringComparisons {
           .filter(
               key ->
                   columns.get(key.path().getLast()) == LogicalType.Kind.JSONB
-                      || isDerivedJsonb.test(key))
+                      || values.has(key, LogicalType.Kind.JSONB))
           .map(key -> key.path().getLast())
           .forEach(
               name ->
@@ -109,12 +108,13 @@ public final class StringComparisons {
                       "The JSONB column %s is sorted, grouped or compared as text, so 10 precedes 9, and 1.0 differs from 1. Extract a member, and cast it to its type."
                           .formatted(name)));
     }
-    return warnings;
+    warnings.addAll(values.warnings());
+    return List.copyOf(warnings);
   }
 
   /** Returns the warnings for a statement that Trino runs, which sees only the stored types. */
   public static List<String> inTrino(Resolution resolution) {
-    return listColumns(resolution).entrySet().stream()
+    return listColumns(TableColumns.of(resolution)).entrySet().stream()
         .filter(
             column ->
                 column.getValue() == LogicalType.Kind.ENUM
@@ -136,6 +136,20 @@ public final class StringComparisons {
                     !(each.unwidened() instanceof Expr.Column column
                         && columns.contains(column.path().getLast())))
             .anyMatch(each -> values.has(each, LogicalType.Kind.ENUM));
+  }
+
+  private static boolean pairsEnumWithStringColumn(List<Expr> operands, ComparedValues values) {
+    return operands.stream().anyMatch(each -> values.has(each, LogicalType.Kind.ENUM))
+        && operands.stream()
+            .map(values::trace)
+            .anyMatch(
+                sources ->
+                    !sources.isEmpty()
+                        && sources.stream()
+                            .allMatch(
+                                source ->
+                                    source.stored().typeId() == Type.TypeID.STRING
+                                        && !source.has(LogicalType.Kind.ENUM)));
   }
 
   /** Returns the expressions that a node sorts, groups or compares with a typed value. */
@@ -208,15 +222,13 @@ public final class StringComparisons {
             && Set.of("VARCHAR", "TEXT", "JSON").contains(cast.type().name()));
   }
 
-  private static Map<String, LogicalType.Kind> listColumns(Resolution resolution) {
+  private static Map<String, LogicalType.Kind> listColumns(List<TableColumns> tables) {
     Map<String, LogicalType.Kind> columns = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    for (ResolvedRelation relation : resolution.relations().values()) {
-      if (relation instanceof ResolvedRelation.ResolvedTable table) {
-        table
-            .types()
-            .byFieldId()
-            .forEach((id, type) -> columns.put(table.schema().findColumnName(id), type.kind()));
-      }
+    for (TableColumns table : tables) {
+      table
+          .types()
+          .byFieldId()
+          .forEach((id, type) -> columns.put(table.schema().findColumnName(id), type.kind()));
     }
     return columns;
   }

@@ -16,10 +16,8 @@ import dev.weir.types.ColumnTypes;
 import dev.weir.types.LogicalType;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -84,15 +82,12 @@ public final class ConstraintDefinitions {
     if (constraint.kind() != Kind.CHECK || types.byFieldId().isEmpty()) {
       return List.of();
     }
-    Map<String, LogicalType.Kind> kinds = new HashMap<>();
-    for (String name : validateCondition(schema, types, constraint.condition())) {
-      if (types.find(schema.asStruct().field(name)) instanceof LogicalType type) {
-        kinds.put(name, type.kind());
-      }
-    }
-    return kinds.isEmpty()
-        ? List.of()
-        : StringComparisons.inCondition(parse(constraint.condition()), kinds);
+    boolean typed =
+        validateCondition(schema, types, constraint.condition()).stream()
+            .anyMatch(name -> types.find(schema.asStruct().field(name)) != null);
+    return typed
+        ? StringComparisons.inCondition(parse(constraint.condition()), schema, types)
+        : List.of();
   }
 
   /** Returns the names as the schema spells them, and rejects unknown and repeated names. */
