@@ -8,37 +8,49 @@ import dev.weir.storage.StorageFailures;
 import dev.weir.storage.iceberg.MetadataFiles;
 import dev.weir.storage.iceberg.RecentVersions;
 import java.util.List;
+import org.apache.iceberg.Schema;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.io.FileIO;
 import org.apache.iceberg.view.ViewMetadataParser;
 
 /**
  * Caches parsed table metadata by file location. Metadata files are immutable, so entries are never
- * stale. Eviction is weighted by the number of snapshots, schemas and previous files. Thread-safe.
+ * stale. Parsed metadata takes at most about an eighth of the heap. Thread-safe.
  */
 public final class MetadataCache {
-  private static final long WEIGHT_MAX = 200_000;
-  private static final int WEIGHT_OF_TABLE = 50;
+  private static final long HISTORY_COLUMNS_MAX = 200_000;
+  private static final int HEAP_FRACTION = 8;
+
+  // Approximate sizes on the heap. A snapshot's summary has about 20 entries.
+  private static final long TABLE_BYTES = 10_000;
+  private static final long SNAPSHOT_BYTES = 2_000;
+  private static final long ENTRY_BYTES = 300;
 
   private final FileIO io;
   private final MetadataRetention retention;
-  private final Cache<String, TableMetadata> tables =
-      Caffeine.newBuilder()
-          .maximumWeight(WEIGHT_MAX)
-          .weigher((String location, TableMetadata table) -> weight(table))
-          .build();
-
-  private final RecentVersions<String> versions = new RecentVersions<>(tables::invalidate);
+  private final Cache<String, TableMetadata> tables;
+  private final RecentVersions<String> versions;
 
   private final Cache<String, ColumnHistory> histories =
       Caffeine.newBuilder()
-          .maximumWeight(WEIGHT_MAX)
+          .maximumWeight(HISTORY_COLUMNS_MAX)
           .weigher((String location, ColumnHistory columns) -> 1 + columns.holders().size())
           .build();
 
   public MetadataCache(FileIO io) {
+    this(io, Runtime.getRuntime().maxMemory() / HEAP_FRACTION);
+  }
+
+  MetadataCache(FileIO io, long bytesMax) {
     this.io = io;
     this.retention = new MetadataRetention(io);
+    this.tables =
+        Caffeine.newBuilder()
+            .maximumWeight(bytesMax)
+            .weigher((String location, TableMetadata table) -> estimateBytes(table))
+            .executor(Runnable::run)
+            .build();
+    this.versions = new RecentVersions<>(tables::invalidate);
   }
 
   /** Returns the policy that deletes old metadata files. */
@@ -46,11 +58,13 @@ public final class MetadataCache {
     return retention;
   }
 
-  private static int weight(TableMetadata table) {
-    return WEIGHT_OF_TABLE
-        + table.snapshots().size()
-        + table.previousFiles().size()
-        + table.schemas().size();
+  private static int estimateBytes(TableMetadata table) {
+    long columns = table.schemas().stream().mapToLong(Schema::highestFieldId).sum();
+    long bytes =
+        TABLE_BYTES
+            + SNAPSHOT_BYTES * table.snapshots().size()
+            + ENTRY_BYTES * (columns + table.previousFiles().size());
+    return (int) Math.min(Integer.MAX_VALUE, bytes);
   }
 
   /** Returns the metadata at a location, reading the file on a cache miss. */

@@ -24,8 +24,8 @@ public final class IcebergMetadataCache {
   /** Maximum total number of columns in all cached {@link RelationShape} objects; about 30 MB. */
   private static final long SHAPE_COLUMNS_MAX = 200_000;
 
-  /** Approximate size of one snapshot in a metadata file. */
-  private static final int SNAPSHOT_BYTES = 800;
+  /** Approximate size of one parsed snapshot on the heap. */
+  private static final int SNAPSHOT_BYTES = 2_000;
 
   /** Approximate size of one column in a metadata file. */
   private static final int COLUMN_BYTES = 100;
