@@ -20,6 +20,7 @@ import org.apache.iceberg.view.ViewMetadataParser;
 public final class MetadataCache {
   private static final long HISTORY_COLUMNS_MAX = 200_000;
   private static final int HEAP_FRACTION = 8;
+  private static final int VERSIONS_MAX = 3;
 
   // Approximate sizes on the heap. A snapshot's summary has about 20 entries.
   private static final long TABLE_BYTES = 10_000;
@@ -50,7 +51,7 @@ public final class MetadataCache {
             .weigher((String location, TableMetadata table) -> estimateBytes(table))
             .executor(Runnable::run)
             .build();
-    this.versions = new RecentVersions<>(tables::invalidate);
+    this.versions = new RecentVersions<>(VERSIONS_MAX, tables::invalidate);
   }
 
   /** Returns the policy that deletes old metadata files. */

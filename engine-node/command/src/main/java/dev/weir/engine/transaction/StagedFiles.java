@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StagedFiles {
   private static final Logger LOG = LoggerFactory.getLogger(StagedFiles.class);
-  private static final long CACHE_BYTES_MAX = 16L << 20;
+  private static final long CACHE_BYTES_MAX = 40L << 20;
 
   /** Each version lists all snapshots, so retaining every version would take quadratic space. */
   private static final int PREVIOUS_VERSIONS_MAX = 5;

@@ -27,7 +27,7 @@ import org.apache.iceberg.io.FileIO;
 
 /** Reads tables and users for the refresh of dynamic tables, with all privileges. Thread-safe. */
 final class CatalogReader {
-  private static final long METADATA_BYTES_MAX = 16L << 20;
+  private static final long METADATA_BYTES_MAX = 40L << 20;
 
   private final MetaServiceCalls meta;
   private final Caller service;
