@@ -9,6 +9,8 @@ import static dev.weir.contracts.error.ErrorCode.RESOURCE_NOT_FOUND;
 import static dev.weir.contracts.error.ErrorCode.STATEMENT_NOT_SUPPORTED;
 import static dev.weir.contracts.error.ErrorCode.TABLE_NOT_FOUND;
 import static dev.weir.server.cluster.TestingCluster.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.meta.OutputGuard;
@@ -19,6 +21,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.SourceColumn;
+import dev.weir.storage.PutCondition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -189,6 +192,44 @@ class TransactionalDdlIT {
     assertThat(session.run("BEGIN").rows("SELECT max(n) FROM closed")).isEqualTo("[[20]]");
     other.run("REVOKE SELECT ON closed FROM ROLE movers");
     session.fails("FROM closed", PERMISSION_DENIED);
+  }
+
+  @Test
+  void shouldDetectARepeatedLoadAfterTheFirstMetadataFileWasDeleted() throws Exception {
+    other.run("CREATE TABLE deliveries (n INT)");
+    warehouse.rest().store().put("in/day.csv", "n\n1\n".getBytes(UTF_8), PutCondition.NONE);
+    String load = "COPY deliveries FROM 'bucket:in/day.csv' (LOAD_ID 'day')";
+    String insert = "INSERT INTO deliveries VALUES (0)";
+    TestingSqlSession session = begin(load).run(nCopies(10, insert).toArray(String[]::new));
+    other.run(load).run(nCopies(10, insert).toArray(String[]::new));
+    await(
+        () ->
+            warehouse.files("default/deliveries-").stream()
+                .noneMatch(file -> file.contains("/metadata/00000-")));
+
+    session.fails("COMMIT", COMMIT_CONFLICT);
+
+    assertThat(other.rows("SELECT count(*) FROM deliveries WHERE n = 1")).isEqualTo("[[1]]");
+  }
+
+  @Test
+  void shouldMergeOnlyItsOwnLoadIdsAfterTheFirstMetadataFileWasDeleted() throws Exception {
+    warehouse.rest().store().put("in/week.csv", "n\n1\n".getBytes(UTF_8), PutCondition.NONE);
+    String load = "COPY pallets FROM 'bucket:in/week.csv' (LOAD_ID '%s')";
+    String[] inserts = nCopies(10, "INSERT INTO pallets VALUES (0)").toArray(String[]::new);
+    other.run("CREATE TABLE pallets (n INT)", load.formatted("truncated"));
+    TestingSqlSession session = begin(load.formatted("own")).run(inserts);
+    other.run("TRUNCATE pallets").run(inserts);
+    await(
+        () ->
+            warehouse.files("default/pallets-").stream()
+                .noneMatch(file -> file.contains("/metadata/00001-")));
+
+    session.run("COMMIT");
+
+    String loaded = "SELECT count(*) FROM pallets WHERE n = 1";
+    assertThat(other.run(load.formatted("own")).rows(loaded)).isEqualTo("[[1]]");
+    assertThat(other.run(load.formatted("truncated")).rows(loaded)).isEqualTo("[[2]]");
   }
 
   @Test

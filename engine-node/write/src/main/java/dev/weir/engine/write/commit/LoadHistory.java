@@ -40,6 +40,25 @@ public final class LoadHistory {
         + (current == null ? 0 : current.sequenceNumber());
   }
 
+  /**
+   * Returns whether two later versions of {@code base} have each recorded a load with the same ID.
+   * The properties of {@code base} cannot tell, because a rebuilt version has those of a later one.
+   */
+  public static boolean repeats(
+      TableMetadata base, Map<String, String> staged, Map<String, String> live) {
+    return live.entrySet().stream()
+        .filter(load -> load.getKey().startsWith(LoadRecord.PREFIX))
+        .filter(load -> startOf(load.getValue()) > base.lastSequenceNumber())
+        .anyMatch(
+            load -> !load.getValue().equals(staged.getOrDefault(load.getKey(), load.getValue())));
+  }
+
+  /** Returns whether a record is known to date from a version or from an earlier one. */
+  public static boolean predates(String value, TableMetadata table) {
+    long start = startOf(value);
+    return start > 0 && start <= table.lastSequenceNumber();
+  }
+
   /** Changes {@code properties} to record exactly the loads of a snapshot. */
   static void returnTo(long sequence, TableMetadata table, Map<String, String> properties) {
     Map<String, List<Range>> former = new HashMap<>();

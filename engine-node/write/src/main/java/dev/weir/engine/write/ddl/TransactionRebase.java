@@ -84,7 +84,9 @@ public final class TransactionRebase {
           .keySet()
           .removeIf(
               name -> !name.startsWith(LoadRecord.PREFIX) || base.properties().containsKey(name));
-      if (loads.keySet().stream().anyMatch(target.properties()::containsKey)) {
+      loads.values().removeIf(value -> LoadHistory.predates(value, base));
+      if (loads.keySet().stream().anyMatch(target.properties()::containsKey)
+          || LoadHistory.repeats(base, staged.properties(), target.properties())) {
         throw new RowConflictException("used the same load ID");
       }
       merge(new WriteScope(writer, target, context, work), base, staged, sameRows);
