@@ -233,6 +233,24 @@ class TransactionalDdlIT {
   }
 
   @Test
+  void shouldDetectAConcurrentTypeChangeAfterTheFirstMetadataFileWasDeleted() throws Exception {
+    other.run("CREATE TABLE shirts (size ENUM('s'))");
+    String extend = "ALTER TABLE shirts ALTER size TYPE ENUM('s', '%s')";
+    String insert = "INSERT INTO shirts VALUES ('%s')";
+    TestingSqlSession session =
+        begin(extend.formatted("m")).run(nCopies(10, insert.formatted("m")).toArray(String[]::new));
+    other.run(extend.formatted("l")).run(nCopies(10, insert.formatted("l")).toArray(String[]::new));
+    await(
+        () ->
+            warehouse.files("default/shirts-").stream()
+                .noneMatch(file -> file.contains("/metadata/00000-")));
+
+    session.fails("COMMIT", COMMIT_CONFLICT);
+
+    assertThat(other.rows("SELECT DISTINCT size FROM shirts")).isEqualTo("[[l]]");
+  }
+
+  @Test
   void shouldWarnOfNamespacesThatDifferOnlyInCase() {
     assertThat(other.submit("CREATE SCHEMA depot").status().warnings()).isEmpty();
     assertThat(other.submit("CREATE SCHEMA Depot").status().warnings())

@@ -65,6 +65,11 @@ public final class MetadataFiles {
     }
   }
 
+  /** Returns whether a version may have been rebuilt, and so have later properties. */
+  public static boolean mayBeRebuilt(TableMetadata table) {
+    return table.previousFiles().isEmpty();
+  }
+
   /** Visits the locations of the live data or delete files of a manifest. */
   public static void forEachLiveFile(
       ManifestFile manifest, TableMetadata table, FileIO io, Consumer<String> action) {

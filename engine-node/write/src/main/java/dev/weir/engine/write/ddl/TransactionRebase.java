@@ -28,6 +28,7 @@ import dev.weir.engine.write.table.Isolation;
 import dev.weir.engine.write.table.RowConflictException;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.engine.write.table.WriteStep;
+import dev.weir.storage.iceberg.MetadataFiles;
 import dev.weir.storage.iceberg.ThinnedHistory;
 import dev.weir.types.ColumnTypes;
 import java.nio.file.Path;
@@ -133,6 +134,11 @@ public final class TransactionRebase {
     // A logical type can change without a new schema, which is a conflict before the rebase.
     if (!ColumnTypes.of(base.schema(), base.properties()).equals(ColumnTypes.of(target))) {
       throw new RowConflictException("changed the type of a column");
+    }
+    if (!sameRows
+        && MetadataFiles.mayBeRebuilt(base)
+        && !ColumnTypes.of(base.schema(), staged.properties()).equals(ColumnTypes.of(target))) {
+      throw new RowConflictException("changed the table, and may have changed a column's type");
     }
     List<Snapshot> backfills = own.reversed().stream().filter(ColumnBackfill::created).toList();
     List<Snapshot> writes =
