@@ -251,6 +251,20 @@ class TransactionalDdlIT {
   }
 
   @Test
+  void shouldMergeATypeChangeWithAnInsertAndAnInsertWithAReload() throws IOException {
+    warehouse.rest().store().put("in/hats.csv", "size\ns\n".getBytes(UTF_8), PutCondition.NONE);
+    String load = "COPY hats FROM 'bucket:in/hats.csv' (LOAD_ID 'hats')";
+    other.run("CREATE TABLE hats (size ENUM('s'))");
+    TestingSqlSession session = begin("ALTER TABLE hats ALTER size TYPE ENUM('s', 'm')");
+    other.run(load);
+    session.run("COMMIT", "BEGIN", "INSERT INTO hats VALUES ('m')");
+    other.run("TRUNCATE hats", load);
+    session.run("COMMIT");
+
+    assertThat(other.rows("FROM hats ORDER BY size")).isEqualTo("[[s],[m]]");
+  }
+
+  @Test
   void shouldWarnOfNamespacesThatDifferOnlyInCase() {
     assertThat(other.submit("CREATE SCHEMA depot").status().warnings()).isEmpty();
     assertThat(other.submit("CREATE SCHEMA Depot").status().warnings())

@@ -45,6 +45,11 @@ public final class ColumnTypeHistory {
     return ColumnTypes.of(schema, then);
   }
 
+  /** Returns whether a column's type has changed at or after a sequence number. */
+  public static boolean changedSince(long sequence, Map<String, String> properties) {
+    return listFormer(properties).anyMatch(name -> sequenceOf(name) >= sequence);
+  }
+
   /**
    * Sets the types in a transaction that replaces a table.
    *

@@ -46,11 +46,14 @@ public final class LoadHistory {
    */
   public static boolean repeats(
       TableMetadata base, Map<String, String> staged, Map<String, String> live) {
-    return live.entrySet().stream()
-        .filter(load -> load.getKey().startsWith(LoadRecord.PREFIX))
-        .filter(load -> startOf(load.getValue()) > base.lastSequenceNumber())
+    return staged.entrySet().stream()
+        .filter(
+            load -> load.getKey().startsWith(LoadRecord.PREFIX) && !predates(load.getValue(), base))
         .anyMatch(
-            load -> !load.getValue().equals(staged.getOrDefault(load.getKey(), load.getValue())));
+            load ->
+                live.get(load.getKey()) instanceof String other
+                    && !other.equals(load.getValue())
+                    && startOf(other) > base.lastSequenceNumber());
   }
 
   /** Returns whether a record is known to date from a version or from an earlier one. */

@@ -3,6 +3,7 @@ package dev.weir.engine.write.ddl;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.refresh.RowHistory;
+import dev.weir.engine.analyzer.resolve.ColumnTypeHistory;
 import dev.weir.engine.analyzer.resolve.StoredConstraints;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.CommitPriority;
@@ -135,10 +136,10 @@ public final class TransactionRebase {
     if (!ColumnTypes.of(base.schema(), base.properties()).equals(ColumnTypes.of(target))) {
       throw new RowConflictException("changed the type of a column");
     }
-    if (!sameRows
-        && MetadataFiles.mayBeRebuilt(base)
+    if (MetadataFiles.mayBeRebuilt(base)
+        && ColumnTypeHistory.changedSince(base.lastSequenceNumber(), target.properties())
         && !ColumnTypes.of(base.schema(), staged.properties()).equals(ColumnTypes.of(target))) {
-      throw new RowConflictException("changed the table, and may have changed a column's type");
+      throw new RowConflictException("changed the type of a column");
     }
     List<Snapshot> backfills = own.reversed().stream().filter(ColumnBackfill::created).toList();
     List<Snapshot> writes =
