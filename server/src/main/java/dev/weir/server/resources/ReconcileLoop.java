@@ -81,6 +81,7 @@ public final class ReconcileLoop implements AutoCloseable {
     }
     synchronized (waiting) {
       started = true;
+      List.copyOf(waiting).forEach(this::enqueue);
     }
     checks.forEach(check -> check.on(worker).start());
   }
@@ -127,6 +128,10 @@ public final class ReconcileLoop implements AutoCloseable {
   public void enqueue(ResourceKey key) {
     synchronized (waiting) {
       waiting.add(key);
+      if (!started) {
+        // A later file may declare a dependency, which must be reconciled first.
+        return;
+      }
     }
     if (!worker.isShutdown()) {
       worker.execute(this::runNext);

@@ -33,6 +33,23 @@ class ReconcileLoopTest {
   }
 
   @Test
+  void shouldStartWithADependencyThatWasEnqueuedLater() throws Exception {
+    ResourceStore store = new ResourceStore(folder);
+    TestingReconciler reconciler = new TestingReconciler();
+    try (ReconcileLoop loop = new ReconcileLoop(store, reconciler)) {
+      store.put(table().put("kind", "Notebook"), null);
+      loop.enqueue(new ResourceKey("Notebook", "default", "flights"));
+      store.put(table(), null);
+      loop.enqueue(KEY);
+
+      loop.start();
+
+      reconciler.begun.await();
+      assertThat(reconciler.reconciled).isEqualTo(KEY);
+    }
+  }
+
+  @Test
   void shouldDiscardAFailureCausedByShutdown() throws Exception {
     ResourceStore store = new ResourceStore(folder);
     store.put(table(), null);
@@ -131,9 +148,11 @@ class ReconcileLoopTest {
   private static final class TestingReconciler implements ResourceReconciler {
     private final CountDownLatch begun = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile ResourceKey reconciled;
 
     @Override
     public Result reconcile(StoredResource resource, Consumer<JsonNode> interim) {
+      reconciled = resource.key();
       begun.countDown();
       try {
         new CountDownLatch(1).await();
