@@ -140,7 +140,14 @@ class FlightTransactionsIT {
       update(connection, "PREPARE joined AS SELECT " + joined);
       update(connection, "CREATE VIEW matched AS SELECT " + joined);
       update(connection, "CREATE VIEW halved AS SELECT 7 / 2 AS half FROM reals");
+      update(connection, "CREATE TABLE papers (doc jsonb)");
+      String grouped = "CREATE OR REPLACE VIEW grouped AS SELECT doc FROM papers GROUP BY doc";
+      update(connection, grouped);
       update(connection, "SET dialect = 'duckdb'");
+      assertThatThrownBy(() -> value(connection, "count(*) FROM grouped"))
+          .hasStackTraceContaining("cannot send the warning: The JSONB column doc");
+      update(connection, grouped);
+      assertThat(value(connection, "count(*) FROM grouped")).isZero();
       assertThat(value(connection, "half FROM halved")).isEqualTo(3);
       assertThatThrownBy(() -> value(connection, "* FROM matched"))
           .hasStackTraceContaining("cannot send the warning: USING");

@@ -15,6 +15,7 @@ import dev.weir.engine.analyzer.parse.LikePattern;
 import dev.weir.engine.analyzer.parse.MacroSignature;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.RelationName;
+import dev.weir.engine.analyzer.resolve.ViewDefinition;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.session.SqlSession;
@@ -104,6 +105,7 @@ record MacroStatements(
             .withSchema(PLACEHOLDER)
             .withProperties(ViewAuthors.definedBy(context.caller()))
             .withProperties(create.signature().properties())
+            .withProperty(ViewDefinition.TRANSLATED, Boolean.toString(context.translated()))
             .withDefaultNamespace(Namespace.of(context.defaultNamespace().split("\\.", -1)))
             .withQuery(ViewStatements.DIALECT, body);
     IcebergCatalogCalls.run(

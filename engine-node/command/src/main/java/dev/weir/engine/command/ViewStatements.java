@@ -89,6 +89,7 @@ final class ViewStatements {
             .withSchema(schema(columns))
             .withProperties(ViewAuthors.definedBy(context.caller()))
             .withProperty(ViewDefinition.ORDERED, ViewDefinition.serializeOrdered(ordered))
+            .withProperty(ViewDefinition.TRANSLATED, Boolean.toString(context.translated()))
             .withDefaultNamespace(Namespace.of(context.defaultNamespace().split("\\.", -1)))
             .withQuery(DIALECT, queries.text(create.query(), create.columns()));
     if (replace) {

@@ -13,7 +13,6 @@ import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import dev.weir.engine.analyzer.syntax.Node;
-import dev.weir.sql.TranslatedSql;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -205,8 +204,7 @@ public record Resolution(
 
   /** Returns whether a view or macro was translated from PostgreSQL's dialect. */
   public boolean hasTranslatedView() {
-    return views().stream()
-        .anyMatch(view -> TranslatedSql.occursIn(view.definition().statement().text().text()));
+    return views().stream().anyMatch(view -> view.definition().translated());
   }
 
   /** Returns the views that store macros. */

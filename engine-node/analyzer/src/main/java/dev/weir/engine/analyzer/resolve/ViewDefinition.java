@@ -14,6 +14,7 @@ import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Query;
+import dev.weir.sql.TranslatedSql;
 import dev.weir.types.ColumnTypes;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param loneStar the source relation if the query is a plain {@code SELECT *} from one relation,
  *     in which case the view also shows columns added later; otherwise null
  * @param foreignDialect the query's dialect if another engine wrote it; otherwise null
+ * @param translated whether the query has the meaning of PostgreSQL's dialect
  * @param macro null unless the view stores a macro
  * @param types the logical types of the columns at creation, by position from 1
  */
@@ -48,10 +50,14 @@ public record ViewDefinition(
     Map<String, List<String>> ordered,
     @Nullable TableReference loneStar,
     @Nullable String foreignDialect,
+    boolean translated,
     @Nullable MacroSignature macro,
     ColumnTypes types) {
   /** The view property that stores {@link #ordered} as JSON. */
   public static final String ORDERED = "weir.ordered-columns";
+
+  /** The view property that stores {@link #translated}, since a translation may change nothing. */
+  public static final String TRANSLATED = "weir.translated";
 
   private static final List<String> DIALECTS = List.of("weir", "duckdb");
   private static final ObjectMapper JSON = JsonMappers.STRICT;
@@ -72,6 +78,9 @@ public record ViewDefinition(
     String defaultNamespace = namespace.isEmpty() ? name.namespace() : namespace;
     String foreign =
         DIALECTS.stream().anyMatch(sql.dialect()::equalsIgnoreCase) ? null : sql.dialect();
+    boolean translated =
+        Boolean.parseBoolean(metadata.properties().get(TRANSLATED))
+            || TranslatedSql.occursIn(sql.sql());
     try {
       ParsedStatement statement = parser.parse(sql.sql());
       if (statement.hasUnknownPivots()) {
@@ -90,6 +99,7 @@ public record ViewDefinition(
             Map.of(),
             null,
             foreign,
+            translated,
             macro,
             ColumnTypes.NONE);
       }
@@ -112,6 +122,7 @@ public record ViewDefinition(
           ordered,
           loneStar,
           foreign,
+          translated,
           null,
           ColumnTypes.of(metadata.schema(), metadata.properties()));
     } catch (JsonProcessingException e) {

@@ -86,6 +86,7 @@ public final class TestingRollupDatabase implements SyntaxConverter, AutoCloseab
             Map.of(),
             null,
             null,
+            false,
             null,
             ColumnTypes.NONE);
     relations.put(
