@@ -1,5 +1,6 @@
 package dev.weir.engine.planner;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ForeignLocations;
@@ -9,11 +10,13 @@ import dev.weir.engine.analyzer.resolve.SingleFlightLoader;
 import dev.weir.storage.StorageFailures;
 import dev.weir.storage.iceberg.LiveRows;
 import dev.weir.storage.iceberg.LocationGuard;
+import dev.weir.storage.iceberg.RecentVersions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.ManifestFile;
@@ -52,7 +55,11 @@ public final class FilePlanner {
   /** The memory of a decoded manifest's Avro schemas, as a number of entries. */
   private static final int MANIFEST_WEIGHT = 20;
 
+  /** The number of a table's superseded manifests that remain cached. */
+  private static final int SUPERSEDED_MAX = 16;
+
   private final FileIO io;
+  private final RecentVersions<ManifestKey> versions;
   private final SingleFlightLoader<ManifestKey, DecodedManifest> manifests;
   private final SnapshotDeletes deletes;
 
@@ -64,13 +71,14 @@ public final class FilePlanner {
   public FilePlanner(FileIO io, int entriesMax) {
     this.io = io;
     this.deletes = new SnapshotDeletes(io, entriesMax);
-    this.manifests =
-        new SingleFlightLoader<>(
-            Caffeine.newBuilder()
-                .maximumWeight(entriesMax)
-                .<ManifestKey, DecodedManifest>weigher(
-                    (key, manifest) -> manifest.files().size() + MANIFEST_WEIGHT)
-                .build());
+    Cache<ManifestKey, DecodedManifest> entries =
+        Caffeine.newBuilder()
+            .maximumWeight(entriesMax)
+            .<ManifestKey, DecodedManifest>weigher(
+                (key, manifest) -> manifest.files().size() + MANIFEST_WEIGHT)
+            .build();
+    this.manifests = new SingleFlightLoader<>(entries);
+    this.versions = new RecentVersions<>(1 + SUPERSEDED_MAX, entries::invalidate);
   }
 
   public void clearCaches() {
@@ -147,32 +155,44 @@ public final class FilePlanner {
       return foreign.files() != null
           ? List.of(foreign.files())
           : snapshot.dataManifests(foreign.storage().io()).stream()
-              .map(manifest -> load(table, manifest).files())
+              .map(
+                  manifest ->
+                      manifests.load(keyOf(table, manifest), _ -> read(table, manifest)).files())
               .toList();
     }
     LocationGuard guard = new LocationGuard(table.name().toString(), table.metadata().location());
     guard.requireManifests(snapshot, io);
     List<List<DataFile>> files = new ArrayList<>();
+    List<ManifestKey> keys = new ArrayList<>();
+    AtomicBoolean missed = new AtomicBoolean();
     for (ManifestFile manifest : snapshot.dataManifests(io)) {
-      DecodedManifest decoded = load(table, manifest);
+      keys.add(keyOf(table, manifest));
+      DecodedManifest decoded =
+          manifests.load(
+              keys.getLast(),
+              _ -> {
+                missed.set(true);
+                return read(table, manifest);
+              });
       // Check on every use, because the cached manifest may have been loaded for a different table.
       decoded.requireWithin(guard);
       files.add(decoded.files());
     }
+    if (missed.get()) {
+      versions.addAll(table.metadata().location(), keys);
+    }
     return files;
   }
 
-  private DecodedManifest load(ResolvedTable table, ManifestFile manifest) {
+  private static ManifestKey keyOf(ResolvedTable table, ManifestFile manifest) {
     // Partition values are decoded with the present types of their columns, which can be widened.
     PartitionSpec spec = table.metadata().spec(manifest.partitionSpecId());
-    ManifestKey key =
-        new ManifestKey(
-            table.foreign() == null ? "" : table.metadata().uuid(),
-            manifest.path(),
-            spec.partitionType(),
-            manifest.sequenceNumber(),
-            manifest.firstRowId());
-    return manifests.load(key, unused -> read(table, manifest));
+    return new ManifestKey(
+        table.foreign() == null ? "" : table.metadata().uuid(),
+        manifest.path(),
+        spec.partitionType(),
+        manifest.sequenceNumber(),
+        manifest.firstRowId());
   }
 
   private DecodedManifest read(ResolvedTable table, ManifestFile manifest) {

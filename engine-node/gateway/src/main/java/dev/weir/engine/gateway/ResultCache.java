@@ -7,6 +7,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryStats;
 import dev.weir.engine.result.SharedResultCache;
 import dev.weir.engine.result.StoredResult;
+import dev.weir.storage.iceberg.RecentVersions;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,9 @@ final class ResultCache {
    */
   private static final long EXPENSIVE_MICROS = 100_000;
 
+  /** The number of table versions for which one request's results stay in memory. */
+  private static final int VERSIONS_MAX = 4;
+
   /**
    * A cached result.
    *
@@ -38,6 +42,7 @@ final class ResultCache {
   private final long entryBytesMax;
   private final @Nullable SharedResultCache shared;
   private final Cache<ResultKey, Entry> entries;
+  private final RecentVersions<ResultKey> versions;
   private volatile long appliedBytesMax;
 
   /**
@@ -64,6 +69,7 @@ final class ResultCache {
                   }
                 })
             .build();
+    this.versions = new RecentVersions<>(VERSIONS_MAX, entries::invalidate);
   }
 
   /**
@@ -100,7 +106,7 @@ final class ResultCache {
     if (found == null) {
       return null;
     }
-    entries.put(key, new Entry(found.result().retain(), found.stats(), name));
+    store(key, new Entry(found.result().retain(), found.stats(), name));
     return new Entry(found.result(), found.stats(), name);
   }
 
@@ -128,11 +134,16 @@ final class ResultCache {
   void put(ResultKey key, StoredResult result, QueryStats stats) {
     if (result.bytes() <= entryBytesMax()) {
       String name = key.name();
-      entries.put(key, new Entry(result.retain(), stats, name));
+      store(key, new Entry(result.retain(), stats, name));
       if (shared != null && stats.runMicros() >= EXPENSIVE_MICROS) {
         shared.offer(name, result, stats);
       }
     }
+  }
+
+  private void store(ResultKey key, Entry entry) {
+    entries.put(key, entry);
+    versions.add(key.series(), key);
   }
 
   /**

@@ -5,7 +5,10 @@ import dev.weir.contracts.query.FilterReach;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.resolve.Pin;
+import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.task.ClusterLimits;
 import java.nio.ByteBuffer;
@@ -13,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param parameters the parameters' types and values
  * @param filters the request's table filters
  * @param relations every relation with its pinned version and the hash of the caller's policy
+ * @param policies {@code relations} without the versions; it only marks those that are read in the
+ *     past
  * @param scope tenant, default namespace, session time zone, and the caller's name if the statement
  *     may use it
  * @param rowsMax row count at which the result is truncated
@@ -35,6 +41,7 @@ record ResultKey(
     List<String> parameters,
     List<TableFilter> filters,
     String relations,
+    String policies,
     String scope,
     long rowsMax) {
 
@@ -45,17 +52,6 @@ record ResultKey(
       Resolution resolution,
       long rowsMax) {
     QueryRequest request = context.request();
-    String relations =
-        resolution.relations().entrySet().stream()
-            .map(
-                entry ->
-                    entry.getKey()
-                        + "="
-                        + entry.getValue().version()
-                        + "#"
-                        + entry.getValue().policy().getHash())
-            .sorted()
-            .collect(Collectors.joining("\n"));
     String user = resolution.mayUseUser(statement) ? "|" + context.caller().principal() : "";
     return new ResultKey(
         cluster.isTrino() || choosesRoles(request)
@@ -63,7 +59,8 @@ record ResultKey(
             : NormalFormDigests.of(statement, context.defaultNamespace(), resolution),
         request.parameters().stream().map(ResultKey::text).toList(),
         request.filters(),
-        relations,
+        describe(resolution, (key, relation) -> key + "=" + relation.version()),
+        describe(resolution, (key, _) -> key.name() + (key.pin().equals(Pin.NOW) ? "" : "@")),
         context.caller().tenant()
             + "|"
             + context.defaultNamespace()
@@ -71,6 +68,18 @@ record ResultKey(
             + request.timeZone()
             + user,
         rowsMax);
+  }
+
+  private static String describe(
+      Resolution resolution, BiFunction<RelationKey, ResolvedRelation, String> label) {
+    return resolution.relations().entrySet().stream()
+        .map(
+            entry ->
+                label.apply(entry.getKey(), entry.getValue())
+                    + "#"
+                    + entry.getValue().policy().getHash())
+        .sorted()
+        .collect(Collectors.joining("\n"));
   }
 
   /** The normal form ignores aliases, by which such a filter recognizes a role. */
@@ -94,6 +103,15 @@ record ResultKey(
 
   /** Returns a unique alphanumeric digest of the key. */
   String name() {
+    return digest(relations);
+  }
+
+  /** Returns a digest that is the same for this request on every version of its relations. */
+  String series() {
+    return digest(policies);
+  }
+
+  private String digest(String sources) {
     MessageDigest digest = Sha256.newDigest();
     add(digest, normalForm);
     add(digest, parameters);
@@ -105,7 +123,7 @@ record ResultKey(
       add(digest, filter.values().stream().map(ResultKey::text).toList());
       add(digest, FilterReach.encode(filter.reach()));
     }
-    add(digest, relations);
+    add(digest, sources);
     add(digest, scope);
     add(digest, Long.toString(rowsMax));
     return HexFormat.of().formatHex(digest.digest());

@@ -2,6 +2,7 @@ package dev.weir.storage.iceberg;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.function.Consumer;
@@ -33,11 +34,21 @@ public final class RecentVersions<K> {
   }
 
   /** Notes a version that is being cached, and evicts the table's oldest one beyond the limit. */
-  public synchronized void add(String table, K version) {
+  public void add(String table, K version) {
+    addAll(table, List.of(version));
+  }
+
+  /**
+   * Notes the keys of one version, which it may share with others. They count as one key toward the
+   * limit. At most one key is evicted for each new one, so a small version cannot evict a large
+   * one.
+   */
+  public synchronized void addAll(String table, List<K> keys) {
     SequencedSet<K> versions = tables.computeIfAbsent(table, _ -> new LinkedHashSet<>());
     tables.putLast(table, versions);
-    versions.addLast(version);
-    if (versions.size() > versionsMax) {
+    int limit = Math.max(versions.size(), versionsMax - 1 + keys.size());
+    keys.forEach(versions::addLast);
+    while (versions.size() > limit) {
       evict.accept(versions.removeFirst());
     }
     if (tables.size() > TABLES_MAX) {

@@ -20,4 +20,18 @@ class RecentVersionsTest {
 
     assertThat(evicted).containsExactly("busy 0", "busy 1");
   }
+
+  @Test
+  void shouldRetainSharedKeysAndEvictOneKeyForEachNewOne() {
+    List<Integer> evicted = new ArrayList<>();
+    RecentVersions<Integer> versions = new RecentVersions<>(2, evicted::add);
+    for (int own = 10; own < 14; own++) {
+      versions.addAll("t", List.of(1, 2, 3, own));
+    }
+    assertThat(evicted).containsExactly(10, 11);
+
+    versions.addAll("t", List.of(0));
+
+    assertThat(evicted).containsExactly(10, 11, 12);
+  }
 }

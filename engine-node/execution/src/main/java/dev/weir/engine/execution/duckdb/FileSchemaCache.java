@@ -1,7 +1,6 @@
 package dev.weir.engine.execution.duckdb;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.execution.duckdb.FileLayout.Column;
 import java.sql.PreparedStatement;
@@ -38,7 +37,7 @@ final class FileSchemaCache {
    */
   FileSchemaCache(DuckEngine engine, int filesMax) {
     this.engine = engine;
-    this.schemas = Caffeine.newBuilder().maximumSize(filesMax).build();
+    this.schemas = FooterCache.perFile(filesMax);
   }
 
   /** Returns whether every file has all of the table's columns with the same ID, name and type. */

@@ -8,6 +8,7 @@ import dev.weir.sql.SqlText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -24,6 +25,8 @@ public final class FooterCache {
   /** Maximum number of uncached footers to read for one query; reading more would take too long. */
   private static final int NEW_FILES_MAX = 256;
 
+  private static final Duration IDLE_EXPIRY = Duration.ofMinutes(20);
+
   private final DuckEngine engine;
   private final DataFileLocator locator;
   private final Cache<String, FileFooter> cache;
@@ -36,7 +39,15 @@ public final class FooterCache {
   public FooterCache(DuckEngine engine, DataFileLocator locator, int filesMax) {
     this.engine = engine;
     this.locator = locator;
-    this.cache = Caffeine.newBuilder().maximumSize(filesMax).build();
+    this.cache = perFile(filesMax);
+  }
+
+  /**
+   * Creates a cache of values from the footers of local files. Idle entries expire, because a
+   * stream adds a file with every commit, and compaction soon replaces it.
+   */
+  static <V> Cache<String, V> perFile(int filesMax) {
+    return Caffeine.newBuilder().maximumSize(filesMax).expireAfterAccess(IDLE_EXPIRY).build();
   }
 
   /**

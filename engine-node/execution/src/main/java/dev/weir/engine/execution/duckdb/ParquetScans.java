@@ -1,7 +1,6 @@
 package dev.weir.engine.execution.duckdb;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
@@ -40,7 +39,7 @@ public final class ParquetScans {
     this.locator = locator;
     this.fileSchemas = new FileSchemaCache(engine, filesMax);
     this.deleted = deleted;
-    this.names = Caffeine.newBuilder().maximumSize(filesMax).build();
+    this.names = FooterCache.perFile(filesMax);
   }
 
   /**
