@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -87,6 +88,20 @@ public final class MetadataRetention {
     }
   }
 
+  /** Lists the files in a metadata log, except the last version of each definition. */
+  private static Set<String> listRedundant(TableMetadata table) {
+    Set<String> files = new HashSet<>();
+    Optional<String> next = MetadataFileName.definitionOf(table.metadataFileLocation());
+    for (TableMetadata.MetadataLogEntry entry : table.previousFiles().reversed()) {
+      Optional<String> definition = MetadataFileName.definitionOf(entry.file());
+      if (definition.equals(next)) {
+        files.add(entry.file());
+      }
+      next = definition;
+    }
+    return files;
+  }
+
   /** Deletes the files that a commit removed from the table's metadata log. Never fails. */
   void deleteSuperseded(@Nullable TableMetadata base, TableMetadata committed) {
     if (base == null
@@ -96,8 +111,7 @@ public final class MetadataRetention {
     }
     String location = committed.metadataFileLocation();
     try {
-      Set<String> removed = new HashSet<>();
-      base.previousFiles().forEach(entry -> removed.add(entry.file()));
+      Set<String> removed = listRedundant(base);
       committed.previousFiles().forEach(entry -> removed.remove(entry.file()));
       // Readers look for a later version in the same directory. The metadata log of a registered
       // table may also list the files of another table.

@@ -8,6 +8,8 @@ import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.storage.iceberg.GuardedFileIO;
 import dev.weir.storage.iceberg.LocationGuard;
+import dev.weir.storage.iceberg.MetadataFileName;
+import dev.weir.storage.iceberg.MetadataFiles;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +22,7 @@ import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.exceptions.NotFoundException;
 import org.apache.iceberg.exceptions.RuntimeIOException;
 import org.apache.iceberg.io.FileIO;
+import org.apache.iceberg.io.SupportsPrefixOperations;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -152,6 +155,7 @@ public final class TablePurger implements AutoCloseable {
       extension.deleteFiles(table.location());
     }
     GuardedFileIO files = new LocationGuard(location, table.location()).restrictDeletes(io);
+    files.deleteFiles(listUnlogged(table));
     try {
       CatalogUtil.dropTableData(files, table);
     } catch (NotFoundException interrupted) {
@@ -162,6 +166,20 @@ public final class TablePurger implements AutoCloseable {
       files.deleteFile(location);
     }
     return !files.hasFailed();
+  }
+
+  /** Lists the earlier versions that {@link MetadataRetention} has left to VACUUM. */
+  private List<String> listUnlogged(TableMetadata table) {
+    if (table.previousFiles().isEmpty()
+        || !table.propertyAsBoolean(TableProperties.GC_ENABLED, TableProperties.GC_ENABLED_DEFAULT)
+        || !(io instanceof SupportsPrefixOperations store)) {
+      return List.of();
+    }
+    int firstLogged = MetadataFileName.versionOf(table.previousFiles().getFirst().file());
+    return MetadataFiles.listVersions(store, table.metadataFileLocation()).stream()
+        .filter(file -> MetadataFileName.versionOf(file) < firstLogged)
+        .filter(file -> MetadataFiles.belongsTo(table, file, io))
+        .toList();
   }
 
   /** Stops the worker. Unfinished purges are completed at the next start. */

@@ -84,6 +84,24 @@ class TablePurgerIT {
   }
 
   @Test
+  void shouldPurgeTheLastVersionOfAnEarlierDefinition() {
+    try (TablePurger purges = TablePurger.start(raft, io)) {
+      WeirCatalog catalog = catalog(purges);
+      catalog.createNamespace(Namespace.of("default"));
+      Table table = catalog.createTable(NAME, SCHEMA, PartitionSpec.unpartitioned());
+      for (int i = 0; i < 10; i++) {
+        table.updateProperties().set("weir.default.1", "7").set("comment", "v" + i).commit();
+      }
+      assertThat(files()).hasSize(7).anyMatch(file -> file.contains("/metadata/00000-"));
+
+      catalog.dropTable(NAME, true);
+
+      TestingGroup.await(this::isNothingLeft);
+      assertThat(files()).isEmpty();
+    }
+  }
+
+  @Test
   void shouldFinishThePurgeOfAStoppedNode() {
     // Given a node that stops right after dropping a table
     TablePurger stopped = TablePurger.start(raft, io);

@@ -1,11 +1,14 @@
 package dev.weir.server.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.storage.PutCondition;
 import dev.weir.storage.iceberg.MetadataFileName;
+import dev.weir.storage.iceberg.MetadataFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -13,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -22,6 +26,7 @@ import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.io.FileIO;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -99,6 +104,49 @@ class MetadataGrowthIT {
             () ->
                 new IcebergMetadataCache(table.io(), 1 << 20).table(renamed.metadataFileLocation()))
         .hasMessageContaining("cannot be read");
+  }
+
+  @Test
+  void shouldRebuildEveryVersionWithItsDefinitionAndLoadIds() throws IOException {
+    warehouse.store().put("in/s.csv", "v\ns\n".getBytes(UTF_8), PutCondition.NONE);
+    String load = "COPY evolved FROM 'bucket:in/s.csv' (LOAD_ID '%s')";
+    List<TableMetadata> versions = new ArrayList<>();
+    for (String sql :
+        List.of(
+            "CREATE TABLE evolved (v ENUM('s'))",
+            load.formatted("a"),
+            "ALTER TABLE evolved ALTER v TYPE ENUM('s', 'm')",
+            load.formatted("b"),
+            "TRUNCATE evolved",
+            load.formatted("c"),
+            "RESTORE TABLE evolved TO VERSION ",
+            "ALTER TABLE evolved ALTER v SET DEFAULT 'm'",
+            load.formatted("b"),
+            "CREATE OR REPLACE TABLE evolved (v VARCHAR CHECK (v <> ''))",
+            load.formatted("a"),
+            "CREATE OR REPLACE TABLE evolved (v JSON)")) {
+      gateway.rows(sql.endsWith(" ") ? sql + versions.get(1).currentSnapshot().snapshotId() : sql);
+      versions.add(current("evolved"));
+      commitProperties("evolved", 1);
+    }
+    commitProperties("evolved", 8);
+
+    FileIO io = warehouse.table("evolved").io();
+    for (TableMetadata expected : versions) {
+      String location = expected.metadataFileLocation();
+      assertThat(io.newInputFile(location).exists()).as(location).isFalse();
+      assertThat(definitionAndLoads(MetadataFiles.read(io, location)))
+          .as(location)
+          .isEqualTo(definitionAndLoads(expected));
+    }
+  }
+
+  private static List<String> definitionAndLoads(TableMetadata table) {
+    return table.properties().entrySet().stream()
+        .map(each -> each.getKey().startsWith("weir.loaded.") ? each.getKey() : each.toString())
+        .filter(each -> each.matches("weir\\.(loaded|type|default|constraints.enforced).*"))
+        .sorted()
+        .toList();
   }
 
   @Test

@@ -202,10 +202,7 @@ class TransactionalDdlIT {
     String insert = "INSERT INTO deliveries VALUES (0)";
     TestingSqlSession session = begin(load).run(nCopies(10, insert).toArray(String[]::new));
     other.run(load).run(nCopies(10, insert).toArray(String[]::new));
-    await(
-        () ->
-            warehouse.files("default/deliveries-").stream()
-                .noneMatch(file -> file.contains("/metadata/00000-")));
+    awaitDeletion("deliveries", 0);
 
     session.fails("COMMIT", COMMIT_CONFLICT);
 
@@ -220,10 +217,7 @@ class TransactionalDdlIT {
     other.run("CREATE TABLE pallets (n INT)", load.formatted("truncated"));
     TestingSqlSession session = begin(load.formatted("own")).run(inserts);
     other.run("TRUNCATE pallets").run(inserts);
-    await(
-        () ->
-            warehouse.files("default/pallets-").stream()
-                .noneMatch(file -> file.contains("/metadata/00001-")));
+    awaitDeletion("pallets", 1);
 
     session.run("COMMIT");
 
@@ -240,10 +234,8 @@ class TransactionalDdlIT {
     TestingSqlSession session =
         begin(extend.formatted("m")).run(nCopies(10, insert.formatted("m")).toArray(String[]::new));
     other.run(extend.formatted("l")).run(nCopies(10, insert.formatted("l")).toArray(String[]::new));
-    await(
-        () ->
-            warehouse.files("default/shirts-").stream()
-                .noneMatch(file -> file.contains("/metadata/00000-")));
+    other.run("VACUUM TABLE shirts RETAIN 0 HOURS FORCE");
+    awaitDeletion("shirts", 0);
 
     session.fails("COMMIT", COMMIT_CONFLICT);
 
@@ -262,6 +254,98 @@ class TransactionalDdlIT {
     session.run("COMMIT");
 
     assertThat(other.rows("FROM hats ORDER BY size")).isEqualTo("[[s],[m]]");
+  }
+
+  @Test
+  void shouldReadWithThePinnedTypesAfterTheMetadataFileWasDeleted() throws Exception {
+    other.run("CREATE TABLE coats (size ENUM('s', 'l'))", "INSERT INTO coats VALUES ('s'), ('l')");
+    TestingSqlSession session = begin("FROM coats");
+    other.run("INSERT INTO coats VALUES ('s')", "CREATE OR REPLACE TABLE coats (size VARCHAR)");
+    evict("coats", 1);
+
+    assertThat(session.rows("SELECT max(size), count(*) FROM coats")).isEqualTo("[[l,2]]");
+    session.run("ROLLBACK");
+  }
+
+  @Test
+  void shouldNotInheritALaterLoadIdAfterTheMetadataFileWasDeleted() throws Exception {
+    String load = createWithFile("crates");
+    TestingSqlSession session = begin("FROM crates");
+    other.run(load);
+    evict("crates", 0);
+    session.run(nCopies(10, "INSERT INTO crates VALUES (0)").toArray(String[]::new));
+    other.run("TRUNCATE crates", "INSERT INTO crates VALUES (0)");
+    session.run("COMMIT");
+
+    assertThat(other.run(load).rows("SELECT sum(n) FROM crates")).isEqualTo("[[1]]");
+  }
+
+  @Test
+  void shouldRenumberATypeChangeThatCommitsAfterAnotherWrite() {
+    other.run("CREATE TABLE socks (size ENUM('s'))");
+    String insert = "INSERT INTO socks VALUES ('s')";
+    TestingSqlSession session =
+        begin(insert, insert, insert)
+            .run("ALTER TABLE socks ALTER size TYPE ENUM('s', 'm')")
+            .run("INSERT INTO socks VALUES ('m')");
+    other.run(insert);
+    session.run("COMMIT");
+    long committed = currentSnapshot("socks");
+    other.run(insert);
+
+    assertThat(other.rows("SELECT max(size) FROM socks AT (VERSION => " + committed + ")"))
+        .isEqualTo("[[m]]");
+  }
+
+  @Test
+  void shouldRenumberATruncatedLoadThatCommitsAfterAnotherWrite() throws IOException {
+    String load = createWithFile("barrels");
+    other.run(load);
+    TestingSqlSession session = begin("TRUNCATE barrels");
+    other.run("INSERT INTO barrels VALUES (0)");
+    long loaded = currentSnapshot("barrels");
+    session.run("COMMIT");
+    other.run("RESTORE TABLE barrels TO VERSION " + loaded);
+
+    assertThat(other.run(load).rows("SELECT sum(n) FROM barrels")).isEqualTo("[[1]]");
+  }
+
+  @Test
+  void shouldNotTruncateTheIdOfAConcurrentLoad() throws IOException {
+    String load = createWithFile("sacks");
+    TestingSqlSession session = begin(load, "TRUNCATE sacks");
+    other.run(load);
+
+    session.fails("COMMIT", COMMIT_CONFLICT);
+
+    assertThat(other.run(load).rows("SELECT sum(n) FROM sacks")).isEqualTo("[[1]]");
+  }
+
+  /** Creates a table, and returns the statement that loads the value 1 into it. */
+  private String createWithFile(String table) throws IOException {
+    String key = "in/" + table + ".csv";
+    warehouse.rest().store().put(key, "n\n1\n".getBytes(UTF_8), PutCondition.NONE);
+    other.run("CREATE TABLE " + table + " (n INT)");
+    return "COPY %s FROM 'bucket:%s' (LOAD_ID 'one')".formatted(table, key);
+  }
+
+  private long currentSnapshot(String table) {
+    return warehouse.rest().table(table).currentSnapshot().snapshotId();
+  }
+
+  /** Writes and reads a table until neither the store nor a cache has one of its versions. */
+  private void evict(String table, int version) throws Exception {
+    for (int i = 0; i < 10; i++) {
+      other.run("INSERT INTO " + table + " VALUES ('0')", "FROM " + table);
+    }
+    awaitDeletion(table, version);
+  }
+
+  private void awaitDeletion(String table, int version) throws Exception {
+    await(
+        () ->
+            warehouse.files("default/" + table + "-").stream()
+                .noneMatch(file -> file.contains("/metadata/0000" + version + "-")));
   }
 
   @Test

@@ -3,12 +3,12 @@ package dev.weir.engine.transaction;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.engine.write.commit.LoadRecord;
 import dev.weir.engine.write.commit.TombstoneHistory;
 import dev.weir.engine.write.commit.WriteId;
 import dev.weir.engine.write.file.FileChanges;
 import dev.weir.engine.write.file.LiveFile;
 import dev.weir.storage.iceberg.CommitBase;
+import dev.weir.storage.iceberg.LoadHistory;
 import dev.weir.storage.iceberg.ThinnedHistory;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ final class ConsecutiveAppends {
   /** The prefixes of the properties that refer to sequence numbers, which combining changes. */
   private static final List<String> SEQUENCED =
       List.of(
-          LoadRecord.PREFIX, TombstoneHistory.PROPERTY, "weir.former-type.", CommitBase.PROPERTY);
+          LoadHistory.PREFIX, TombstoneHistory.PROPERTY, "weir.former-type.", CommitBase.PROPERTY);
 
   /**
    * From version 3 on, the rows that a statement has updated store the IDs of their first commit.

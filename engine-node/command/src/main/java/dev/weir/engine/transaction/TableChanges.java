@@ -1,7 +1,7 @@
 package dev.weir.engine.transaction;
 
-import dev.weir.engine.write.commit.LoadRecord;
 import dev.weir.storage.iceberg.CommitBase;
+import dev.weir.storage.iceberg.LoadHistory;
 import dev.weir.storage.iceberg.ReplicaRule;
 import dev.weir.storage.iceberg.ThinnedHistory;
 import java.util.HashMap;
@@ -96,7 +96,7 @@ final class TableChanges {
 
   private static Map<String, String> settings(TableMetadata table) {
     Map<String, String> properties = new HashMap<>(table.properties());
-    properties.keySet().removeIf(name -> name.startsWith(LoadRecord.PREFIX));
+    properties.keySet().removeIf(name -> name.startsWith(LoadHistory.PREFIX));
     return properties;
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.engine.write.TestingStatements;
 import dev.weir.engine.write.WeirExceptionAssert;
-import dev.weir.engine.write.commit.LoadRecord;
+import dev.weir.storage.iceberg.LoadHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,8 +159,8 @@ class LoadOnceIT {
   void shouldLimitTheNumberAndLengthOfLoadIds() throws Exception {
     db.run(TABLE);
     UpdateProperties many = db.table("t").updateProperties();
-    for (int i = 0; i < LoadRecord.RECORDS_MAX; i++) {
-      many.set(LoadRecord.PREFIX + i, "q");
+    for (int i = 0; i < LoadHistory.RECORDS_MAX; i++) {
+      many.set(LoadHistory.PREFIX + i, "q");
     }
     many.commit();
 

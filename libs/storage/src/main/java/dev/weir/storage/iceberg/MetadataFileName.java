@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * identifies the rows and columns of a table after its file is deleted; see {@link MetadataFiles}.
  *
  * <p>The name extends Iceberg's {@code version-uuid.metadata.json} with hexadecimal numbers after
- * the UUID, in the order of this record's components.
+ * the UUID, in the order of this record's components. The UUID has version 8 (RFC 9562) and starts
+ * with the digest of the table's {@link DefinitionProperties}. Earlier releases use version 4.
  *
  * @param sequenceNumber the table's last sequence number
  * @param snapshotId the current snapshot; null if the table has none
@@ -31,6 +32,8 @@ public record MetadataFileName(
               + "-([0-9a-f]{1,7})".repeat(3)
               + "-([0-9a-f]{1,15})(?:-([0-9a-f]{1,16}))?"
               + SUFFIX);
+  private static final Pattern WITH_DEFINITION =
+      Pattern.compile("[0-9]{1,9}-([0-9a-f]{8})-[0-9a-f]{4}-8");
 
   /** Returns a unique file name for a version of a table's metadata. */
   public static String generate(TableMetadata table, int version) {
@@ -43,13 +46,26 @@ public record MetadataFileName(
         + number
         + "-%s-%x-%x-%x-%x"
             .formatted(
-                UUID.randomUUID(),
+                newUuid(table),
                 table.currentSchemaId(),
                 table.defaultSpecId(),
                 table.defaultSortOrderId(),
                 table.lastSequenceNumber())
         + (current == null ? "" : "-" + Long.toHexString(current.snapshotId()))
         + TableMetadataParser.getFileExtension(codec);
+  }
+
+  private static String newUuid(TableMetadata table) {
+    String[] groups = UUID.randomUUID().toString().split("-", -1);
+    groups[0] = DefinitionProperties.digest(table.properties());
+    groups[2] = "8" + groups[2].substring(1);
+    return String.join("-", groups);
+  }
+
+  /** Returns the digest of the definition in a location's file name, or empty if it has none. */
+  public static Optional<String> definitionOf(String location) {
+    Matcher name = WITH_DEFINITION.matcher(fileName(location));
+    return name.lookingAt() ? Optional.of(name.group(1)) : Optional.empty();
   }
 
   /** Returns the state in a location's file name, or empty if the name records none. */

@@ -6,10 +6,13 @@ import com.fasterxml.jackson.databind.node.ContainerNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.task.Retries;
+import dev.weir.storage.StorageFailures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -36,7 +39,9 @@ import org.apache.iceberg.util.JsonUtil;
  *
  * <p>A deleted version is rebuilt from a later version, which still has its snapshots, schemas,
  * partition specs and sort orders. The {@link MetadataFileName file name} specifies which of them
- * were current. Table properties, tags and other branches are those of the later version.
+ * were current. The {@link DefinitionProperties} come from another version that has the same ones,
+ * and the load IDs from the {@link LoadHistory}. Other properties, tags and other branches are
+ * those of the later version.
  */
 public final class MetadataFiles {
   /** Bounds the attempts to read a later version, which further commits may delete as well. */
@@ -58,16 +63,56 @@ public final class MetadataFiles {
       if (state.isEmpty() || !(io instanceof SupportsPrefixOperations store)) {
         throw missing;
       }
-      return findLater(store, location)
-          .filter(later -> has(later, state.get()))
-          .map(later -> rewind(later, state.get(), location))
-          .orElseThrow(() -> missing);
+      try {
+        return Retries.get(DELETED_SINCE_LISTING, () -> rebuild(store, location, state.get()))
+            .orElseThrow(() -> missing);
+      } catch (NotFoundException deleted) {
+        throw missing;
+      }
     }
   }
 
-  /** Returns whether a version may have been rebuilt, and so have later properties. */
-  public static boolean mayBeRebuilt(TableMetadata table) {
-    return table.previousFiles().isEmpty();
+  /**
+   * Returns whether a version may have been rebuilt with a later definition, because VACUUM has
+   * deleted the last file with its own, or because an earlier release named its file.
+   */
+  public static boolean mayHaveLaterDefinition(TableMetadata table, FileIO io) {
+    String location = table.metadataFileLocation();
+    return !hasDefinitionOf(location, table)
+        && table.previousFiles().isEmpty()
+        && !io.newInputFile(location).exists();
+  }
+
+  private static boolean hasDefinitionOf(String location, TableMetadata table) {
+    return MetadataFileName.definitionOf(location)
+        .equals(Optional.of(DefinitionProperties.digest(table.properties())));
+  }
+
+  /** Lists the metadata files in the directory of a location, by ascending version. */
+  public static List<String> listVersions(SupportsPrefixOperations io, String location) {
+    String directory = MetadataFileName.directoryOf(location);
+    return StreamSupport.stream(io.listPrefix(directory).spliterator(), false)
+        .map(FileInfo::location)
+        // Subdirectories hold the uncommitted versions of open transactions.
+        .filter(file -> MetadataFileName.directoryOf(file).equals(directory))
+        .filter(file -> MetadataFileName.versionOf(file) >= 0)
+        .sorted(Comparator.comparingInt(MetadataFileName::versionOf))
+        .toList();
+  }
+
+  /**
+   * Returns whether a metadata file is a readable version of a table. A table that is unknown to
+   * this catalog may share the directory.
+   */
+  public static boolean belongsTo(TableMetadata table, String location, FileIO io) {
+    try {
+      return table.uuid().equals(TableMetadataParser.read(io, location).uuid());
+    } catch (RuntimeException unreadable) {
+      if (StorageFailures.isUnavailable(unreadable)) {
+        throw unreadable;
+      }
+      return false;
+    }
   }
 
   /** Visits the locations of the live data or delete files of a manifest. */
@@ -85,27 +130,35 @@ public final class MetadataFiles {
     }
   }
 
+  private static Optional<TableMetadata> rebuild(
+      SupportsPrefixOperations io, String location, MetadataFileName state) {
+    List<String> files = listVersions(io, location);
+    TableMetadata later = readLater(io, files, location).orElse(null);
+    if (later == null || !has(later, state)) {
+      return Optional.empty();
+    }
+    Map<String, String> properties = new HashMap<>(later.properties());
+    Snapshot current = state.snapshotId() == null ? null : later.snapshot(state.snapshotId());
+    LoadHistory.rewind(current, state.sequenceNumber(), properties);
+    Optional<String> definition = MetadataFileName.definitionOf(location);
+    if (definition.isPresent() && !hasDefinitionOf(location, later)) {
+      files.reversed().stream()
+          .filter(file -> MetadataFileName.definitionOf(file).equals(definition))
+          .findFirst()
+          .map(file -> TableMetadataParser.read(io, file))
+          .ifPresent(same -> DefinitionProperties.copy(same.properties(), properties));
+    }
+    return Optional.of(rewind(later, state, properties, location));
+  }
+
   /**
    * Returns a committed version that is later than the location's. The newest file may belong to a
    * commit that is in progress or has failed, but the version that it is based on was committed.
    */
-  private static Optional<TableMetadata> findLater(SupportsPrefixOperations io, String location) {
-    try {
-      return Retries.get(DELETED_SINCE_LISTING, () -> readLater(io, location));
-    } catch (NotFoundException deleted) {
-      return Optional.empty();
-    }
-  }
-
-  private static Optional<TableMetadata> readLater(SupportsPrefixOperations io, String location) {
-    int version = MetadataFileName.versionOf(location);
-    String directory = MetadataFileName.directoryOf(location);
-    return StreamSupport.stream(io.listPrefix(directory).spliterator(), false)
-        .map(FileInfo::location)
-        // Subdirectories hold the uncommitted versions of open transactions.
-        .filter(file -> MetadataFileName.directoryOf(file).equals(directory))
-        .filter(file -> MetadataFileName.versionOf(file) > version)
-        .max(Comparator.comparingInt(MetadataFileName::versionOf))
+  private static Optional<TableMetadata> readLater(FileIO io, List<String> files, String location) {
+    return files.reversed().stream()
+        .findFirst()
+        .filter(newest -> MetadataFileName.versionOf(newest) > MetadataFileName.versionOf(location))
         .map(newest -> TableMetadataParser.read(io, newest).previousFiles())
         .filter(log -> !log.isEmpty())
         .map(log -> TableMetadataParser.read(io, log.getLast().file()));
@@ -120,7 +173,10 @@ public final class MetadataFiles {
 
   /** Edits the JSON form, because Iceberg's builder would record a rollback as a new change. */
   private static TableMetadata rewind(
-      TableMetadata later, MetadataFileName state, String location) {
+      TableMetadata later,
+      MetadataFileName state,
+      Map<String, String> properties,
+      String location) {
     ObjectNode json = (ObjectNode) JsonUtil.parse(TableMetadataParser.toJson(later), node -> node);
     Set<Long> snapshots =
         later.snapshots().stream()
@@ -147,6 +203,7 @@ public final class MetadataFiles {
         .put("default-sort-order-id", state.sortOrderId())
         .put("last-sequence-number", state.sequenceNumber())
         .remove("metadata-log");
+    properties.forEach(json.putObject("properties")::put);
     return TableMetadataParser.fromJson(location, json);
   }
 

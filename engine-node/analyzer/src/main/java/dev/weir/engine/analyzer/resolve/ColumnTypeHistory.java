@@ -45,9 +45,20 @@ public final class ColumnTypeHistory {
     return ColumnTypes.of(schema, then);
   }
 
-  /** Returns whether a column's type has changed at or after a sequence number. */
-  public static boolean changedSince(long sequence, Map<String, String> properties) {
-    return listFormer(properties).anyMatch(name -> sequenceOf(name) >= sequence);
+  /**
+   * Renumbers the type changes of a transaction, because it commits after {@code live}.
+   *
+   * @param merged the properties of {@code live} with the transaction's changes
+   */
+  public static void rebase(TableMetadata live, Map<String, String> merged) {
+    List<Matcher> staged =
+        listFormer(merged).filter(name -> !live.properties().containsKey(name.group())).toList();
+    staged.forEach(name -> merged.remove(name.group()));
+    for (Matcher name : staged) {
+      merged.putIfAbsent(
+          PREFIX + name.group(1) + "." + live.lastSequenceNumber(),
+          live.property(ColumnTypes.PREFIX + name.group(1), ""));
+    }
   }
 
   /**

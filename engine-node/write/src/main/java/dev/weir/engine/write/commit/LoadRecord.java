@@ -1,8 +1,12 @@
 package dev.weir.engine.write.commit;
 
+import static dev.weir.storage.iceberg.LoadHistory.PREFIX;
+import static dev.weir.storage.iceberg.LoadHistory.RECORDS_MAX;
+
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.write.table.IcebergCatalogCalls;
+import dev.weir.storage.iceberg.LoadHistory;
 import java.util.function.Consumer;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.Transaction;
@@ -16,14 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param id the client's ID for the load; null if the load is not recorded
  */
 public record LoadRecord(@Nullable String id) {
-  /** The prefix of the table properties; the load ID follows it. */
-  public static final String PREFIX = "weir.loaded.";
-
   /** A load without an ID, which can be repeated. */
   public static final LoadRecord NONE = new LoadRecord(null);
-
-  /** Maximum number of load IDs per table, because every commit rewrites all properties. */
-  public static final int RECORDS_MAX = 2_000;
 
   private static final int ID_LENGTH_MAX = 2_000;
 

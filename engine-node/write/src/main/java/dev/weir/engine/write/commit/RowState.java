@@ -1,5 +1,6 @@
 package dev.weir.engine.write.commit;
 
+import dev.weir.storage.iceberg.LoadHistory;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -3,7 +3,9 @@ package dev.weir.engine.write.commit;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.engine.analyzer.resolve.ColumnTypeHistory;
 import dev.weir.engine.write.table.RowConflictException;
+import dev.weir.storage.iceberg.LoadHistory;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.StreamOptions;
 import java.util.HashMap;
@@ -63,7 +65,7 @@ public record StagedAlterations(Set<String> properties, boolean columns, boolean
    *
    * @throws RowConflictException if they do not fit together
    */
-  public TableMetadata applyTo(TableMetadata live, TableMetadata staged) {
+  public TableMetadata applyTo(TableMetadata live, TableMetadata base, TableMetadata staged) {
     TableMetadata.Builder builder = TableMetadata.buildFrom(live);
     if (columns) {
       // A column that was added and dropped again has used up a field ID.
@@ -76,6 +78,12 @@ public record StagedAlterations(Set<String> properties, boolean columns, boolean
     }
     Map<String, String> values = new HashMap<>(live.properties());
     properties.forEach(name -> values.compute(name, (_, _) -> staged.properties().get(name)));
+    // The staged sequence numbers belong to other snapshots in the live version.
+    ColumnTypeHistory.rebase(live, values);
+    LoadHistory.rebase(live, properties, values);
+    if (properties.contains(TombstoneHistory.PROPERTY)) {
+      TombstoneHistory.rebase(base, live, values);
+    }
     TableMetadata merged = builder.build().replaceProperties(values);
     try {
       var unused = StreamOptions.versionColumn(merged.schema(), values);

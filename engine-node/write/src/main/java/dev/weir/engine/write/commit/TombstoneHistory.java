@@ -20,13 +20,23 @@ public final class TombstoneHistory {
 
   private static final int RETURNS_MAX = 200;
   private static final Pattern RETURN =
-      Pattern.compile("([0-9]{1,18})>(-?[0-9]{1,18})@([0-9]{1,18})");
+      Pattern.compile("([0-9]{1,18})>(-?[0-9]{1,18})@([0-9]{1,18})(?:~([0-9]{1,18}))?");
 
   /**
    * @param from the table's last sequence number at the time
    * @param expiresMillis when the last tombstone of that time expires
+   * @param last the last number that it undoes; below {@code from} if a transaction did not see the
+   *     later snapshots
    */
-  private record Return(long from, long to, long expiresMillis) {}
+  private record Return(long from, long to, long expiresMillis, long last) {
+    Return(long from, long to, long expiresMillis) {
+      this(from, to, expiresMillis, from);
+    }
+
+    String format() {
+      return from + ">" + to + "@" + expiresMillis + (last == from ? "" : "~" + last);
+    }
+  }
 
   private TombstoneHistory() {}
 
@@ -34,6 +44,30 @@ public final class TombstoneHistory {
   static void returnTo(long sequence, TableMetadata table, Map<String, String> properties) {
     List<Return> returns = new ArrayList<>(parse(properties));
     returns.add(new Return(table.lastSequenceNumber(), sequence, lastExpiry(properties)));
+    store(returns, properties);
+  }
+
+  /**
+   * Renumbers the truncations of a transaction that commits after {@code live}. They cover the
+   * tombstones of {@code base}; concurrent tombstones remain, as concurrent rows do.
+   *
+   * @param merged the properties of {@code live} with the transaction's changes
+   */
+  static void rebase(TableMetadata base, TableMetadata live, Map<String, String> merged) {
+    List<Return> staged = parse(merged);
+    List<Return> returns = new ArrayList<>(parse(live.properties()));
+    if (!staged.isEmpty()) {
+      returns.add(
+          new Return(
+              live.lastSequenceNumber(),
+              RowState.EMPTY,
+              staged.getLast().expiresMillis(),
+              base.lastSequenceNumber()));
+    }
+    store(returns, merged);
+  }
+
+  private static void store(List<Return> returns, Map<String, String> properties) {
     returns.removeIf(each -> each.expiresMillis() <= System.currentTimeMillis());
     if (returns.size() > RETURNS_MAX) {
       // Forget the oldest tombstones instead of reviving those that were undone.
@@ -46,10 +80,7 @@ public final class TombstoneHistory {
     properties.remove(PROPERTY);
     if (!returns.isEmpty()) {
       properties.put(
-          PROPERTY,
-          returns.stream()
-              .map(each -> each.from() + ">" + each.to() + "@" + each.expiresMillis())
-              .collect(Collectors.joining(",")));
+          PROPERTY, returns.stream().map(Return::format).collect(Collectors.joining(",")));
     }
   }
 
@@ -73,11 +104,11 @@ public final class TombstoneHistory {
     long position = Long.MAX_VALUE;
     for (Return each : parse(properties).reversed()) {
       if (each.from() < position) {
-        position = each.to();
-        if (each.to() < each.from()) {
+        position = each.last() == each.from() ? each.to() : position;
+        if (each.to() < each.last()) {
           predicate.append(
               " AND %s NOT BETWEEN %s AND %s"
-                  .formatted(sequenceColumn, each.to() + 1, each.from()));
+                  .formatted(sequenceColumn, each.to() + 1, each.last()));
         }
       }
     }
@@ -93,7 +124,8 @@ public final class TombstoneHistory {
                 new Return(
                     Long.parseLong(each.group(1)),
                     Long.parseLong(each.group(2)),
-                    Long.parseLong(each.group(3))))
+                    Long.parseLong(each.group(3)),
+                    Long.parseLong(each.group(each.group(4) == null ? 1 : 4))))
         .toList();
   }
 }

@@ -3,13 +3,10 @@ package dev.weir.engine.write.ddl;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.refresh.RowHistory;
-import dev.weir.engine.analyzer.resolve.ColumnTypeHistory;
 import dev.weir.engine.analyzer.resolve.StoredConstraints;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.commit.CommitPriority;
 import dev.weir.engine.write.commit.ConstraintGuard;
-import dev.weir.engine.write.commit.LoadHistory;
-import dev.weir.engine.write.commit.LoadRecord;
 import dev.weir.engine.write.commit.StagedAlterations;
 import dev.weir.engine.write.commit.WriteId;
 import dev.weir.engine.write.file.HiddenValues;
@@ -29,15 +26,16 @@ import dev.weir.engine.write.table.Isolation;
 import dev.weir.engine.write.table.RowConflictException;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.engine.write.table.WriteStep;
+import dev.weir.storage.iceberg.LoadHistory;
 import dev.weir.storage.iceberg.MetadataFiles;
 import dev.weir.storage.iceberg.ThinnedHistory;
 import dev.weir.types.ColumnTypes;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.DataOperations;
@@ -81,14 +79,13 @@ public final class TransactionRebase {
       QueryContext context)
       throws InterruptedException {
     try (StagedWork work = writer.begin(context)) {
-      Map<String, String> loads = new HashMap<>(staged.properties());
-      loads
-          .keySet()
-          .removeIf(
-              name -> !name.startsWith(LoadRecord.PREFIX) || base.properties().containsKey(name));
-      loads.values().removeIf(value -> LoadHistory.predates(value, base));
-      if (loads.keySet().stream().anyMatch(target.properties()::containsKey)
-          || LoadHistory.repeats(base, staged.properties(), target.properties())) {
+      Map<String, String> loads = LoadHistory.recordedSince(base, staged.properties());
+      Set<String> altered = listAltered(staged);
+      // An altered ID was truncated, which must not remove the record of a concurrent load.
+      if (loads.keySet().stream()
+              .anyMatch(id -> target.properties().containsKey(id) && !altered.contains(id))
+          || !Collections.disjoint(
+              altered, LoadHistory.recordedSince(base, target.properties()).keySet())) {
         throw new RowConflictException("used the same load ID");
       }
       merge(new WriteScope(writer, target, context, work), base, staged, sameRows);
@@ -136,9 +133,8 @@ public final class TransactionRebase {
     if (!ColumnTypes.of(base.schema(), base.properties()).equals(ColumnTypes.of(target))) {
       throw new RowConflictException("changed the type of a column");
     }
-    if (MetadataFiles.mayBeRebuilt(base)
-        && ColumnTypeHistory.changedSince(base.lastSequenceNumber(), target.properties())
-        && !ColumnTypes.of(base.schema(), staged.properties()).equals(ColumnTypes.of(target))) {
+    if (!ColumnTypes.of(base.schema(), staged.properties()).equals(ColumnTypes.of(target))
+        && MetadataFiles.mayHaveLaterDefinition(base, target.io())) {
       throw new RowConflictException("changed the type of a column");
     }
     List<Snapshot> backfills = own.reversed().stream().filter(ColumnBackfill::created).toList();
@@ -164,7 +160,7 @@ public final class TransactionRebase {
         .ifPresent(
             altered ->
                 operations.commit(
-                    operations.current(), altered.applyTo(operations.current(), staged)));
+                    operations.current(), altered.applyTo(operations.current(), base, staged)));
     if (writes.isEmpty() && !backfills.isEmpty()) {
       for (Snapshot backfill : backfills) {
         ColumnBackfill.repeat(scope, backfill);
@@ -173,7 +169,9 @@ public final class TransactionRebase {
       replay(scope, asTable(base, target), asTable(staged, target));
     }
     requireNoNulls(scope, base.schema());
-    if (constrains) {
+    if (constrains
+        || (listAltered(staged).stream().anyMatch(name -> name.startsWith(ColumnTypes.PREFIX))
+            && hasSameColumns(base.schema(), staged.schema()))) {
       // See StoredConstraints.replace for the purpose of the snapshot.
       target.newFastAppend().commit();
     }
@@ -181,11 +179,13 @@ public final class TransactionRebase {
 
   private static boolean changesConstraints(TableMetadata base, TableMetadata staged) {
     return !base.schema().identifierFieldIds().equals(staged.schema().identifierFieldIds())
-        || StagedAlterations.of(staged.properties())
-            .filter(
-                altered ->
-                    !Collections.disjoint(altered.properties(), StoredConstraints.PROPERTIES))
-            .isPresent();
+        || !Collections.disjoint(listAltered(staged), StoredConstraints.PROPERTIES);
+  }
+
+  private static Set<String> listAltered(TableMetadata staged) {
+    return StagedAlterations.of(staged.properties())
+        .map(StagedAlterations::properties)
+        .orElse(Set.of());
   }
 
   private static boolean hasSameColumns(Schema before, Schema after) {

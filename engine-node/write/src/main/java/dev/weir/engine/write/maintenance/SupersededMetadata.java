@@ -2,13 +2,12 @@ package dev.weir.engine.write.maintenance;
 
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
-import dev.weir.storage.StorageFailures;
 import dev.weir.storage.iceberg.MetadataFileName;
+import dev.weir.storage.iceberg.MetadataFiles;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import java.time.Instant;
 import java.util.List;
 import org.apache.iceberg.TableMetadata;
-import org.apache.iceberg.TableMetadataParser;
 import org.apache.iceberg.TableProperties;
 
 /**
@@ -51,20 +50,9 @@ final class SupersededMetadata {
         .toList();
   }
 
-  /** A table that is unknown to this catalog may share the folder. */
   private static boolean belongsTo(TableMetadata table, ObjectInfo file, ObjectStore store) {
     OrphanCandidates.requireNotCancelled();
-    try {
-      return table
-          .uuid()
-          .equals(
-              TableMetadataParser.read(new ObjectStoreFileIO(store), store.locationOf(file.key()))
-                  .uuid());
-    } catch (RuntimeException unreadable) {
-      if (StorageFailures.isUnavailable(unreadable)) {
-        throw unreadable;
-      }
-      return false;
-    }
+    return MetadataFiles.belongsTo(
+        table, store.locationOf(file.key()), new ObjectStoreFileIO(store));
   }
 }
