@@ -42,9 +42,7 @@ final class ClientTransactions {
   }
 
   private static void throughRest(AcceptanceRestClient api) throws Exception {
-    ObjectNode session =
-        JsonNodeFactory.instance.objectNode().put("session", UUID.randomUUID().toString());
-    session.put("transaction", run(api, session, "BEGIN").at("/0/0").asText());
+    ObjectNode session = begin(api);
     run(api, session, DEBIT);
     String upload =
         "/api/v1/uploads/default.accounts?onConflict=replace&format=csv&session=%s&transaction=%s"
@@ -72,8 +70,14 @@ final class ClientTransactions {
     assertThat(api.sql(BALANCES)).hasToString("[[80],[20]]");
   }
 
-  private static JsonNode run(AcceptanceRestClient api, ObjectNode session, String sql)
-      throws Exception {
+  /** Begins a transaction through REST, and returns the fields that identify it. */
+  static ObjectNode begin(AcceptanceRestClient api) throws Exception {
+    ObjectNode session =
+        JsonNodeFactory.instance.objectNode().put("session", UUID.randomUUID().toString());
+    return session.put("transaction", run(api, session, "BEGIN").at("/0/0").asText());
+  }
+
+  static JsonNode run(AcceptanceRestClient api, ObjectNode session, String sql) throws Exception {
     String body = session.deepCopy().put("sql", sql).toString();
     return api.rows(api.call("POST", "/api/v1/queries", body).path("id").asText());
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -30,6 +31,7 @@ final class OrderedWrites {
     assertThat(admin.sql("SELECT id, n FROM meters ORDER BY id")).hasToString("[[1,5],[2,7]]");
 
     restore(admin);
+    truncateBesideAWriter(admin);
     rebuildBesideWriters(suite);
     mergeWithoutKey(admin);
     admin.sql("DROP TABLE meters");
@@ -44,6 +46,31 @@ final class OrderedWrites {
     admin.call("POST", ROWS, row(1, 6, 3));
     admin.sql("ALTER TABLE meters SET (commit_interval = '1 second')");
     assertThat(admin.sql("SELECT id, n FROM meters ORDER BY id")).hasToString("[[1,6],[2,7]]");
+  }
+
+  /** COMMIT combines the transaction's snapshots, so later deletes reuse their sequence numbers. */
+  private static void truncateBesideAWriter(AcceptanceRestClient admin) throws Exception {
+    String rows = ROWS.replace("meters", "dials") + "?wait=visible";
+    admin.sql(
+        "CREATE TABLE dials (id INT PRIMARY KEY, n INT, version INT) WITH (version_column = 'version', commit_interval = '1 second')");
+    admin.call("POST", rows + "&operation=delete", row(1, 0, 9));
+    ObjectNode session = ClientTransactions.begin(admin);
+    for (int id = 10; id < 15; id++) {
+      ClientTransactions.run(admin, session, "INSERT INTO dials VALUES (" + id + ", 0, 1)");
+    }
+    ClientTransactions.run(admin, session, "TRUNCATE dials");
+    admin.sql("INSERT INTO dials VALUES (2, 0, 1)");
+    admin.call("POST", rows + "&operation=delete", row(3, 0, 9));
+    JsonNode snapshots = admin.sql("SHOW SNAPSHOTS FROM dials");
+    ClientTransactions.run(admin, session, "COMMIT");
+    admin.call("POST", rows + "&operation=delete", row(2, 0, 9));
+    admin.call("POST", rows, row(1, 0, 2) + row(2, 0, 2) + row(3, 0, 2));
+    assertThat(admin.sql("SELECT id FROM dials")).hasToString("[[1]]");
+    admin.sql(
+        "RESTORE TABLE dials TO VERSION " + snapshots.get(snapshots.size() - 1).get(0).asText());
+    admin.call("POST", rows, row(1, 0, 2));
+    assertThat(admin.sql("SELECT id FROM dials")).hasToString("[[2]]");
+    admin.sql("DROP TABLE dials");
   }
 
   private static void rebuildBesideWriters(AcceptanceSuite suite) throws Exception {
