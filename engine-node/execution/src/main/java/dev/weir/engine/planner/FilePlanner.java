@@ -55,7 +55,7 @@ public final class FilePlanner {
   /** The memory of a decoded manifest's Avro schemas, as a number of entries. */
   private static final int MANIFEST_WEIGHT = 20;
 
-  /** The number of a table's superseded manifests that remain cached. */
+  /** The number of a table's manifests that remain cached, beyond those of two snapshots. */
   private static final int SUPERSEDED_MAX = 16;
 
   private final FileIO io;
@@ -78,7 +78,7 @@ public final class FilePlanner {
                 (key, manifest) -> manifest.files().size() + MANIFEST_WEIGHT)
             .build();
     this.manifests = new SingleFlightLoader<>(entries);
-    this.versions = new RecentVersions<>(1 + SUPERSEDED_MAX, entries::invalidate);
+    this.versions = new RecentVersions<>(2 + SUPERSEDED_MAX, entries::invalidate);
   }
 
   public void clearCaches() {

@@ -39,14 +39,14 @@ public final class RecentVersions<K> {
   }
 
   /**
-   * Notes the keys of one version, which it may share with others. They count as one key toward the
-   * limit. At most one key is evicted for each new one, so a small version cannot evict a large
-   * one.
+   * Notes the keys of one version, which it may share with others. The limit grows to hold two
+   * versions of that size. It shrinks by one key per call, so that reading a small version does not
+   * evict all keys of a large one.
    */
   public synchronized void addAll(String table, List<K> keys) {
     SequencedSet<K> versions = tables.computeIfAbsent(table, _ -> new LinkedHashSet<>());
     tables.putLast(table, versions);
-    int limit = Math.max(versions.size(), versionsMax - 1 + keys.size());
+    int limit = Math.max(versions.size() - 1, versionsMax + 2 * (keys.size() - 1));
     keys.forEach(versions::addLast);
     while (versions.size() > limit) {
       evict.accept(versions.removeFirst());

@@ -22,16 +22,16 @@ class RecentVersionsTest {
   }
 
   @Test
-  void shouldRetainSharedKeysAndEvictOneKeyForEachNewOne() {
+  void shouldRetainSharedKeysAndShrinkGradually() {
     List<Integer> evicted = new ArrayList<>();
     RecentVersions<Integer> versions = new RecentVersions<>(2, evicted::add);
-    for (int own = 10; own < 14; own++) {
+    for (int own = 10; own < 17; own++) {
       versions.addAll("t", List.of(1, 2, 3, own));
     }
     assertThat(evicted).containsExactly(10, 11);
 
     versions.addAll("t", List.of(0));
 
-    assertThat(evicted).containsExactly(10, 11, 12);
+    assertThat(evicted).containsExactly(10, 11, 12, 13);
   }
 }
