@@ -43,6 +43,26 @@ final class TypeOperations {
         world.admin.query("SELECT count(*), max(v)::VARCHAR FROM " + table).rows(),
         List.of("2|" + sample.greatest()),
         "a column has lost its type");
+    if (choices.percent(30)) {
+      replaceBesideAReader(world, table, sample);
+    }
     world.admin.execute("DROP TABLE " + table + " PURGE").require();
+  }
+
+  /** Enough commits follow the reader's version that its metadata file is deleted. */
+  private static void replaceBesideAReader(World world, String table, Sample sample) {
+    String query = "SELECT max(v)::VARCHAR FROM " + table;
+    Transaction reader = Transaction.begin(world.admin);
+    reader.execute(List.of(query)).require();
+    world.admin.execute("COMMENT ON TABLE " + table + " IS 'read'").require();
+    world.admin.execute("CREATE OR REPLACE TABLE " + table + " (v VARCHAR)").require();
+    for (int i = 0; i < 6; i++) {
+      world.admin.execute("COMMENT ON TABLE " + table + " IS '" + i + "'").require();
+      world.admin.query(query).require();
+    }
+    Response pinned = world.admin.run(query, reader.fields(), true);
+    reader.rollBack();
+    Violation.checkRows(
+        pinned.rows(), List.of(sample.greatest()), "a transaction read a later type");
   }
 }
