@@ -311,6 +311,20 @@ class TransactionalDdlIT {
   }
 
   @Test
+  void shouldGiveATruncationWithoutRowsItsOwnSnapshot() throws IOException {
+    String load = createWithFile("kegs");
+    String insert = "INSERT INTO kegs VALUES (0)";
+    other.run(load, "DELETE FROM kegs WHERE n = 1");
+    TestingSqlSession session = begin("TRUNCATE kegs");
+    other.run(insert);
+    session.run("COMMIT");
+    long truncated = currentSnapshot("kegs");
+    other.run(insert, "RESTORE TABLE kegs TO VERSION " + truncated);
+
+    assertThat(other.run(load).rows("SELECT sum(n) FROM kegs")).isEqualTo("[[1]]");
+  }
+
+  @Test
   void shouldNotTruncateTheIdOfAConcurrentLoad() throws IOException {
     String load = createWithFile("sacks");
     TestingSqlSession session = begin(load, "TRUNCATE sacks");

@@ -3,6 +3,7 @@ package dev.weir.engine.transaction;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.engine.analyzer.resolve.ColumnTypeHistory;
 import dev.weir.engine.write.commit.TombstoneHistory;
 import dev.weir.engine.write.commit.WriteId;
 import dev.weir.engine.write.file.FileChanges;
@@ -39,7 +40,10 @@ final class ConsecutiveAppends {
   /** The prefixes of the properties that refer to sequence numbers, which combining changes. */
   private static final List<String> SEQUENCED =
       List.of(
-          LoadHistory.PREFIX, TombstoneHistory.PROPERTY, "weir.former-type.", CommitBase.PROPERTY);
+          LoadHistory.PREFIX,
+          TombstoneHistory.PROPERTY,
+          ColumnTypeHistory.PREFIX,
+          CommitBase.PROPERTY);
 
   /**
    * From version 3 on, the rows that a statement has updated store the IDs of their first commit.

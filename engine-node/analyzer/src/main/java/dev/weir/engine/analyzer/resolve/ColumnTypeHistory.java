@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * to which that type applies. Stateless.
  */
 public final class ColumnTypeHistory {
-  private static final String PREFIX = "weir.former-type.";
+  public static final String PREFIX = "weir.former-type.";
 
   /** A property's name, with the field ID and the sequence number. */
   private static final Pattern NAME =

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.iceberg.TableMetadata;
 
 /**
@@ -53,6 +54,15 @@ public record StagedAlterations(Set<String> properties, boolean columns, boolean
     return TableMetadata.buildFrom(next)
         .setProperties(Map.of(PROPERTY, JsonMappers.LENIENT.valueToTree(after).toString()))
         .build();
+  }
+
+  /** Returns whether a type change or a truncation applies from the next sequence number on. */
+  public boolean needsSnapshot() {
+    return properties.stream()
+        .anyMatch(
+            name ->
+                Stream.of(ColumnTypeHistory.PREFIX, LoadHistory.PREFIX, TombstoneHistory.PROPERTY)
+                    .anyMatch(name::startsWith));
   }
 
   /** Returns a staged version as it is published. */

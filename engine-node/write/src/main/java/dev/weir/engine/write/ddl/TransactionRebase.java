@@ -156,6 +156,7 @@ public final class TransactionRebase {
           "changed the table while the transaction changed its constraints");
     }
     TableOperations operations = ((HasTableOperations) target).operations();
+    long liveSequence = operations.current().lastSequenceNumber();
     StagedAlterations.of(staged.properties())
         .ifPresent(
             altered ->
@@ -169,10 +170,13 @@ public final class TransactionRebase {
       replay(scope, asTable(base, target), asTable(staged, target));
     }
     requireNoNulls(scope, base.schema());
-    if (constrains
-        || (listAltered(staged).stream().anyMatch(name -> name.startsWith(ColumnTypes.PREFIX))
-            && hasSameColumns(base.schema(), staged.schema()))) {
-      // See StoredConstraints.replace for the purpose of the snapshot.
+    boolean needsSnapshot =
+        operations.current().lastSequenceNumber() == liveSequence
+            && StagedAlterations.of(staged.properties())
+                .filter(StagedAlterations::needsSnapshot)
+                .isPresent();
+    if (constrains || needsSnapshot) {
+      // See StoredConstraints.replace for why a constraint needs a snapshot.
       target.newFastAppend().commit();
     }
   }
