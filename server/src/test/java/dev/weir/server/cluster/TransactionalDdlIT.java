@@ -264,6 +264,9 @@ class TransactionalDdlIT {
     evict("coats", 1);
 
     assertThat(session.rows("SELECT max(size), count(*) FROM coats")).isEqualTo("[[l,2]]");
+    other.run("VACUUM TABLE coats RETAIN 0 HOURS FORCE");
+    evict("coats", 2);
+    assertThat(session.rows("SELECT min(size), count(*) FROM coats")).isEqualTo("[[s,2]]");
     session.run("ROLLBACK");
   }
 

@@ -76,11 +76,9 @@ public final class MetadataFiles {
    * Returns whether a version may have been rebuilt with a later definition, because VACUUM has
    * deleted the last file with its own, or because an earlier release named its file.
    */
-  public static boolean mayHaveLaterDefinition(TableMetadata table, FileIO io) {
+  public static boolean mayHaveLaterDefinition(TableMetadata table) {
     String location = table.metadataFileLocation();
-    return !hasDefinitionOf(location, table)
-        && table.previousFiles().isEmpty()
-        && !io.newInputFile(location).exists();
+    return table.previousFiles().isEmpty() && location != null && !hasDefinitionOf(location, table);
   }
 
   private static boolean hasDefinitionOf(String location, TableMetadata table) {

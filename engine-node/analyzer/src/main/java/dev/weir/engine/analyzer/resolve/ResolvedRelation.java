@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.contracts.meta.v1.Policy;
+import dev.weir.storage.iceberg.MetadataFiles;
 import dev.weir.types.ColumnTypes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -96,7 +97,9 @@ public sealed interface ResolvedRelation {
 
     /** Returns the logical types that the columns have in the snapshot. */
     public ColumnTypes types() {
-      return snapshot == null || snapshot.equals(metadata.currentSnapshot())
+      return snapshot == null
+              || (snapshot.equals(metadata.currentSnapshot())
+                  && !MetadataFiles.mayHaveLaterDefinition(metadata))
           ? ColumnTypes.of(schema, metadata.properties())
           : ColumnTypeHistory.at(snapshot, schema, metadata.properties());
     }

@@ -134,7 +134,8 @@ public final class TransactionRebase {
       throw new RowConflictException("changed the type of a column");
     }
     if (!ColumnTypes.of(base.schema(), staged.properties()).equals(ColumnTypes.of(target))
-        && MetadataFiles.mayHaveLaterDefinition(base, target.io())) {
+        && MetadataFiles.mayHaveLaterDefinition(base)
+        && !target.io().newInputFile(base.metadataFileLocation()).exists()) {
       throw new RowConflictException("changed the type of a column");
     }
     List<Snapshot> backfills = own.reversed().stream().filter(ColumnBackfill::created).toList();
