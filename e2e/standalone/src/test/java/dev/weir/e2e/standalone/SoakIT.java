@@ -75,8 +75,8 @@ class SoakIT {
         // Thinning starts at 100 snapshots, and retains one per table and minute for an hour.
         new Gauge("untagged snapshots", probe::untaggedSnapshots, 9, 20, 2),
         // Files are deleted 15 minutes after their snapshot. Each retained snapshot has its own
-        // manifests, and the tables that dbt replaces are retained for days.
-        new Gauge("metadata files", probe::metadataFiles, 24, 200, 50));
+        // manifests, and the snapshots of dbt's incremental tables are retained for days.
+        new Gauge("metadata files", probe::metadataFiles, 24, 200, 15));
   }
 
   @Test
@@ -114,7 +114,8 @@ class SoakIT {
               clients.submit(() -> repeat(1, workload::streamBatch) + " batches per table"),
               clients.submit(() -> repeat(2, workload::viewDashboard) + " dashboard views"),
               clients.submit(() -> repeat(30, workload::sendReports) + " runs per report"),
-              clients.submit(() -> repeat(180, workload::buildDbtProject) + " dbt builds"));
+              clients.submit(() -> repeat(180, workload::buildDbtProject) + " dbt builds"),
+              clients.submit(() -> repeat(60, workload::shortenRetention) + " expirations"));
       List<double[]> samples = sample(gauges);
       for (Future<String> loop : loops) {
         print("%s", loop.get());

@@ -15,8 +15,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -39,6 +41,8 @@ final class SoakWorkload {
   private static final int BLOCKS = 100;
   private static final int BLOCK_ROWS = 200;
   private static final int REGIONS = 4;
+  private static final String REPORT_TAG = "weir-report-";
+  private static final Duration TAG_RETENTION = Duration.ofMinutes(2);
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -113,6 +117,30 @@ final class SoakWorkload {
   /** Builds the example, which includes its data tests. */
   void buildDbtProject() {
     assertThat(dbt.and("build").run("build")).contains("PASS=15 WARN=0 ERROR=0 SKIP=0");
+  }
+
+  /**
+   * Drops the reports' tags early, and purges the tables that dbt has dropped. Weir retains both
+   * for seven days, so a shorter run would otherwise reach no steady state.
+   */
+  void shortenRetention() {
+    Instant expiry = Instant.now().minus(TAG_RETENTION);
+    for (String table : TABLES) {
+      for (JsonNode row : api.rows("SHOW TAGS FROM soak." + table)) {
+        String tag = row.get(0).asText();
+        if (tag.startsWith(REPORT_TAG) && timeOf(tag).isBefore(expiry)) {
+          api.succeed("ALTER TABLE soak.%s DROP TAG \"%s\"".formatted(table, tag));
+        }
+      }
+    }
+    Set<String> dropped = new HashSet<>();
+    api.rows("SHOW DROPPED TABLES")
+        .forEach(row -> dropped.add(row.get(0).asText() + "." + row.get(1).asText()));
+    dropped.forEach(table -> api.succeed("PURGE TABLE " + table));
+  }
+
+  private static Instant timeOf(String reportTag) {
+    return Instant.ofEpochMilli(Long.parseLong(reportTag.substring(REPORT_TAG.length())));
   }
 
   /** Waits until every chart shows the last batch. No other operation may be running. */
