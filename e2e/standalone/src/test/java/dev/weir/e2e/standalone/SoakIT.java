@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "NOT TESTED: the samples are read from /proc")
 class SoakIT {
   private static final Duration DURATION = Duration.ofMinutes(Long.getLong("weir.soak.minutes", 5));
+  private static final boolean FULL_RETENTION = Boolean.getBoolean("weir.soak.full-retention");
   private static final int SAMPLES = 15;
   private static final int FIFTH = SAMPLES / 5;
 
@@ -76,7 +77,8 @@ class SoakIT {
         new Gauge("untagged snapshots", probe::untaggedSnapshots, 9, 20, 2),
         // Files are deleted 15 minutes after their snapshot. Each retained snapshot has its own
         // manifests, and the snapshots of dbt's incremental tables are retained for days.
-        new Gauge("metadata files", probe::metadataFiles, 24, 200, 15));
+        // With the full retention, so are the reports' snapshots and dbt's dropped tables.
+        new Gauge("metadata files", probe::metadataFiles, 24, 200, FULL_RETENTION ? 50 : 15));
   }
 
   @Test
@@ -109,13 +111,14 @@ class SoakIT {
   private List<double[]> sampleUnderLoad(SoakWorkload workload, List<Gauge> gauges)
       throws Exception {
     try (ExecutorService clients = Executors.newCachedThreadPool()) {
-      List<Future<String>> loops =
-          List.of(
-              clients.submit(() -> repeat(1, workload::streamBatch) + " batches per table"),
-              clients.submit(() -> repeat(2, workload::viewDashboard) + " dashboard views"),
-              clients.submit(() -> repeat(30, workload::sendReports) + " runs per report"),
-              clients.submit(() -> repeat(180, workload::buildDbtProject) + " dbt builds"),
-              clients.submit(() -> repeat(60, workload::shortenRetention) + " expirations"));
+      List<Future<String>> loops = new ArrayList<>();
+      loops.add(clients.submit(() -> repeat(1, workload::streamBatch) + " batches per table"));
+      loops.add(clients.submit(() -> repeat(2, workload::viewDashboard) + " dashboard views"));
+      loops.add(clients.submit(() -> repeat(30, workload::sendReports) + " runs per report"));
+      loops.add(clients.submit(() -> repeat(180, workload::buildDbtProject) + " dbt builds"));
+      if (!FULL_RETENTION) {
+        loops.add(clients.submit(() -> repeat(60, workload::shortenRetention) + " cleanup runs"));
+      }
       List<double[]> samples = sample(gauges);
       for (Future<String> loop : loops) {
         print("%s", loop.get());
