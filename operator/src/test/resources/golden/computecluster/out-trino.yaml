@@ -386,7 +386,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict: "true"
-        weir.dev/trino-revision: "8313dc3dc9b2995b"
+        weir.dev/trino-revision: "3aa7a1b9b82bc850"
       labels:
         app.kubernetes.io/name: "weir"
         app.kubernetes.io/instance: "default"
@@ -582,7 +582,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict: "true"
-        weir.dev/trino-revision: "09909ba989f6cc15"
+        weir.dev/trino-revision: "42c51e0fe21c2730"
       labels:
         app.kubernetes.io/name: "weir"
         app.kubernetes.io/instance: "default"

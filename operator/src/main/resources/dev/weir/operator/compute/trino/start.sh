@@ -88,6 +88,9 @@ if [[ $component == trino-coordinator ]]; then
   trap "kill $!" EXIT
 fi
 
+# The PID file outlives a killed container. The launcher refuses to start if that PID is in use again.
+rm -f $work/var/run/launcher.pid
+
 exec 3> >(copy_log)
 log=$!
 $home/bin/launcher run --etc-dir $etc >&3 2>&1 &
