@@ -27,12 +27,6 @@ final class UpgradeLoad implements AutoCloseable {
       Pattern.compile(
           "could not commit to \\S+ Task .+ rejected from \\S*ThreadPoolExecutor\\S+\\[(Shutting down|Terminated),");
 
-  /**
-   * A stopping web pod of {@code d04b7dca} reports a running statement as failed once it has closed
-   * its own channel to the gateway. Later releases report a lost connection instead.
-   */
-  private static final String CLOSED_CHANNEL = "Channel shutdown invoked";
-
   private final URI web;
   private final String token;
   private final Set<Long> written = new ConcurrentSkipListSet<>();
@@ -93,8 +87,7 @@ final class UpgradeLoad implements AutoCloseable {
 
   /**
    * Submits a statement once. A stopping web pod of the earlier release closes a connection between
-   * two requests without notice, so the result is requested again after that, as by a browser. It
-   * is also requested again after {@link #CLOSED_CHANNEL}; a statement that did fail fails again.
+   * two requests without notice, so the result is requested again after that, as by a browser.
    */
   static JsonNode sql(URI web, String token, String statement) throws Exception {
     try (AcceptanceRestClient user = AcceptanceRestClient.at(web, token)) {
@@ -104,14 +97,6 @@ final class UpgradeLoad implements AutoCloseable {
       } catch (IOException closed) {
         System.out.println("FIGURE reconnected for " + statement + ": " + closed);
         return user.rows(id);
-      } catch (AssertionError failure) {
-        if (!failure.toString().contains(CLOSED_CHANNEL)) {
-          throw failure;
-        }
-        System.out.println("FIGURE reconnected after " + failure.getMessage());
-        try (AcceptanceRestClient reconnected = AcceptanceRestClient.at(web, token)) {
-          return reconnected.rows(id);
-        }
       }
     }
   }
