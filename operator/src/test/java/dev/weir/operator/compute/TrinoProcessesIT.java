@@ -284,6 +284,23 @@ class TrinoProcessesIT {
         .contains("'task.misspelt' was not used");
   }
 
+  @Test
+  @Order(7)
+  void shouldStartWhenThePidOfAKilledContainerIsInUseAgain() throws Exception {
+    // Given
+    TestingTrinoPod restarted = createPod(WORKER, "restarted", SPEC);
+    String pidFile = "/tmp/trino/var/run/launcher.pid";
+    String stale = ProcessHandle.current().pid() + "\n";
+    restarted.write(pidFile, stale);
+
+    // When
+    restarted.start();
+    restarted.awaitReady();
+
+    // Then
+    assertThat(restarted.file(pidFile)).content().isNotBlank().isNotEqualTo(stale);
+  }
+
   /** Repeats the request, because request.sh prints nothing after a timeout. */
   private static String listTasks(TestingTrinoPod pod) throws Exception {
     AtomicReference<String> tasks = new AtomicReference<>();
@@ -326,6 +343,12 @@ class TrinoProcessesIT {
   }
 
   private TestingTrinoPod startPod(String component, String name, String spec) throws Exception {
+    TestingTrinoPod pod = createPod(component, name, spec);
+    pod.start();
+    return pod;
+  }
+
+  private TestingTrinoPod createPod(String component, String name, String spec) throws Exception {
     List<HasMetadata> objects =
         TrinoObjectsTest.objects(TrinoObjectsTest.cluster("big", spec), warehouse, 1);
     ConfigMap files = TrinoObjectsTest.ofType(objects, ConfigMap.class).findFirst().orElseThrow();
@@ -348,7 +371,6 @@ class TrinoProcessesIT {
     int port = component.equals(COORDINATOR) ? network.coordinatorPort() : TestingPorts.findFree();
     TestingTrinoPod pod = new TestingTrinoPod(folder.resolve(name), network, port, template, files);
     running.push(pod);
-    pod.start();
     return pod;
   }
 
