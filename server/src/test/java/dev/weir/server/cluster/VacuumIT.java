@@ -40,8 +40,10 @@ import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.FileMetadata;
 import org.apache.iceberg.GenericStatisticsFile;
+import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.expressions.Expressions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -240,6 +242,59 @@ class VacuumIT {
   }
 
   @Test
+  void shouldDeleteTheManifestsThatRemainOfAPurgedTable() throws Exception {
+    // Given manifests that were never committed, and those of another engine's unfinished table
+    Table purged = create("purged");
+    Snapshot uncommitted = purged.newDelete().deleteFromRowFilter(Expressions.alwaysTrue()).apply();
+    Path list = pathOf(uncommitted.manifestListLocation());
+    String foreign = purged.location() + "-of-another-engine";
+    List<Path> retained =
+        List.of(
+            put(foreign + "/data/part-0.parquet"),
+            put(foreign + "/metadata/" + UUID.randomUUID() + "-m0.avro"));
+    gateway.rows("DROP TABLE purged PURGE");
+    while (namesIn(list.getParent()).stream().anyMatch(name -> name.endsWith(".metadata.json"))) {
+      Thread.sleep(20);
+    }
+
+    // When they are younger than the retention, then they remain
+    gateway.rows("VACUUM WAREHOUSE");
+    assertThat(namesIn(list.getParent())).hasSize(2).contains(list.getFileName().toString());
+
+    // When they are older
+    age();
+    gateway.rows("VACUUM WAREHOUSE");
+
+    // Then
+    assertThat(namesIn(list.getParent())).isEmpty();
+    assertThat(files()).containsAll(retained);
+  }
+
+  @Test
+  void shouldDeleteTheDeleteFilesThatRemainOfAPurgedTable() throws IOException {
+    // Given copies of a real delete file in folders without metadata
+    gateway.rows("CREATE TABLE thinned PRIMARY KEY (id) AS SELECT i AS id FROM range(1000) r(i)");
+    gateway.rows("DELETE FROM thinned WHERE id = 1");
+    Table table = warehouse.table("thinned");
+    String written =
+        table.currentSnapshot().addedDeleteFiles(table.io()).iterator().next().location();
+    String name = written.substring(written.lastIndexOf('/'), written.lastIndexOf('.'));
+    List<Path> left =
+        List.of(
+            put(table.location() + "-v2/data" + name + ".parquet"),
+            put(table.location() + "-v3/data" + name + ".puffin"));
+    // A file is retained while a table in the catalog references its name.
+    warehouse.catalog().dropTable(TableIdentifier.of("default", "thinned"), false);
+    age();
+
+    // When
+    gateway.rows("VACUUM WAREHOUSE");
+
+    // Then
+    assertThat(files()).doesNotContainAnyElementsOf(left).contains(pathOf(written));
+  }
+
+  @Test
   void shouldRequireAnAdministrator() {
     Caller ada = new Caller("default", "ada", "Ada", List.of(), false);
     QueryRequest request = QueryRequest.of(ada, "VACUUM WAREHOUSE", Origin.of(Origin.Kind.REST));
@@ -286,6 +341,11 @@ class VacuumIT {
     assertThat(deletedSince(before)).containsExactly(uncommitted);
   }
 
+  private static List<String> namesIn(Path folder) {
+    String[] names = folder.toFile().list();
+    return names == null ? List.of() : List.of(names);
+  }
+
   private Worker startWorker(JobQueue queue) {
     JobAuthorResolver owners = new JobAuthorResolver(warehouse.meta());
     List<JobHandler> handlers =
@@ -330,9 +390,12 @@ class VacuumIT {
   }
 
   private Path put(String location) throws IOException {
-    String key = warehouse.store().keyOf(location);
-    warehouse.store().put(key, new byte[3], PutCondition.IF_ABSENT);
-    return warehouse.store().localPath(key).orElseThrow();
+    warehouse.store().put(warehouse.store().keyOf(location), new byte[3], PutCondition.IF_ABSENT);
+    return pathOf(location);
+  }
+
+  private Path pathOf(String location) {
+    return warehouse.store().localPath(warehouse.store().keyOf(location)).orElseThrow();
   }
 
   /** Makes every file older than the default retention. */

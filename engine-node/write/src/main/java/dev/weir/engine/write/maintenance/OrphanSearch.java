@@ -8,11 +8,11 @@ import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import dev.weir.storage.iceberg.StreamStateFiles;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.iceberg.TableMetadata;
@@ -40,11 +40,15 @@ final class OrphanSearch {
   private static final Pattern TABLE_FILE =
       Pattern.compile("(data|metadata)/(.+/)?[\\w.-]+\\.(parquet|avro|orc|puffin|stats)");
 
-  /** Matches data files named by {@link FilePublisher}, relative to a namespace's folder. */
+  /** Matches the files that {@link FilePublisher} names, relative to a namespace's folder. */
   private static final Pattern OWN_DATA_FILE =
       Pattern.compile(
-          "([^/]+/)data/(.+/)?\\p{XDigit}{12}-\\p{XDigit}{4}-\\p{XDigit}{8}-\\d+-[\\p{XDigit}-]{36}"
-              + "\\.parquet");
+          "[^/]+/data/(.+/)?\\p{XDigit}{12}-\\p{XDigit}{4}-\\p{XDigit}{8}-"
+              + "(\\d+-[\\p{XDigit}-]{36}|[\\p{XDigit}-]{36}-deletes)\\.(parquet|puffin)");
+
+  /** Matches Iceberg's manifests and manifest lists, relative to a namespace's folder. */
+  private static final Pattern MANIFEST =
+      Pattern.compile("[^/]+/metadata/(snap-\\d+-\\d+-)?[\\p{XDigit}-]{36}(-m\\d+)?\\.avro");
 
   private final ObjectStore store;
   private final FileIO io;
@@ -121,22 +125,32 @@ final class OrphanSearch {
   }
 
   /**
-   * Returns the files of tables that Weir started to create in a namespace but never committed. A
-   * folder with a metadata file is a table, even if it was dropped from the catalog, and is
-   * skipped.
+   * Returns the files of tables that Weir started to create in a namespace but never committed, and
+   * the orphans that remain of purged tables. A folder with a metadata file is a table, even if it
+   * was dropped from the catalog, and is skipped.
    *
    * @param inUse tests whether a folder overlaps the location of a table
    */
-  List<ObjectInfo> inUncommittedTables(String namespaceFolder, Predicate<String> inUse) {
+  List<ObjectInfo> inAbandonedFolders(String namespaceFolder, Predicate<String> inUse) {
     Set<String> folders = new LinkedHashSet<>();
+    Set<String> withManifests = new LinkedHashSet<>();
+    Set<String> withOtherFiles = new HashSet<>();
     list(namespaceFolder, "")
         .forEach(
             object -> {
-              Matcher own = OWN_DATA_FILE.matcher(object.key().substring(namespaceFolder.length()));
-              if (own.matches()) {
-                folders.add(namespaceFolder + own.group(1));
+              String path = object.key().substring(namespaceFolder.length());
+              String folder = namespaceFolder + path.substring(0, path.indexOf('/') + 1);
+              if (OWN_DATA_FILE.matcher(path).matches()) {
+                folders.add(folder);
+              } else if (MANIFEST.matcher(path).matches()) {
+                withManifests.add(folder);
+              } else {
+                withOtherFiles.add(folder);
               }
             });
+    // Manifests beside other files may belong to a table that another engine is creating.
+    withManifests.removeAll(withOtherFiles);
+    folders.addAll(withManifests);
     List<ObjectInfo> orphans = new ArrayList<>();
     for (String folder : folders) {
       if (!inUse.test(folder) && metadataFiles(folder).findAny().isEmpty()) {

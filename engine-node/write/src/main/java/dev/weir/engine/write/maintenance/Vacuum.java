@@ -58,7 +58,7 @@ public final class Vacuum {
 
   /**
    * The orphan files of one table. If the name has the form {@code ns.*}, the files belong to
-   * tables in that namespace whose creation was never committed.
+   * tables in that namespace that were purged, or whose creation was never committed.
    *
    * @param skipped the reason the table was not searched; null if it was searched
    */
@@ -181,7 +181,7 @@ public final class Vacuum {
         List<ObjectInfo> orphans =
             folder == null
                 ? List.of()
-                : search.inUncommittedTables(
+                : search.inAbandonedFolders(
                     folder, other -> tables.stream().anyMatch(table -> table.overlaps(other)));
         if (folder != null && !orphans.isEmpty()) {
           LocationGuard guard = new LocationGuard(namespace + ".*", folder);
