@@ -1,5 +1,6 @@
 package dev.weir.server.cluster;
 
+import static dev.weir.server.cluster.TestingCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -247,26 +248,25 @@ class VacuumIT {
     Table purged = create("purged");
     Snapshot uncommitted = purged.newDelete().deleteFromRowFilter(Expressions.alwaysTrue()).apply();
     Path list = pathOf(uncommitted.manifestListLocation());
+    Path metadata = list.getParent();
     String foreign = purged.location() + "-of-another-engine";
     List<Path> retained =
         List.of(
             put(foreign + "/data/part-0.parquet"),
             put(foreign + "/metadata/" + UUID.randomUUID() + "-m0.avro"));
     gateway.rows("DROP TABLE purged PURGE");
-    while (namesIn(list.getParent()).stream().anyMatch(name -> name.endsWith(".metadata.json"))) {
-      Thread.sleep(20);
-    }
+    await(() -> namesIn(metadata).stream().noneMatch(name -> name.endsWith(".metadata.json")));
 
     // When they are younger than the retention, then they remain
     gateway.rows("VACUUM WAREHOUSE");
-    assertThat(namesIn(list.getParent())).hasSize(2).contains(list.getFileName().toString());
+    assertThat(namesIn(metadata)).hasSize(2).contains(list.getFileName().toString());
 
     // When they are older
     age();
     gateway.rows("VACUUM WAREHOUSE");
 
     // Then
-    assertThat(namesIn(list.getParent())).isEmpty();
+    assertThat(namesIn(metadata)).isEmpty();
     assertThat(files()).containsAll(retained);
   }
 
