@@ -363,12 +363,13 @@ class PostgresDialectIT {
   }
 
   @Test
-  void shouldWarnOfAnInfiniteResult() throws SQLException {
-    String sql = "SELECT '1e308'::float8 * i FROM n";
-    assertThat(warning(sql)).contains("overflow");
-    assertThat(warning("SELECT ARRAY['-3e38'::real * i::real] FROM n")).contains("overflow");
-    assertThat(warning("SELECT '1e308'::float8 / i, NULL::real FROM n")).isEmpty();
-    assertThat(warning(weir, sql)).isEmpty();
+  void shouldRefuseAnOverflowOnlyInPostgresDialect() throws SQLException {
+    String sql = "SELECT isinf('1e308'::float8 * i) AS infinite FROM n";
+    run(postgres, "CREATE VIEW overflowing AS " + sql);
+
+    assertThat(outcome(postgres, sql)).startsWith("22003").contains("overflow");
+    assertThat(outcome(weir, "FROM overflowing")).startsWith("22003");
+    assertThat(run(weir, sql)).isEqualTo("infinite: t");
   }
 
   @Test

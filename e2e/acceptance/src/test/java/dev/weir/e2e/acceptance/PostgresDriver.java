@@ -123,6 +123,8 @@ final class PostgresDriver {
       assertThatThrownBy(
               () -> statement.execute("CREATE VIEW scales AS SELECT scale(id / 4.0) FROM wired"))
           .hasMessageContainingAll("would get no warning", "min_scale");
+      assertThatThrownBy(() -> statement.execute("SELECT sum(id * 1e308::float8) FROM wired"))
+          .hasMessageContaining("overflow");
       statement.execute("CREATE TABLE seats (id serial, wire bigint UNIQUE CHECK (wire >= 0))");
       String insert =
           "INSERT INTO seats (wire) SELECT id FROM wired WHERE id IN (4, 7) ORDER BY id DESC";

@@ -32,6 +32,7 @@ public final class FunctionLibrary {
       List.of(
           "array.sql",
           "datetime.sql",
+          "floats.sql",
           "json.sql",
           "math.sql",
           "operators.sql",
@@ -59,11 +60,11 @@ public final class FunctionLibrary {
       words(
           """
           acos/1 acosh/1 array_cat/2 array_length/2 array_to_json/1 array_to_string/2 asin/1 atanh/1
-          cardinality/1 concat concat_ws cos/1 decode/2 exp/1 format generate_subscripts/2
+          cardinality/1 concat concat_ws cos/1 decode/2 degrees/1 exp/1 format generate_subscripts/2
           json_array_length/1 json_each/1 json_extract_path json_extract_path_text json_object/1
           json_object/2 json_strip_nulls/1 ln/1 log/1 log/2 log10/1 lpad/3 ltrim/1 make_date/3
           make_timestamp/6 make_timestamptz/6 make_timestamptz/7 mod/2 octet_length/1
-          pg_size_pretty/1 pg_typeof/1 pow/2 power/2 regexp_matches/2 regexp_matches/3
+          pg_size_pretty/1 pg_typeof/1 pow/2 power/2 radians/1 regexp_matches/2 regexp_matches/3
           regexp_replace/3 regexp_replace/4 regexp_split_to_array/2 regexp_split_to_array/3
           regexp_split_to_table/2 regexp_split_to_table/3 reverse/1 row_to_json/1 rpad/3 rtrim/1
           sha256/1 sin/1 split_part/3 sqrt/1 string_to_array/2 substr/2 substr/3 substring/2

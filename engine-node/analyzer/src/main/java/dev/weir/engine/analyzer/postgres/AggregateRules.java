@@ -37,9 +37,20 @@ final class AggregateRules {
       case "regr_count" -> Operand.of(named.cast(Fragment.type("BIGINT")), Kind.INTEGER);
       // DuckDB returns NaN if an input is constant.
       case "corr", "regr_slope" ->
-          Operand.of(
-              Fragment.call("nullif", named, Fragment.string("NaN").cast(Types.DOUBLE)),
-              Kind.DOUBLE);
+          ofPairs(
+              call,
+              named,
+              Fragment.call("nullif", named, Fragment.string("NaN").cast(Types.DOUBLE)));
+      case "covar_pop",
+          "covar_samp",
+          "regr_avgx",
+          "regr_avgy",
+          "regr_intercept",
+          "regr_r2",
+          "regr_sxx",
+          "regr_sxy",
+          "regr_syy" ->
+          ofPairs(call, named, named);
       case "lag", "lead" ->
           call.arguments().size() == 3
               ? withDefault(translation.get(call.arguments()), named)
@@ -51,11 +62,7 @@ final class AggregateRules {
           call.arguments().isEmpty() ? null : Operand.of(named.withDistinctSorted());
       case "string_agg" -> call.arguments().isEmpty() ? null : join(call, named);
       case "stddev", "stddev_pop", "stddev_samp", "variance", "var_pop", "var_samp" ->
-          new Operand(
-              Fragment.call("pg_op_statistic", named, named.withName("min")),
-              Kind.UNKNOWN,
-              null,
-              Operand.REPEATS_MAX);
+          argument == null ? null : statistic(argument, named);
       case "quantile_cont" -> argument == null ? null : Operand.of(percentile(call));
       default -> null;
     };
@@ -64,7 +71,7 @@ final class AggregateRules {
   private Operand sumOrAverage(Expr.Call written, Operand argument, Fragment call) {
     String name = written.name();
     if (argument.kind() == Kind.DOUBLE) {
-      return Operand.of(call, Kind.DOUBLE);
+      return new Operand(inRange(call, argument), Kind.DOUBLE, null, Operand.REPEATS_MAX);
     }
     boolean intervals =
         argument.kind() == Kind.INTERVAL
@@ -72,13 +79,15 @@ final class AggregateRules {
                 && (computesIntervals
                     || written.findAll(Expr.class).stream()
                         .anyMatch(AggregateRules::mayBeInterval)));
-    Fragment numbers =
-        intervals
-            ? call.withArguments(List.of(Fragment.call("pg_op_summand", argument.sql())))
-            : call;
-    Fragment result = numbers.withName("sum");
-    if (name.equals("sum")) {
-      result = Fragment.call("pg_op_sum", result, numbers.withName("min"));
+    Operand summand = intervals ? argument.in("pg_op_summand", argument.kind()) : argument;
+    Fragment total = call.withArguments(List.of(summand.sql())).withName("sum");
+    Fragment result;
+    if (name.equals("avg")) {
+      result = inRange(total, summand);
+    } else if (summand.kind().mayBeFloat()) {
+      result = Fragment.call("pg_op_sum_in_range", total, peak(total, summand));
+    } else {
+      result = Fragment.call("pg_op_sum", total, total.withName("min"));
     }
     if (intervals) {
       result = Fragment.call("pg_op_total", result, call.withName("list"));
@@ -93,6 +102,41 @@ final class AggregateRules {
             ? argument.kind()
             : Kind.UNKNOWN;
     return new Operand(result, kind, null, Operand.REPEATS_MAX);
+  }
+
+  private static Operand statistic(Operand argument, Fragment call) {
+    Fragment result =
+        Fragment.call("pg_op_statistic", inRange(call, argument), call.withName("min"));
+    return new Operand(result, Kind.UNKNOWN, null, Operand.REPEATS_MAX);
+  }
+
+  private @Nullable Operand ofPairs(Expr.Call written, Fragment call, Fragment result) {
+    if (written.arguments().size() != 2) {
+      return null;
+    }
+    Fragment magnitude =
+        Fragment.call("pg_op_pair_magnitude", Operand.sql(translation.get(written.arguments())));
+    return new Operand(
+        Fragment.call("pg_op_pairs_in_range", result, max(call, magnitude)),
+        Kind.DOUBLE,
+        null,
+        Operand.REPEATS_MAX);
+  }
+
+  /** Makes an aggregate of one argument fail if it overflows. */
+  private static Fragment inRange(Fragment call, Operand argument) {
+    return argument.kind().mayBeFloat()
+        ? Fragment.call("pg_op_aggregate_in_range", call, peak(call, argument))
+        : call;
+  }
+
+  private static Fragment peak(Fragment call, Operand argument) {
+    return max(call, Fragment.call("pg_op_magnitude", argument.sql()));
+  }
+
+  /** Returns the maximum of a value over the rows that an aggregate reads. */
+  private static Fragment max(Fragment call, Fragment value) {
+    return call.withName("max").withArguments(List.of(value)).withoutDistinct();
   }
 
   /** DuckDB converts the default to the type of the value, and not both to a common type. */

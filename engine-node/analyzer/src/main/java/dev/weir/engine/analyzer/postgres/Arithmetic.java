@@ -29,8 +29,16 @@ final class Arithmetic {
       return infix(a, symbol, b, a.kind() == b.kind() ? Kind.INTERVAL : Kind.UNKNOWN);
     }
     Kind kind = common(a, b);
+    if (a.kind().mayBeFloat() && b.kind().mayBeFloat()) {
+      return Operand.guarded(macro, kind, a, b);
+    }
     if (kind != Kind.UNKNOWN || a.kind().isUntyped() || b.kind().isUntyped()) {
-      return infix(addend(a, b), symbol, addend(b, a), kind);
+      Operand sum = infix(addend(a, b), symbol, addend(b, a), kind);
+      Operand parameter = a.kind() == Kind.PARAMETER ? a : b;
+      Operand other = a.kind() == Kind.PARAMETER ? b : a;
+      return parameter.kind() == Kind.PARAMETER && other.kind().mayBeFloat()
+          ? Operand.guarded("pg_op_parameter_sum", kind, sum, parameter)
+          : sum;
     }
     if (a.kind().isExact() || b.kind().isExact()) {
       return infix(widen(a), symbol, widen(b), kind);
@@ -47,24 +55,32 @@ final class Arithmetic {
             && (other.kind() == Kind.INTERVAL
                 ? !text.matches("\\d{4}-\\d\\d?-\\d.*")
                 : symbol.equals("+") && text.matches("[^-]*\\d ?[a-zA-Z]+"));
-    return interval ? Operand.of(IntervalLiteral.parse(text), Kind.INTERVAL) : value.asNumber();
+    return interval
+        ? Operand.of(IntervalLiteral.parse(text), Kind.INTERVAL)
+        : asNumber(value, other);
+  }
+
+  /** Also reads a string that no decimal can represent, such as {@code 'NaN'}. */
+  private static Operand asNumber(Operand value, Operand other) {
+    Operand number = value.asNumber();
+    String text = number.string();
+    return text != null && FloatRange.isFloat(text) && other.kind().mayBeFloat()
+        ? UntypedLiterals.asFloat(number, other)
+        : number;
   }
 
   static Operand multiply(Operand left, Operand right) {
-    Operand a = left.asNumber();
-    Operand b = right.asNumber();
+    Operand a = asNumber(left, right);
+    Operand b = asNumber(right, left);
     if (a.kind() == Kind.INTERVAL || b.kind() == Kind.INTERVAL) {
       return infix(a, "*", b, Kind.INTERVAL);
     }
-    if (a.kind() == Kind.DOUBLE || b.kind() == Kind.DOUBLE) {
-      // The other operand may be an interval.
-      return infix(
-          a,
-          "*",
-          b,
-          a.kind() == Kind.UNKNOWN || b.kind() == Kind.UNKNOWN ? Kind.UNKNOWN : Kind.DOUBLE);
-    }
     Kind kind = common(a, b);
+    if (kind == Kind.DOUBLE) {
+      // The other operand may be an interval.
+      boolean unknown = a.kind() == Kind.UNKNOWN || b.kind() == Kind.UNKNOWN;
+      return withDouble("pg_op_float_multiply", a, b, unknown ? Kind.UNKNOWN : kind);
+    }
     return kind == Kind.INTEGER || a.kind() == Kind.NULL || b.kind() == Kind.NULL
         ? infix(a, "*", b, kind)
         : Operand.guarded("pg_op_multiply", kind, inferable(a, b), inferable(b, a));
@@ -72,14 +88,17 @@ final class Arithmetic {
 
   /** Unlike {@code /}, DuckDB's {@code //} truncates integers, and fails on a divisor of zero. */
   static Operand divide(Operand left, Operand right) {
-    Operand a = left.asNumber();
-    Operand b = right.asNumber();
+    Operand a = asNumber(left, right);
+    Operand b = asNumber(right, left);
     if (a.kind() == Kind.INTERVAL) {
       return infix(a, "/", b, Kind.INTERVAL);
     }
     Kind kind = a.kind() == Kind.UNKNOWN ? Kind.UNKNOWN : common(a, b);
-    if (kind == Kind.INTEGER || kind == Kind.DOUBLE) {
+    if (kind == Kind.INTEGER) {
       return infix(a, "//", b, kind);
+    }
+    if (kind == Kind.DOUBLE) {
+      return withDouble("pg_op_float_divide", a, b, kind);
     }
     return Operand.guarded("pg_op_divide", kind, inferable(a, b), inferable(b, a));
   }
@@ -185,6 +204,14 @@ final class Arithmetic {
             && !other.kind().isUntyped()
         ? value.with(Fragment.call("pg_op_addend", value.sql(), other.sql()), Kind.UNKNOWN)
         : value;
+  }
+
+  /** Calls a macro that binds its operands once. */
+  private static Operand withDouble(String macro, Operand left, Operand right, Kind kind) {
+    Operand a = inferable(left, right);
+    Operand b = inferable(right, left);
+    return new Operand(
+        Fragment.call(macro, a.sql(), b.sql()), kind, null, Math.max(a.repeats(), b.repeats()));
   }
 
   private static Operand infix(Operand a, String symbol, Operand b, Kind kind) {

@@ -2,11 +2,13 @@ package dev.weir.engine.analyzer.postgres;
 
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.sql.Token;
 import dev.weir.sql.TokenSpan;
 import dev.weir.sql.TypeName;
 import dev.weir.types.SqlType;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,7 @@ final class AssignmentCasts {
       Pattern.compile("(?i)[-+]?\\s*[\\d.]+(e-\\d+)?|'?-?[$\\w.]+'?::(numeric|decimal)[(\\d, )]*");
 
   private static final List<String> CONSTANTS = List.of("NULL", "TRUE", "FALSE");
+  private static final List<String> CONSTANT_KEYWORDS = List.of("ARRAY", "AS", "CAST", "NULL");
 
   private AssignmentCasts() {}
 
@@ -39,6 +42,7 @@ final class AssignmentCasts {
       case INTEGER -> INTEGER.matcher(text).matches();
       case BOOLEAN -> BOOLEAN.matcher(text).matches();
       case DATE, TIME, TIMESTAMP -> ISO.matcher(text).matches();
+      case FLOATING -> !FloatRange.isOutside(text, holdsReals(type));
       case BINARY, INTERVAL -> false;
       case LIST -> !text.stripLeading().startsWith("{");
       default -> true;
@@ -60,7 +64,8 @@ final class AssignmentCasts {
     }
     return switch (SqlType.of(to).family()) {
       case INTEGER, BOOLEAN, DATE, TIME, TIMESTAMP, BINARY -> !isText(from);
-      default -> true;
+      case FLOATING -> !isText(from) && !narrows(from, to);
+      default -> !narrows(from, to);
     };
   }
 
@@ -102,11 +107,52 @@ final class AssignmentCasts {
     return !EXACT.matcher(FragmentRewriter.unwrap(value.tokens()).text()).matches();
   }
 
+  /**
+   * Returns whether a computed value needs a cast to a float or an array of floats, in which it may
+   * become 0 or infinite. Constants within the range, and parameters of the type real, need none.
+   */
+  static boolean mayLeaveRange(SqlSlice value, TypeName target) {
+    if (elementOf(target).family() != SqlType.Family.FLOATING) {
+      return false;
+    }
+    boolean real = holdsReals(target);
+    TokenSpan tokens = value.tokens();
+    return tokens.stream().anyMatch(token -> FloatRange.isOutside(token.value(), real))
+        || (real && !IntStream.range(0, tokens.size()).allMatch(i -> isPartOfReal(tokens, i)));
+  }
+
+  private static boolean isPartOfReal(TokenSpan tokens, int index) {
+    Token token = tokens.get(index);
+    return switch (token.kind()) {
+      case NUMBER -> true;
+      case STRING -> FloatRange.isFloat(token.value());
+      case PARAMETER -> tokens.is(index + 1, "AS", "REAL");
+      case SYMBOL -> token.isSymbolIn("-(),[]:");
+      default ->
+          token.isWordIn(CONSTANT_KEYWORDS)
+              || tokens.is(index - 1, ":")
+              || tokens.is(index - 1, "AS");
+    };
+  }
+
+  static boolean holdsReals(@Nullable TypeName type) {
+    return type != null && elementOf(type) == SqlType.FLOAT;
+  }
+
+  private static SqlType elementOf(TypeName type) {
+    return type.isList() ? elementOf(type.member(0)) : SqlType.of(type);
+  }
+
+  private static boolean narrows(TypeName from, TypeName to) {
+    return elementOf(from) == SqlType.DOUBLE && holdsReals(to);
+  }
+
   /** Returns whether a column of a query needs a cast to the type of its target. */
   static boolean needsCast(String selected, TypeName target) {
     return isText(target)
         ? !printsAlike(selected)
-        : isDecimal(target) && SqlType.of(selected).family() == SqlType.Family.FLOATING;
+        : narrows(TypeName.parseLenient(selected), target)
+            || (isDecimal(target) && SqlType.of(selected).family() == SqlType.Family.FLOATING);
   }
 
   /** Returns whether an upsert assigns a column its own new value, which has its type already. */
@@ -119,6 +165,9 @@ final class AssignmentCasts {
 
   /** Returns the type for a cast. It has no length, to which the cast would truncate. */
   static String nameOf(TypeName type) {
-    return type.isList() ? nameOf(type.member(0)) + "[]" : isText(type) ? "text" : type.name();
+    if (type.isList()) {
+      return nameOf(type.member(0)) + "[]";
+    }
+    return isText(type) ? "text" : holdsReals(type) ? "real" : type.name();
   }
 }

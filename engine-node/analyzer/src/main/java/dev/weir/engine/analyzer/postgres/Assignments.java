@@ -121,7 +121,11 @@ public final class Assignments {
     List<String> names = insert.columns();
     if (IntStream.range(0, byPosition.size())
         .mapToObj(i -> findType(names, i))
-        .noneMatch(type -> AssignmentCasts.isText(type) || AssignmentCasts.isDecimal(type))) {
+        .noneMatch(
+            type ->
+                AssignmentCasts.isText(type)
+                    || AssignmentCasts.isDecimal(type)
+                    || AssignmentCasts.holdsReals(type))) {
       return;
     }
     String query = insert.query().text();
@@ -218,6 +222,7 @@ public final class Assignments {
       TypeName target = type.get();
       if (target != null
           && (AssignmentCasts.isText(target)
+              || AssignmentCasts.mayLeaveRange(value, target)
               || (AssignmentCasts.isInteger(target) && AssignmentCasts.isScientific(value.text()))
               || (AssignmentCasts.isDecimal(target) && AssignmentCasts.mayBeFloat(value)))) {
         enclose(value, "(", ")::" + AssignmentCasts.nameOf(target) + " ");

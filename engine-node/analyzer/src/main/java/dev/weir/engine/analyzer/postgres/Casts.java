@@ -39,8 +39,8 @@ final class Casts {
 
   /** Converts a number to a decimal type as PostgreSQL does, which rounds a float first. */
   static Operand toDecimal(Operand value, Fragment type) {
-    boolean mayBeFloat = value.kind() == Kind.UNKNOWN || value.kind() == Kind.DOUBLE;
-    Fragment digits = mayBeFloat ? Fragment.call("pg_op_digits", value.sql()) : value.sql();
+    Fragment digits =
+        value.kind().mayBeFloat() ? Fragment.call("pg_op_digits", value.sql()) : value.sql();
     return value.with(digits.cast(type), Kind.NUMERIC);
   }
 
@@ -75,14 +75,23 @@ final class Casts {
                   .toList());
       return Operand.of(list, Kind.OTHER);
     }
-    if (text == null && !value.kind().isUntyped() && kind(types.internalName(type)) == Kind.TEXT) {
-      value = value.in("pg_op_texts", Kind.OTHER);
+    String name = types.internalName(type);
+    if (text == null && !value.kind().isUntyped()) {
+      if (kind(name) == Kind.TEXT) {
+        value = value.in("pg_op_texts", Kind.OTHER);
+      } else if (isFloat(name)) {
+        value = FloatRange.checkArrayCast(value, name.equals("float4"));
+      }
     }
     Fragment list = value.sql().cast(translation.get(type).sql());
-    int length = types.internalName(type).equals("varchar") ? Types.parameter(scalar, 0, 0) : 0;
+    int length = name.equals("varchar") ? Types.parameter(scalar, 0, 0) : 0;
     return value.with(
         length == 0 ? list : Fragment.call("pg_op_left_each", list, Fragment.integer(length)),
         Kind.OTHER);
+  }
+
+  private static boolean isFloat(String type) {
+    return type.equals("float4") || type.equals("float8");
   }
 
   private static boolean isConstructor(Expr expression) {
@@ -95,6 +104,10 @@ final class Casts {
   private Operand scalar(Operand value, Expr.TypeName type, boolean typedLiteral) {
     String name = types.internalName(type);
     Fragment target = translation.get(type).sql();
+    if (isFloat(name)) {
+      Operand checked = FloatRange.checkCast(value, name.equals("float4"));
+      return checked.with(checked.sql().cast(target), kind(name));
+    }
     Kind from = value.kind();
     boolean mayBeText = from == Kind.UNKNOWN || from == Kind.TEXT || from == Kind.STRING;
     String text = value.string();

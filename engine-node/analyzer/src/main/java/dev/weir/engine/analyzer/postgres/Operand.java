@@ -48,6 +48,10 @@ record Operand(Fragment sql, Kind kind, @Nullable String literal, int repeats) {
     boolean mayBeDecimal() {
       return this == UNKNOWN || this == NUMERIC;
     }
+
+    boolean mayBeFloat() {
+      return this == UNKNOWN || this == DOUBLE;
+    }
   }
 
   static Operand of(Fragment sql) {

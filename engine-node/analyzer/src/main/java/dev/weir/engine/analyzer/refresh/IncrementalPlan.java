@@ -101,10 +101,10 @@ public record IncrementalPlan(List<Merge> merges, @Nullable String obstacle) {
         || select.items().stream().anyMatch(item -> merge(item) != Merge.GROUP);
   }
 
-  /** PostgreSQL's dialect converts the type of a sum, and takes that type from a min. */
+  /** PostgreSQL's dialect converts the type of a sum, and takes that type from a min or max. */
   private static Expr aggregateOf(Expr item) {
     return item instanceof Expr.Call call
-            && call.name().equals("pg_op_sum")
+            && call.name().matches("pg_op_sum(_in_range)?")
             && !call.arguments().isEmpty()
             && call.arguments().getFirst() instanceof Expr.Call sum
             && sum.name().equals("sum")

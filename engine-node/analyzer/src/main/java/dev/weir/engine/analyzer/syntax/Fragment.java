@@ -260,6 +260,11 @@ public final class Fragment {
     return new Fragment(copy);
   }
 
+  /** Removes DISTINCT from the call of an aggregate. */
+  public Fragment withoutDistinct() {
+    return new Fragment(copy().put("distinct", false));
+  }
+
   /** Makes NULLS FIRST the default of the descending keys of an ORDER BY or a window call. */
   public Fragment withNullsLargest() {
     ObjectNode copy = copy();

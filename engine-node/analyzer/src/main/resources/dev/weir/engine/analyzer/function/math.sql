@@ -61,6 +61,8 @@ CREATE MACRO pg_exp(x) AS
     THEN weir_error('22003', 'value out of range: overflow')
     WHEN x::DOUBLE BETWEEN -1.7976931348623157e308 AND -745.1332191019412 THEN weir_error('22003', 'value out of range: underflow')
     ELSE x::DOUBLE END);
+CREATE MACRO pg_degrees(x) AS invoke(lambda _pg_x: pg_op_float_scaling(degrees(_pg_x), _pg_x, 1), x::DOUBLE);
+CREATE MACRO pg_radians(x) AS invoke(lambda _pg_x: pg_op_float_scaling(radians(_pg_x), _pg_x, 1), x::DOUBLE);
 CREATE MACRO pg_power(a, b) AS weir_power(a, b);
 CREATE MACRO pg_pow(a, b) AS weir_power(a, b);
 CREATE MACRO weir_angle(x) AS CASE WHEN isinf(x::DOUBLE) THEN weir_error('22003', 'input is out of range') ELSE x::DOUBLE END;

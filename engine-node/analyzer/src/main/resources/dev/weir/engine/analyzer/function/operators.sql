@@ -69,17 +69,22 @@ CREATE MACRO pg_op_shifted(x, span) AS
 
 CREATE MACRO pg_op_addition_as(tag STRUCT(instant_first BOOL), a, b) AS pg_op_shifted(a, b),
   (tag STRUCT(span_first BOOL), a, b) AS pg_op_shifted(b, a),
+  (tag STRUCT(floats BOOL), a, b) AS pg_op_float_addition(pg_op_operand(a, b) + pg_op_operand(b, a), a, b),
   (tag, a, b) AS pg_op_term(a, b) + pg_op_term(b, a);
 
 CREATE MACRO pg_op_addition_kind(types) AS
-  CASE WHEN types LIKE '%(TIMESTAMP WITH%INTERVAL)' THEN 'instant_first' WHEN types LIKE '%(INTERVAL, TIMESTAMP WITH%' THEN 'span_first' ELSE 'other' END;
+  CASE
+    WHEN types LIKE '%(TIMESTAMP WITH%INTERVAL)' THEN 'instant_first'
+    WHEN types LIKE '%(INTERVAL, TIMESTAMP WITH%' THEN 'span_first'
+    WHEN types IN ('TUPLE(DOUBLE, DOUBLE)', 'TUPLE(FLOAT, FLOAT)') THEN 'floats'
+    ELSE 'other' END;
 
 CREATE MACRO pg_op_add_once(a, b) AS
   invoke(lambda _pg_a, _pg_b: pg_op_addition_as(pg_op_tag(pg_op_addition_kind(typeof((_pg_a, _pg_b)))), _pg_a, _pg_b), a, b);
 
 CREATE MACRO pg_op_add_as(tag STRUCT(matches BOOL), a, b) AS pg_op_add_once(a, b), (tag, a, b) AS a + b;
 
-CREATE MACRO pg_op_add(a, b) AS pg_op_add_as(pg_op_tag_if((a, b), 'FLOAT|DATE|TIMESTAMP WITH'), a, b);
+CREATE MACRO pg_op_add(a, b) AS pg_op_add_as(pg_op_tag_if((a, b), 'FLOAT|DOUBLE, DOUBLE|DATE|TIMESTAMP WITH'), a, b);
 
 CREATE MACRO pg_op_difference_as(tag STRUCT(dates BOOL), a, b) AS
     CASE WHEN isinf(a) OR isinf(b) THEN weir_raise('22008', 'cannot subtract infinite dates: ' || a || ' - ' || b)::INTEGER
@@ -88,6 +93,7 @@ CREATE MACRO pg_op_difference_as(tag STRUCT(dates BOOL), a, b) AS
   (tag STRUCT(instants BOOL), a, b) AS timezone('UTC', a::TIMESTAMPTZ) - timezone('UTC', b::TIMESTAMPTZ),
   (tag STRUCT(shift BOOL), a, b) AS pg_op_shifted(a, -b),
   (tag STRUCT(times BOOL), a, b) AS to_microseconds(epoch_us(a) - epoch_us(b)),
+  (tag STRUCT(floats BOOL), a, b) AS pg_op_float_addition(pg_op_operand(a, b) - pg_op_operand(b, a), a, b),
   (tag, a, b) AS pg_op_term(a, b) - pg_op_term(b, a);
 
 CREATE MACRO pg_op_difference_kind(types) AS
@@ -95,6 +101,7 @@ CREATE MACRO pg_op_difference_kind(types) AS
     WHEN types = 'DATE DATE' THEN 'dates'
     WHEN types = 'TIMESTAMP WITH TIME ZONE INTERVAL' THEN 'shift'
     WHEN types = 'TIME TIME' THEN 'times'
+    WHEN types IN ('DOUBLE DOUBLE', 'FLOAT FLOAT') THEN 'floats'
     WHEN types LIKE '%TIMESTAMP WITH%' AND types NOT LIKE '%INTERVAL%' THEN 'instants'
     ELSE 'other' END;
 
@@ -104,7 +111,7 @@ CREATE MACRO pg_op_subtract_once(a, b) AS
 
 CREATE MACRO pg_op_subtract_as(tag STRUCT(matches BOOL), a, b) AS pg_op_subtract_once(a, b), (tag, a, b) AS a - b;
 
-CREATE MACRO pg_op_subtract(a, b) AS pg_op_subtract_as(pg_op_tag_if((a, b), 'FLOAT|DATE|TIME'), a, b);
+CREATE MACRO pg_op_subtract(a, b) AS pg_op_subtract_as(pg_op_tag_if((a, b), 'FLOAT|DOUBLE, DOUBLE|DATE|TIME'), a, b);
 
 -- Multiplies the integer parts and the fractions separately, because the exact product can have 76 digits.
 CREATE MACRO pg_op_long_product(a, b) AS
@@ -112,26 +119,26 @@ CREATE MACRO pg_op_long_product(a, b) AS
     CAST(_pg_i * _pg_y + (_pg_x - _pg_i) * _pg_j + CAST((_pg_x - _pg_i) * (_pg_y - _pg_j) AS DECIMAL(38, 18)) AS DECIMAL(38, 18)),
     a::DECIMAL(38, 18), b::DECIMAL(38, 18), trunc(a)::DECIMAL(20, 0), trunc(b)::DECIMAL(20, 0));
 
--- Refuses a product that rounding has turned into 0. A factor with 18 decimal places is exempt: it may be the rounding error
--- of a quotient, as in x / 3 * 3 - x.
-CREATE MACRO pg_op_nonzero_product(product, a, b) AS
+CREATE MACRO pg_op_precise_product(a, b) AS weir_product(a::VARCHAR, b::VARCHAR)::DECIMAL(38, 18);
+
+-- Leaves a small product to weir_product, which refuses it if rounding loses too much of it.
+CREATE MACRO pg_op_significant_product(product, a, b) AS
   invoke(lambda _pg_product, _pg_x, _pg_y:
-    CASE WHEN typeof((_pg_x, _pg_y)) NOT LIKE '%,18)%' AND _pg_product = 0 AND _pg_x <> 0 AND _pg_y <> 0
-      THEN weir_raise('22003', 'the product of ' || _pg_x || ' and ' || _pg_y
-        || ' rounds to 0 in 18 decimal places; cast a factor to double precision')::DECIMAL(38, 18)
-      ELSE _pg_product END,
+    CASE WHEN abs(_pg_product) < 0.0000001 AND _pg_x <> 0 AND _pg_y <> 0 THEN pg_op_precise_product(_pg_x, _pg_y) ELSE _pg_product END,
     product, a, b);
 
-CREATE MACRO pg_op_product_as(tag STRUCT(long BOOL), a, b) AS pg_op_nonzero_product(pg_op_long_product(a, b), a, b),
+CREATE MACRO pg_op_product_as(tag STRUCT(long BOOL), a, b) AS pg_op_significant_product(pg_op_long_product(a, b), a, b),
   -- pg_op_long_product would round a factor with more than 18 decimal places.
-  (tag STRUCT(precise BOOL), a, b) AS pg_op_nonzero_product(weir_product(a::VARCHAR, b::VARCHAR)::DECIMAL(38, 18), a, b),
+  (tag STRUCT(precise BOOL), a, b) AS pg_op_precise_product(a, b),
+  (tag STRUCT(floats BOOL), a, b) AS pg_op_float_scaling(pg_op_operand(a, b) * pg_op_operand(b, a), a, b),
   -- DuckDB multiplies short decimals in 18 digits, of which a long fraction leaves too few.
   (tag STRUCT(wide BOOL), a, b) AS a * 1::DECIMAL(19, 0) * b,
   (tag, a, b) AS pg_op_operand(a, b) * pg_op_operand(b, a);
 
 CREATE MACRO pg_op_product_kind(a_type, b_type) AS
   CASE
-    WHEN regexp_matches(a_type || b_type, 'DOUBLE|FLOAT|INTERVAL') THEN 'other'
+    WHEN contains(a_type || b_type, 'INTERVAL') THEN 'other'
+    WHEN regexp_matches(a_type || b_type, 'DOUBLE|FLOAT') THEN 'floats'
     WHEN regexp_matches(a_type || b_type, ',(19|[23]\d)\)') THEN 'precise'
     WHEN pg_op_scale(a_type) + pg_op_scale(b_type) > 18 THEN 'long'
     WHEN (a_type || b_type) LIKE '%DECIMAL%' THEN 'wide'
@@ -147,7 +154,7 @@ CREATE MACRO pg_op_multiply_once(a, b) AS
 
 CREATE MACRO pg_op_multiply_as(tag STRUCT(matches BOOL), a, b) AS pg_op_multiply_once(a, b), (tag, a, b) AS a * b;
 
-CREATE MACRO pg_op_multiply(a, b) AS pg_op_multiply_as(pg_op_tag_if(a * b, '^FLOAT|,([7-9]|\d\d)\)'), a, b);
+CREATE MACRO pg_op_multiply(a, b) AS pg_op_multiply_as(pg_op_tag_if(a * b, '^(FLOAT|DOUBLE)|,([7-9]|\d\d)\)'), a, b);
 
 -- decimal_division is faster, but the digits of its operands and of the result must add up to at most 38.
 CREATE MACRO pg_op_decimal_quotient(a, b) AS
@@ -159,13 +166,17 @@ CREATE MACRO pg_op_exact_quotient_as(tag STRUCT(matches BOOL), a, b) AS
     CASE WHEN b <> 0 THEN decimal_division(a::DECIMAL(38, 18), b::DECIMAL(19, 0), 18) ELSE weir_quotient(a::VARCHAR, b::VARCHAR)::DECIMAL(38, 18) END,
   (tag, a, b) AS pg_op_decimal_quotient(a, b);
 
-CREATE MACRO pg_op_other_quotient_as(tag STRUCT(matches BOOL), a, b) AS a / b,
-  (tag, a, b) AS pg_op_operand(a, b) // pg_op_operand(b, a);
+CREATE MACRO pg_op_other_quotient_as(tag STRUCT(span BOOL), a, b) AS a / b,
+  (tag STRUCT(floats BOOL), a, b) AS pg_op_float_scaling(pg_op_operand(a, b) // pg_op_operand(b, a), a, b),
+  (tag, a, b) AS a // b;
+
+CREATE MACRO pg_op_other_quotient_kind(types) AS
+  CASE WHEN types LIKE 'TUPLE(INTERVAL%' THEN 'span' WHEN regexp_matches(types, 'DOUBLE|FLOAT') THEN 'floats' ELSE 'other' END;
 
 -- A short decimal, or an epoch, divided by an integer needs no test of its size.
 CREATE MACRO pg_op_quotient_as(tag STRUCT(matches BOOL), a, b) AS
     pg_op_exact_quotient_as(pg_op_tag_if((a, b), '^TUPLE\(DECIMAL\((1?\d,\d|25,6)\), (INTEGER|BIGINT)'), a, b),
-  (tag, a, b) AS pg_op_other_quotient_as(pg_op_tag_if(a, '^INTERVAL'), a, b);
+  (tag, a, b) AS pg_op_other_quotient_as(pg_op_tag(pg_op_other_quotient_kind(typeof((a, b)))), a, b);
 
 -- HUGEINT is the type of sum(bigint), which is numeric in PostgreSQL.
 CREATE MACRO pg_op_tag_if_numeric(a, b) AS
@@ -176,7 +187,7 @@ CREATE MACRO pg_op_divide_once(a, b) AS
 
 CREATE MACRO pg_op_divide_as(tag STRUCT(matches BOOL), a, b) AS pg_op_divide_once(a, b), (tag, a, b) AS a // b;
 
-CREATE MACRO pg_op_divide(a, b) AS pg_op_divide_as(pg_op_tag_if(a * b, '^(DECIMAL|HUGEINT|FLOAT|INTERVAL)'), a, b);
+CREATE MACRO pg_op_divide(a, b) AS pg_op_divide_as(pg_op_tag_if(a * b, '^(DECIMAL|HUGEINT|FLOAT|DOUBLE|INTERVAL)'), a, b);
 
 -- Where the common type of two decimals would need more than 38 digits, DuckDB drops fractional digits. With at most 20
 -- integer digits, a decimal has an exact common type with an unbounded one.

@@ -19,6 +19,9 @@ final class MathFunctions {
 
   private static final int QUOTIENT_SCALE = 18;
 
+  /** A rounded product has this many significant digits, as a quotient has decimal places. */
+  private static final int RELIABLE_DIGITS = 12;
+
   private MathFunctions() {}
 
   static BigDecimal decimal(String text) {
@@ -39,12 +42,34 @@ final class MathFunctions {
     return divide(dividend, divisor, QUOTIENT_SCALE, RoundingMode.HALF_UP);
   }
 
-  /** Returns the product with the scale of a quotient. The factors are not rounded. */
+  /**
+   * Returns the product with the scale of a quotient. The factors are not rounded, and their texts
+   * have the scales of their types.
+   *
+   * @throws FunctionException if rounding loses more than the factors permit
+   */
   static String product(String left, String right) {
-    return decimal(left)
-        .multiply(decimal(right))
-        .setScale(QUOTIENT_SCALE, RoundingMode.HALF_UP)
-        .toPlainString();
+    BigDecimal a = decimal(left);
+    BigDecimal b = decimal(right);
+    BigDecimal exact = a.multiply(b);
+    BigDecimal rounded = exact.setScale(QUOTIENT_SCALE, RoundingMode.HALF_UP);
+    if (rounded.compareTo(exact) != 0 && rounded.precision() < RELIABLE_DIGITS) {
+      // Statistics multiply small differences of quotients, and must not fail on rounding errors.
+      boolean mayBeQuotient = a.scale() == QUOTIENT_SCALE || b.scale() == QUOTIENT_SCALE;
+      if (!mayBeQuotient || (rounded.signum() == 0 && !looksRounded(a) && !looksRounded(b))) {
+        throw new FunctionException(
+            OUT_OF_RANGE,
+            "the product of %s and %s needs more than %d decimal places"
+                .formatted(left, right, QUOTIENT_SCALE),
+            "Cast a factor to double precision.");
+      }
+    }
+    return rounded.toPlainString();
+  }
+
+  private static boolean looksRounded(BigDecimal factor) {
+    return factor.scale() == QUOTIENT_SCALE
+        && factor.stripTrailingZeros().scale() > RELIABLE_DIGITS;
   }
 
   private static String divide(String dividend, String divisor, int scale, RoundingMode rounding) {

@@ -8,6 +8,7 @@ import dev.weir.contracts.files.BundledResources;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.postgres.TestingEngines.Result;
 import dev.weir.engine.execution.duckdb.ParameterTypes;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -89,7 +90,7 @@ class PostgresRewriterIT {
     try (Statement statement = engines.duck().createStatement();
         ResultSet plan = statement.executeQuery("EXPLAIN (FORMAT JSON) " + sql)) {
       plan.next();
-      assertThat(plan.getString(2)).doesNotContain("invoke", "min(");
+      assertThat(plan.getString(2)).doesNotContain("invoke", "min(", "max(");
     }
   }
 
@@ -221,6 +222,21 @@ class PostgresRewriterIT {
   }
 
   @Test
+  void shouldRefuseAnOverflowWithAParameterThatHasNoCast() throws SQLException {
+    for (String operator : List.of("+", "*")) {
+      String sql = "SELECT isinf(x " + operator + " $1) FROM (VALUES ('1e308'::float8)) v(x)";
+      try (PreparedStatement statement = engines.duck().prepareStatement(engines.prepare(sql))) {
+        statement.setDouble(1, Double.POSITIVE_INFINITY);
+        try (ResultSet row = statement.executeQuery()) {
+          assertThat(row.next() && row.getBoolean(1)).as(sql).isTrue();
+        }
+        statement.setDouble(1, 1e308);
+        assertThatThrownBy(statement::executeQuery, sql).hasMessageContaining("overflow");
+      }
+    }
+  }
+
+  @Test
   void shouldNotComputeTheAggregateThatTypesStringAgg() throws SQLException {
     for (String window : List.of("", "OVER (ORDER BY id)")) {
       String sql = engines.prepare("SELECT string_agg(label, ',') " + window + " AS s FROM t");
@@ -287,18 +303,7 @@ class PostgresRewriterIT {
 
   @Test
   void shouldCastFloatsThatAreAssignedToDecimals() {
-    Assignments.Catalog catalog =
-        new Assignments.Catalog() {
-          @Override
-          public List<ResultColumn> listTargets() {
-            return List.of(new ResultColumn("share", "DECIMAL(38,18)", true));
-          }
-
-          @Override
-          public List<ResultColumn> describe(String query) {
-            return List.of(new ResultColumn("score", "DOUBLE", true));
-          }
-        };
+    Assignments.Catalog catalog = catalogOf(new ResultColumn("share", "DECIMAL(38,18)", true));
     String exact = "INSERT INTO items VALUES (-1.5), (1e-7), ('1.5'::numeric), ($1::NUMERIC(9, 2))";
 
     assertThat(Assignments.cast(exact, catalog).text()).isEqualTo(exact);
@@ -306,6 +311,31 @@ class PostgresRewriterIT {
         .contains("(score * 3)::DECIMAL(38,18)");
     assertThat(Assignments.cast("INSERT INTO items SELECT score FROM t", catalog).text())
         .contains("SELECT c0::DECIMAL(38,18) FROM (SELECT score");
+  }
+
+  @Test
+  void shouldNotCastConstantsThatAreAssignedToReals() {
+    Assignments.Catalog catalog = catalogOf(new ResultColumn("r", "FLOAT", true));
+    String constants =
+        "INSERT INTO gauges VALUES (-1.5), (1e-7), ('1.5'::float8), ('NaN'::real), (CAST($1 AS REAL))";
+
+    assertThat(Assignments.cast(constants, catalog).text()).isEqualTo(constants);
+    assertThat(Assignments.cast("UPDATE gauges SET r = precision", catalog).text())
+        .contains("(precision)::real");
+  }
+
+  private static Assignments.Catalog catalogOf(ResultColumn target) {
+    return new Assignments.Catalog() {
+      @Override
+      public List<ResultColumn> listTargets() {
+        return List.of(target);
+      }
+
+      @Override
+      public List<ResultColumn> describe(String query) {
+        return List.of(new ResultColumn("score", "DOUBLE", true));
+      }
+    };
   }
 
   /** Skips a query that PostgreSQL fails on, because the engines evaluate in different orders. */

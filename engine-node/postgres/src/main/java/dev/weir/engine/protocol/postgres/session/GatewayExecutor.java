@@ -4,7 +4,6 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
-import dev.weir.contracts.query.SqlDialect;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.script.SqlScript;
 import dev.weir.engine.analyzer.command.CommandParser;
@@ -74,12 +73,10 @@ public final class GatewayExecutor implements StatementExecutor {
     } else {
       session.transaction().beforeRead(session.caller());
     }
-    BatchSink rows =
-        session.dialect() == SqlDialect.POSTGRESQL ? new InfinityWarningSink(session, sink) : sink;
     stream(
         toGateway(request, translation.sql()),
         request,
-        writes ? new WriteResultSink(session.transaction(), rows) : rows);
+        writes ? new WriteResultSink(session.transaction(), sink) : sink);
     translation.warnings().forEach(session::warn);
   }
 
