@@ -513,6 +513,7 @@ abstract class AcceptanceSuite implements ContentSteps, ExistingDataSteps, TeamS
   @Order(120)
   void shouldDeleteOrphanFiles() throws Exception {
     OrphanFiles.vacuum(this, adminToken);
+    OrphanFiles.findRemainsOfAPurge(this, adminToken);
   }
 
   @Test
