@@ -151,9 +151,12 @@ public final class TablePurger implements AutoCloseable {
       }
       throw unreadable;
     }
-    if (table.propertyAsBoolean(TableProperties.GC_ENABLED, TableProperties.GC_ENABLED_DEFAULT)) {
-      extension.deleteFiles(table.location());
+    if (!table.propertyAsBoolean(TableProperties.GC_ENABLED, TableProperties.GC_ENABLED_DEFAULT)) {
+      // Another catalog may use the files. Without the metadata, VACUUM would delete the data.
+      LOG.warn("retaining the files of a table with gc.enabled=false: metadata={}", location);
+      return true;
     }
+    extension.deleteFiles(table.location());
     GuardedFileIO files = new LocationGuard(location, table.location()).restrictDeletes(io);
     files.deleteFiles(listUnlogged(table));
     try {
@@ -170,9 +173,7 @@ public final class TablePurger implements AutoCloseable {
 
   /** Lists the earlier versions that {@link MetadataRetention} has left to VACUUM. */
   private List<String> listUnlogged(TableMetadata table) {
-    if (table.previousFiles().isEmpty()
-        || !table.propertyAsBoolean(TableProperties.GC_ENABLED, TableProperties.GC_ENABLED_DEFAULT)
-        || !(io instanceof SupportsPrefixOperations store)) {
+    if (table.previousFiles().isEmpty() || !(io instanceof SupportsPrefixOperations store)) {
       return List.of();
     }
     int firstLogged = MetadataFileName.versionOf(table.previousFiles().getFirst().file());

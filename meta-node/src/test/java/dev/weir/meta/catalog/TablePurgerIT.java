@@ -102,6 +102,23 @@ class TablePurgerIT {
   }
 
   @Test
+  void shouldRetainAllFilesOfATableWithoutGarbageCollection() {
+    try (TablePurger purges = TablePurger.start(raft, io)) {
+      WeirCatalog catalog = catalog(purges);
+      catalog.createNamespace(Namespace.of("default"));
+      Table table = catalog.createTable(NAME, SCHEMA, PartitionSpec.unpartitioned());
+      table.newAppend().commit();
+      table.updateProperties().set(TableProperties.GC_ENABLED, "false").commit();
+      List<String> before = files();
+
+      catalog.dropTable(NAME, true);
+
+      TestingGroup.await(this::isNothingLeft);
+      assertThat(files()).isNotEmpty().isEqualTo(before);
+    }
+  }
+
+  @Test
   void shouldFinishThePurgeOfAStoppedNode() {
     // Given a node that stops right after dropping a table
     TablePurger stopped = TablePurger.start(raft, io);
