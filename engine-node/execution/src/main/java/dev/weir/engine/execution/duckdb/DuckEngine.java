@@ -111,7 +111,8 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
         // The projection of a table's view separates its row filter from the caller's expressions.
         // Without it, join ordering can evaluate them first, and their errors reveal hidden values.
         "SET disabled_optimizers = 'projection_pullup'",
-        "SET GLOBAL parquet_metadata_cache = true",
+        // This cache holds no data of local files, but an entry for each one that was ever opened.
+        "SET GLOBAL enable_external_file_cache = false",
         // Each flush of a sorted, partitioned COPY starts new files, whose key ranges overlap. The
         // buffered rows spill to disk instead.
         "SET GLOBAL partitioned_write_flush_threshold = " + (1L << 40),
@@ -197,8 +198,6 @@ public final class DuckEngine implements SyntaxConverter, AutoCloseable {
       statement.execute("SET enable_progress_bar = true");
       statement.execute("SET enable_progress_bar_print = false");
       statement.execute("SET SESSION jdbc_stream_results = false");
-      // Writes read mostly short-lived files, whose footers would fill the cache.
-      statement.execute("SET SESSION parquet_metadata_cache = false");
     }
     return connection;
   }

@@ -9,6 +9,7 @@ import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import dev.weir.engine.analyzer.resolve.ViewColumns;
@@ -19,11 +20,14 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.FilterLiterals;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import org.apache.iceberg.HistoryEntry;
 import org.apache.iceberg.expressions.Expressions;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,9 @@ final class SessionFactory {
    */
   private static final Set<ErrorCode> BINDER_ERRORS =
       Set.of(ErrorCode.COLUMN_NOT_FOUND, ErrorCode.TYPE_MISMATCH, ErrorCode.SYNTAX_ERROR);
+
+  /** Below the 100 newest snapshots, which thinning retains. */
+  private static final int FREQUENT_COMMITS_PER_HOUR = 30;
 
   private final DuckEngine engine;
   private final PolicyExpressions policies;
@@ -204,6 +211,24 @@ final class SessionFactory {
     }
   }
 
+  /**
+   * Returns whether the footers of a statement's files are worth caching. DuckDB retains a footer
+   * until it reaches its memory limit, even if the file was deleted.
+   */
+  private static boolean readsLastingFiles(StatementPlan plan) {
+    long hourAgoMillis = Instant.now().minus(1, ChronoUnit.HOURS).toEpochMilli();
+    for (ResolvedRelation relation : plan.resolution().relations().values()) {
+      if (relation instanceof ResolvedTable table) {
+        List<HistoryEntry> log = table.metadata().snapshotLog();
+        int index = log.size() - FREQUENT_COMMITS_PER_HOUR;
+        if (index >= 0 && log.get(index).timestampMillis() > hourAgoMillis) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
   private DuckSession connect(
       ParsedStatement statement,
       StatementPlan plan,
@@ -220,7 +245,8 @@ final class SessionFactory {
       boolean singleUse =
           !plan.streamed().isEmpty()
               || plan.hot().values().stream().anyMatch(scan -> scan.externalSql() != null);
-      ViewSetCache.Lease lease = viewSets.acquire(template, namespace, singleUse);
+      ViewSetCache.Lease lease =
+          viewSets.acquire(template, namespace, singleUse, readsLastingFiles(plan));
       EditedText named =
           text.replacing(statement.text().text(), ViewSetSql.DATABASE, lease.database());
       return new DuckSession(

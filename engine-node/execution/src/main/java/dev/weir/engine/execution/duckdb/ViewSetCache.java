@@ -63,8 +63,10 @@ final class ViewSetCache {
    * @param namespace the namespace for unqualified names
    * @param singleUse whether the views are specific to this statement, so that the database is
    *     detached on release
+   * @param cachesFooters whether a new connection uses DuckDB's cache of Parquet footers
    */
-  Lease acquire(String template, String namespace, boolean singleUse) throws SQLException {
+  Lease acquire(String template, String namespace, boolean singleUse, boolean cachesFooters)
+      throws SQLException {
     String name = PREFIX + Sha256.hex(template + '\n' + namespace, 12);
     Entry entry;
     DuckDBConnection ready;
@@ -88,7 +90,8 @@ final class ViewSetCache {
           entry.created = true;
         }
       }
-      setSearchPath(connection, name + "." + SqlText.name(namespace) + "," + DEFAULT_SEARCH_PATH);
+      String path = name + "." + SqlText.name(namespace) + "," + DEFAULT_SEARCH_PATH;
+      configure(connection, path, cachesFooters);
       done = true;
       return new Lease(name, connection);
     } finally {
@@ -128,7 +131,7 @@ final class ViewSetCache {
     boolean reset = false;
     try {
       if (usable) {
-        setSearchPath(connection, DEFAULT_SEARCH_PATH);
+        configure(connection, DEFAULT_SEARCH_PATH, false);
         reset = true;
       }
     } finally {
@@ -195,8 +198,10 @@ final class ViewSetCache {
     }
   }
 
-  private static void setSearchPath(DuckDBConnection connection, String path) throws SQLException {
+  private static void configure(DuckDBConnection connection, String path, boolean cachesFooters)
+      throws SQLException {
     DuckEngine.execute(connection, "SET search_path = " + SqlText.string(path));
+    DuckEngine.execute(connection, "SET SESSION parquet_metadata_cache = " + cachesFooters);
   }
 
   private static void createDatabase(DuckDBConnection connection, String name, String template)

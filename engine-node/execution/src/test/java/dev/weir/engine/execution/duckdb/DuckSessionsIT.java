@@ -15,7 +15,9 @@ import dev.weir.engine.session.SqlSession;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingIcebergWarehouse;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -71,6 +73,36 @@ class DuckSessionsIT {
     assertThat(engine.rows("SELECT id, customer, total, day FROM Orders ORDER BY id"))
         .containsExactly(
             "1,ada,10.50,2026-01-01", "2,bob,20.00,2026-01-02", "3,null,5.00,2026-02-01");
+  }
+
+  @Test
+  void shouldRetainNothingPerFileOfATableThatChangesOften() throws Exception {
+    warehouse.table("clicks", required(1, "id", Types.IntegerType.get()));
+    long initial = objectCacheBytes();
+    for (int i = 0; i < 29; i++) {
+      warehouse.insert("clicks", "VALUES (1)");
+    }
+    assertThat(engine.rows("SELECT sum(id) FROM clicks")).containsExactly("29");
+    long cached = objectCacheBytes();
+    assertThat(cached).isGreaterThan(initial);
+
+    for (int count = 30; count < 33; count++) {
+      warehouse.insert("clicks", "VALUES (1)");
+      assertThat(engine.rows("SELECT sum(id) FROM clicks")).containsExactly("" + count);
+    }
+
+    assertThat(objectCacheBytes()).isEqualTo(cached);
+  }
+
+  private static long objectCacheBytes() throws SQLException {
+    try (Connection connection = engine.sessions().connect();
+        Statement statement = connection.createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT memory_usage_bytes FROM duckdb_memory() WHERE tag = 'OBJECT_CACHE'")) {
+      row.next();
+      return row.getLong(1);
+    }
   }
 
   @Test
