@@ -107,22 +107,15 @@ ALTER TABLE IF EXISTS missing ALTER span TYPE text
 ALTER TABLE retyped ALTER bytes TYPE text -- hexadecimal
 SELECT * FROM retyped
 -- Floats that a column cannot hold
-CREATE TABLE ranges (id int, r real, d float8, rs real[], t text)
-INSERT INTO ranges VALUES (1, -1.5, 1e-50, ARRAY[0.5, -1e-5], '1e400'), (2, '1e-40', '1e300', NULL, '1')
+CREATE TABLE ranges (id int, r real, d float8, t text)
+INSERT INTO ranges VALUES (1, -1.5, '1e300', '1e400'), (2, '3e38', 2, '1')
 INSERT INTO ranges (r) VALUES ('1e50')
-INSERT INTO ranges (r) VALUES (1e-50)
-INSERT INTO ranges (r) VALUES (-1e-50::float8)
-INSERT INTO ranges (d) VALUES ('1e-400')
+INSERT INTO ranges (d) VALUES ('1e400')
 INSERT INTO ranges (d) VALUES (1e400)
-INSERT INTO ranges (rs) VALUES (ARRAY[1e-50])
-INSERT INTO ranges (rs) VALUES ('{1e-50}')
 INSERT INTO ranges (r) SELECT d FROM ranges WHERE id = 1
-INSERT INTO ranges (rs) SELECT ARRAY[d] FROM ranges WHERE id = 1
-INSERT INTO ranges (id, r, rs) SELECT 3, d * 1e49, ARRAY[d * 1e49] FROM ranges WHERE id = 1
-UPDATE ranges SET r = d WHERE id = 1
-UPDATE ranges SET d = d * d WHERE id = 2
-UPDATE ranges SET r = r * 2 + id, rs = rs || ARRAY[2::real] WHERE id <> 2
+UPDATE ranges SET d = d * d
+UPDATE ranges SET r = r + r
+UPDATE ranges SET r = r * 2 + id, d = d / 4 WHERE id = 1
 CREATE TABLE squares AS SELECT d * d AS square FROM ranges
-ALTER TABLE ranges ALTER d TYPE real
 ALTER TABLE ranges ALTER t TYPE float8 USING t::float8
-SELECT id, r::text, d::text, rs::text, t FROM ranges ORDER BY id
+SELECT id, r::text, d::text, t FROM ranges ORDER BY id

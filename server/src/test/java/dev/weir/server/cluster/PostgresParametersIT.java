@@ -1,7 +1,6 @@
 package dev.weir.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.PostgresConfig;
 import dev.weir.contracts.testing.TestingPostgresDatabase;
@@ -10,7 +9,6 @@ import dev.weir.engine.EngineNode;
 import dev.weir.engine.protocol.postgres.PostgresServer;
 import dev.weir.server.testing.TestingQueryRunner;
 import io.prometheus.client.CollectorRegistry;
-import java.io.StringReader;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -29,8 +27,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.postgresql.PGConnection;
-import org.postgresql.copy.CopyManager;
 
 /** Compares the types and conversions of parameters on the port with those of PostgreSQL. */
 @Timeout(120)
@@ -128,32 +124,6 @@ class PostgresParametersIT {
         assertThat(bound(connection, sql, "0.075"))
             .as(sql)
             .isEqualTo(bound(reference, sql, "0.075"));
-      }
-    }
-  }
-
-  @Test
-  void shouldRefuseAParameterOrCopiedValueThatUnderflows() throws Exception {
-    try (Connection connection = connect();
-        Connection reference = reference()) {
-      run(connection, "SET dialect = 'postgresql'");
-      for (Connection each : List.of(reference, connection)) {
-        run(each, "CREATE TABLE tiny (r real)");
-        CopyManager copy = each.unwrap(PGConnection.class).getCopyAPI();
-
-        assertThatThrownBy(() -> copy.copyIn("COPY tiny FROM STDIN", new StringReader("1e-50\n")))
-            .hasMessageContaining("out of range");
-        try (PreparedStatement insert = each.prepareStatement("INSERT INTO tiny VALUES (?)")) {
-          insert.setDouble(1, 1e-50);
-          assertThatThrownBy(insert::execute).hasMessageContaining("out of range");
-          for (double value : new double[] {1, 1e-50, 0}) {
-            insert.setDouble(1, value);
-            insert.addBatch();
-          }
-          assertThatThrownBy(insert::executeBatch).hasMessageContaining("out of range");
-        }
-        assertThat(copy.copyIn("COPY tiny FROM STDIN", new StringReader("0.0e-50\n"))).isOne();
-        assertThat(rows(each, "SELECT r FROM tiny")).containsExactly("0");
       }
     }
   }

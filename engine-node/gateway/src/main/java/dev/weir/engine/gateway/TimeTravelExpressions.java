@@ -59,7 +59,7 @@ record TimeTravelExpressions(CommandRunner commands, SessionOpener sessions) {
   /** The macros into which PostgreSQL's dialect translates date arithmetic. */
   private static final Pattern OPERATORS =
       Pattern.compile(
-          "pg_op_(add|subtract|(float_)?(multiply|divide)|to_float|narrow|widen|iso|moment|date_trunc)(_once)?");
+          "pg_op_(add|subtract|multiply|divide|to_float|narrow|widen|iso|moment|date_trunc)(_once|_doubles|_by_double)?");
 
   private static final Pattern CLAUSE = Pattern.compile("(?i)timestamp\\s*+=>");
 

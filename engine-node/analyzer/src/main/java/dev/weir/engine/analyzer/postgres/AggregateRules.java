@@ -85,7 +85,7 @@ final class AggregateRules {
     if (name.equals("avg")) {
       result = inRange(total, summand);
     } else if (summand.kind().mayBeFloat()) {
-      result = Fragment.call("pg_op_sum_in_range", total, peak(total, summand));
+      result = checked("pg_op_checked_total", total, summand);
     } else {
       result = Fragment.call("pg_op_sum", total, total.withName("min"));
     }
@@ -117,7 +117,7 @@ final class AggregateRules {
     Fragment magnitude =
         Fragment.call("pg_op_pair_magnitude", Operand.sql(translation.get(written.arguments())));
     return new Operand(
-        Fragment.call("pg_op_pairs_in_range", result, max(call, magnitude)),
+        Fragment.call("pg_op_checked_pairs", result, max(call, magnitude)),
         Kind.DOUBLE,
         null,
         Operand.REPEATS_MAX);
@@ -125,13 +125,13 @@ final class AggregateRules {
 
   /** Makes an aggregate of one argument fail if it overflows. */
   private static Fragment inRange(Fragment call, Operand argument) {
-    return argument.kind().mayBeFloat()
-        ? Fragment.call("pg_op_aggregate_in_range", call, peak(call, argument))
-        : call;
+    return argument.kind().mayBeFloat() ? checked("pg_op_checked_aggregate", call, argument) : call;
   }
 
-  private static Fragment peak(Fragment call, Operand argument) {
-    return max(call, Fragment.call("pg_op_magnitude", argument.sql()));
+  private static Fragment checked(String macro, Fragment call, Operand argument) {
+    Fragment peak = max(call, Fragment.call("pg_op_magnitude", argument.sql()));
+    return Operand.guarded(macro, Kind.UNKNOWN, argument.with(call, Kind.UNKNOWN), Operand.of(peak))
+        .sql();
   }
 
   /** Returns the maximum of a value over the rows that an aggregate reads. */

@@ -29,14 +29,13 @@ final class Arithmetic {
       return infix(a, symbol, b, a.kind() == b.kind() ? Kind.INTERVAL : Kind.UNKNOWN);
     }
     Kind kind = common(a, b);
-    if (a.kind().mayBeFloat() && b.kind().mayBeFloat()) {
-      return Operand.guarded(macro, kind, a, b);
+    if (kind == Kind.DOUBLE && !a.kind().isExact() && !b.kind().isExact()) {
+      return withDouble(macro + "_doubles", a, b, kind);
     }
     if (kind != Kind.UNKNOWN || a.kind().isUntyped() || b.kind().isUntyped()) {
       Operand sum = infix(addend(a, b), symbol, addend(b, a), kind);
       Operand parameter = a.kind() == Kind.PARAMETER ? a : b;
-      Operand other = a.kind() == Kind.PARAMETER ? b : a;
-      return parameter.kind() == Kind.PARAMETER && other.kind().mayBeFloat()
+      return parameter.kind() == Kind.PARAMETER && !a.kind().isExact() && !b.kind().isExact()
           ? Operand.guarded("pg_op_parameter_sum", kind, sum, parameter)
           : sum;
     }
@@ -55,32 +54,31 @@ final class Arithmetic {
             && (other.kind() == Kind.INTERVAL
                 ? !text.matches("\\d{4}-\\d\\d?-\\d.*")
                 : symbol.equals("+") && text.matches("[^-]*\\d ?[a-zA-Z]+"));
-    return interval
-        ? Operand.of(IntervalLiteral.parse(text), Kind.INTERVAL)
-        : asNumber(value, other);
+    return interval ? Operand.of(IntervalLiteral.parse(text), Kind.INTERVAL) : asNumber(value);
   }
 
-  /** Also reads a string that no decimal can represent, such as {@code 'NaN'}. */
-  private static Operand asNumber(Operand value, Operand other) {
+  /** A quoted number that no decimal can represent is a double, as it is without the quotes. */
+  private static Operand asNumber(Operand value) {
     Operand number = value.asNumber();
     String text = number.string();
-    return text != null && FloatRange.isFloat(text) && other.kind().mayBeFloat()
-        ? UntypedLiterals.asFloat(number, other)
+    return text != null && FloatRange.isFloat(text)
+        ? Operand.of(FloatRange.DOUBLE.checkCast(number).sql().cast(Types.DOUBLE), Kind.DOUBLE)
         : number;
   }
 
   static Operand multiply(Operand left, Operand right) {
-    Operand a = asNumber(left, right);
-    Operand b = asNumber(right, left);
+    Operand a = asNumber(left);
+    Operand b = asNumber(right);
     if (a.kind() == Kind.INTERVAL || b.kind() == Kind.INTERVAL) {
       return infix(a, "*", b, Kind.INTERVAL);
     }
-    Kind kind = common(a, b);
-    if (kind == Kind.DOUBLE) {
+    if (a.kind() == Kind.DOUBLE || b.kind() == Kind.DOUBLE) {
       // The other operand may be an interval.
-      boolean unknown = a.kind() == Kind.UNKNOWN || b.kind() == Kind.UNKNOWN;
-      return withDouble("pg_op_float_multiply", a, b, unknown ? Kind.UNKNOWN : kind);
+      return a.kind() == Kind.UNKNOWN || b.kind() == Kind.UNKNOWN
+          ? withDouble("pg_op_multiply_by_double", a, b, Kind.UNKNOWN)
+          : withDouble("pg_op_multiply_doubles", a, b, Kind.DOUBLE);
     }
+    Kind kind = common(a, b);
     return kind == Kind.INTEGER || a.kind() == Kind.NULL || b.kind() == Kind.NULL
         ? infix(a, "*", b, kind)
         : Operand.guarded("pg_op_multiply", kind, inferable(a, b), inferable(b, a));
@@ -88,8 +86,8 @@ final class Arithmetic {
 
   /** Unlike {@code /}, DuckDB's {@code //} truncates integers, and fails on a divisor of zero. */
   static Operand divide(Operand left, Operand right) {
-    Operand a = asNumber(left, right);
-    Operand b = asNumber(right, left);
+    Operand a = asNumber(left);
+    Operand b = asNumber(right);
     if (a.kind() == Kind.INTERVAL) {
       return infix(a, "/", b, Kind.INTERVAL);
     }
@@ -97,8 +95,9 @@ final class Arithmetic {
     if (kind == Kind.INTEGER) {
       return infix(a, "//", b, kind);
     }
-    if (kind == Kind.DOUBLE) {
-      return withDouble("pg_op_float_divide", a, b, kind);
+    if (a.kind() == Kind.DOUBLE || b.kind() == Kind.DOUBLE) {
+      return withDouble(
+          kind == Kind.DOUBLE ? "pg_op_divide_doubles" : "pg_op_divide_by_double", a, b, kind);
     }
     return Operand.guarded("pg_op_divide", kind, inferable(a, b), inferable(b, a));
   }
@@ -206,12 +205,9 @@ final class Arithmetic {
         : value;
   }
 
-  /** Calls a macro that binds its operands once. */
-  private static Operand withDouble(String macro, Operand left, Operand right, Kind kind) {
-    Operand a = inferable(left, right);
-    Operand b = inferable(right, left);
-    return new Operand(
-        Fragment.call(macro, a.sql(), b.sql()), kind, null, Math.max(a.repeats(), b.repeats()));
+  /** Calls a macro that checks the range of a double, and that is too slow to bind repeatedly. */
+  private static Operand withDouble(String macro, Operand a, Operand b, Kind kind) {
+    return new Operand(Fragment.call(macro, a.sql(), b.sql()), kind, null, Operand.REPEATS_MAX);
   }
 
   private static Operand infix(Operand a, String symbol, Operand b, Kind kind) {

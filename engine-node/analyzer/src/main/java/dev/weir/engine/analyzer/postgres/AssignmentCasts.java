@@ -2,13 +2,11 @@ package dev.weir.engine.analyzer.postgres;
 
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.SqlSlice;
-import dev.weir.sql.Token;
 import dev.weir.sql.TokenSpan;
 import dev.weir.sql.TypeName;
 import dev.weir.types.SqlType;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +30,6 @@ final class AssignmentCasts {
       Pattern.compile("(?i)[-+]?\\s*[\\d.]+(e-\\d+)?|'?-?[$\\w.]+'?::(numeric|decimal)[(\\d, )]*");
 
   private static final List<String> CONSTANTS = List.of("NULL", "TRUE", "FALSE");
-  private static final List<String> CONSTANT_KEYWORDS = List.of("ARRAY", "AS", "CAST", "NULL");
 
   private AssignmentCasts() {}
 
@@ -42,7 +39,7 @@ final class AssignmentCasts {
       case INTEGER -> INTEGER.matcher(text).matches();
       case BOOLEAN -> BOOLEAN.matcher(text).matches();
       case DATE, TIME, TIMESTAMP -> ISO.matcher(text).matches();
-      case FLOATING -> !FloatRange.isOutside(text, holdsReals(type));
+      case FLOATING -> !FloatRange.REAL.isExceededBy(text);
       case BINARY, INTERVAL -> false;
       case LIST -> !text.stripLeading().startsWith("{");
       default -> true;
@@ -63,9 +60,8 @@ final class AssignmentCasts {
       return printsAlike(from.name());
     }
     return switch (SqlType.of(to).family()) {
-      case INTEGER, BOOLEAN, DATE, TIME, TIMESTAMP, BINARY -> !isText(from);
-      case FLOATING -> !isText(from) && !narrows(from, to);
-      default -> !narrows(from, to);
+      case INTEGER, FLOATING, BOOLEAN, DATE, TIME, TIMESTAMP, BINARY -> !isText(from);
+      default -> true;
     };
   }
 
@@ -107,52 +103,11 @@ final class AssignmentCasts {
     return !EXACT.matcher(FragmentRewriter.unwrap(value.tokens()).text()).matches();
   }
 
-  /**
-   * Returns whether a computed value needs a cast to a float or an array of floats, in which it may
-   * become 0 or infinite. Constants within the range, and parameters of the type real, need none.
-   */
-  static boolean mayLeaveRange(SqlSlice value, TypeName target) {
-    if (elementOf(target).family() != SqlType.Family.FLOATING) {
-      return false;
-    }
-    boolean real = holdsReals(target);
-    TokenSpan tokens = value.tokens();
-    return tokens.stream().anyMatch(token -> FloatRange.isOutside(token.value(), real))
-        || (real && !IntStream.range(0, tokens.size()).allMatch(i -> isPartOfReal(tokens, i)));
-  }
-
-  private static boolean isPartOfReal(TokenSpan tokens, int index) {
-    Token token = tokens.get(index);
-    return switch (token.kind()) {
-      case NUMBER -> true;
-      case STRING -> FloatRange.isFloat(token.value());
-      case PARAMETER -> tokens.is(index + 1, "AS", "REAL");
-      case SYMBOL -> token.isSymbolIn("-(),[]:");
-      default ->
-          token.isWordIn(CONSTANT_KEYWORDS)
-              || tokens.is(index - 1, ":")
-              || tokens.is(index - 1, "AS");
-    };
-  }
-
-  static boolean holdsReals(@Nullable TypeName type) {
-    return type != null && elementOf(type) == SqlType.FLOAT;
-  }
-
-  private static SqlType elementOf(TypeName type) {
-    return type.isList() ? elementOf(type.member(0)) : SqlType.of(type);
-  }
-
-  private static boolean narrows(TypeName from, TypeName to) {
-    return elementOf(from) == SqlType.DOUBLE && holdsReals(to);
-  }
-
   /** Returns whether a column of a query needs a cast to the type of its target. */
   static boolean needsCast(String selected, TypeName target) {
     return isText(target)
         ? !printsAlike(selected)
-        : narrows(TypeName.parseLenient(selected), target)
-            || (isDecimal(target) && SqlType.of(selected).family() == SqlType.Family.FLOATING);
+        : isDecimal(target) && SqlType.of(selected).family() == SqlType.Family.FLOATING;
   }
 
   /** Returns whether an upsert assigns a column its own new value, which has its type already. */
@@ -168,6 +123,6 @@ final class AssignmentCasts {
     if (type.isList()) {
       return nameOf(type.member(0)) + "[]";
     }
-    return isText(type) ? "text" : holdsReals(type) ? "real" : type.name();
+    return isText(type) ? "text" : SqlType.of(type) == SqlType.FLOAT ? "real" : type.name();
   }
 }

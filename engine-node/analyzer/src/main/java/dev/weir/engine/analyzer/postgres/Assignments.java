@@ -121,11 +121,7 @@ public final class Assignments {
     List<String> names = insert.columns();
     if (IntStream.range(0, byPosition.size())
         .mapToObj(i -> findType(names, i))
-        .noneMatch(
-            type ->
-                AssignmentCasts.isText(type)
-                    || AssignmentCasts.isDecimal(type)
-                    || AssignmentCasts.holdsReals(type))) {
+        .noneMatch(type -> AssignmentCasts.isText(type) || AssignmentCasts.isDecimal(type))) {
       return;
     }
     String query = insert.query().text();
@@ -218,11 +214,14 @@ public final class Assignments {
       loadColumns();
       castString(value.text(), value.offset(), type.get());
     } else if (AssignmentCasts.isComputed(value)) {
+      if (AssignmentCasts.isScientific(value.text())) {
+        // Rows of plain literals are not rewritten, so no later step checks this one.
+        FloatRange.DOUBLE.requireInside(FragmentRewriter.unwrap(value.tokens()).compact());
+      }
       loadColumns();
       TypeName target = type.get();
       if (target != null
           && (AssignmentCasts.isText(target)
-              || AssignmentCasts.mayLeaveRange(value, target)
               || (AssignmentCasts.isInteger(target) && AssignmentCasts.isScientific(value.text()))
               || (AssignmentCasts.isDecimal(target) && AssignmentCasts.mayBeFloat(value)))) {
         enclose(value, "(", ")::" + AssignmentCasts.nameOf(target) + " ");

@@ -6,6 +6,7 @@ import dev.weir.engine.analyzer.syntax.Fragment;
 import dev.weir.engine.analyzer.syntax.Operator;
 import java.math.BigDecimal;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Rewrites casts and typed literals. A cast of a parameter stays, so that its type is inferred. */
 final class Casts {
@@ -79,8 +80,8 @@ final class Casts {
     if (text == null && !value.kind().isUntyped()) {
       if (kind(name) == Kind.TEXT) {
         value = value.in("pg_op_texts", Kind.OTHER);
-      } else if (isFloat(name)) {
-        value = FloatRange.checkArrayCast(value, name.equals("float4"));
+      } else if (findRange(name) instanceof FloatRange range && value.kind() == Kind.UNKNOWN) {
+        value = range.checkArrayCast(value);
       }
     }
     Fragment list = value.sql().cast(translation.get(type).sql());
@@ -90,8 +91,12 @@ final class Casts {
         Kind.OTHER);
   }
 
-  private static boolean isFloat(String type) {
-    return type.equals("float4") || type.equals("float8");
+  private static @Nullable FloatRange findRange(String type) {
+    return switch (type) {
+      case "float4" -> FloatRange.REAL;
+      case "float8" -> FloatRange.DOUBLE;
+      default -> null;
+    };
   }
 
   private static boolean isConstructor(Expr expression) {
@@ -104,8 +109,8 @@ final class Casts {
   private Operand scalar(Operand value, Expr.TypeName type, boolean typedLiteral) {
     String name = types.internalName(type);
     Fragment target = translation.get(type).sql();
-    if (isFloat(name)) {
-      Operand checked = FloatRange.checkCast(value, name.equals("float4"));
+    if (findRange(name) instanceof FloatRange range) {
+      Operand checked = range.checkCast(value);
       return checked.with(checked.sql().cast(target), kind(name));
     }
     Kind from = value.kind();

@@ -116,7 +116,7 @@ final class ExpressionRules {
       case NULL_LITERAL -> Operand.of(rebuilt, Kind.NULL);
       case BOOLEAN -> Operand.of(rebuilt, Kind.OTHER);
       case INTEGER, NUMERIC -> {
-        FloatRange.requireInside(literal.text(), false);
+        FloatRange.DOUBLE.requireInside(literal.text());
         Operand number = Operand.findNumber(literal.text());
         yield number == null ? Operand.of(rebuilt) : number;
       }

@@ -8,25 +8,25 @@ import dev.weir.engine.analyzer.syntax.Fragment;
 import java.util.regex.Pattern;
 
 /**
- * Refuses the conversions to a float that overflow or underflow, for which DuckDB returns an
- * infinity or 0. The macros are in {@code floats.sql}. Stateless.
+ * The range of a floating-point type. DuckDB reads the text of a larger number as an infinity,
+ * whereas PostgreSQL fails. The macros are in {@code floats.sql}.
  */
-final class FloatRange {
+enum FloatRange {
+  REAL("real", "FLOAT", "3.4e38"),
+  DOUBLE("double precision", "DOUBLE", "1.7e308");
+
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?+(\\d++\\.?+\\d*+|\\.\\d++)([eE][+-]?+\\d++)?+");
-  private static final Pattern NONZERO = Pattern.compile("[+-]?+[0.]*+[1-9]");
   private static final Pattern SPECIAL = Pattern.compile("(?i)[+-]?+(nan|inf|infinity)");
 
-  private FloatRange() {}
+  private final String postgresName;
+  private final String engineName;
+  private final String maximum;
 
-  /** Returns whether a text is a number outside the range of a real, or else of a double. */
-  static boolean isOutside(String text, boolean real) {
-    String number = text.strip();
-    if (!NUMBER.matcher(number).matches() || !NONZERO.matcher(number).lookingAt()) {
-      return false;
-    }
-    double value = real ? Float.parseFloat(number) : Double.parseDouble(number);
-    return value == 0 || Double.isInfinite(value);
+  FloatRange(String postgresName, String engineName, String maximum) {
+    this.postgresName = postgresName;
+    this.engineName = engineName;
+    this.maximum = maximum;
   }
 
   /** Returns whether a text is a valid input of a float, regardless of its range. */
@@ -34,43 +34,39 @@ final class FloatRange {
     return NUMBER.matcher(text.strip()).matches() || SPECIAL.matcher(text.strip()).matches();
   }
 
-  static void requireInside(String text, boolean real) {
-    if (isOutside(text, real)) {
-      String message =
-          FunctionException.quote(text)
-              + " is out of range for type "
-              + (real ? "real" : "double precision");
+  boolean isExceededBy(String text) {
+    String number = text.strip();
+    return NUMBER.matcher(number).matches()
+        && Double.isInfinite(this == REAL ? Float.parseFloat(number) : Double.parseDouble(number));
+  }
+
+  void requireInside(String text) {
+    if (isExceededBy(text)) {
+      String message = FunctionException.quote(text) + " is out of range for type " + postgresName;
       throw new WeirException(
           ErrorCode.VALUE_ERROR,
           new FunctionException(FunctionException.OUT_OF_RANGE, message).withSqlState(message),
-          real ? "Use double precision." : "Use a magnitude from 5e-324 to 1.7e308.");
+          "Use a magnitude of at most " + maximum + ", or 'Infinity'.");
     }
   }
 
-  /** Returns the operand of a cast to a real, or else to a double. */
-  static Operand checkCast(Operand value, boolean real) {
+  /** Returns the operand of a cast to this type. */
+  Operand checkCast(Operand value) {
     String text = value.string();
     if (text != null) {
-      requireInside(text, real);
-      return value;
+      requireInside(text);
     }
-    boolean unsafe =
-        switch (value.kind()) {
-          case UNKNOWN, TEXT, JSON -> true;
-          case DOUBLE -> real;
-          default -> false;
-        };
-    return unsafe
-        ? Operand.guarded("pg_op_to_float", Kind.UNKNOWN, value, Operand.of(nullOf(real)))
+    return value.kind() == Kind.UNKNOWN || value.kind() == Kind.TEXT || value.kind() == Kind.JSON
+        ? Operand.guarded("pg_op_to_float", Kind.UNKNOWN, value, Operand.of(target()))
         : value;
   }
 
-  /** Returns the operand of a cast to an array of reals, or else of doubles. */
-  static Operand checkArrayCast(Operand value, boolean real) {
-    return value.with(Fragment.call("pg_op_to_floats", value.sql(), nullOf(real)), Kind.OTHER);
+  /** Returns the operand of a cast to an array of this type. */
+  Operand checkArrayCast(Operand value) {
+    return value.with(Fragment.call("pg_op_to_floats", value.sql(), target()), Kind.OTHER);
   }
 
-  private static Fragment nullOf(boolean real) {
-    return Fragment.NULL.cast(real ? Fragment.type("FLOAT") : Types.DOUBLE);
+  private Fragment target() {
+    return Fragment.NULL.cast(Fragment.type(engineName));
   }
 }

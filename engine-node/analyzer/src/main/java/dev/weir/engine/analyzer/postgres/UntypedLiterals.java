@@ -18,9 +18,6 @@ final class UntypedLiterals {
     if (text == null) {
       return value;
     }
-    if (other.kind().mayBeFloat() && FloatRange.isOutside(text, true)) {
-      return asFloat(value, other);
-    }
     Operand number = value.asNumber();
     if (number.kind() == Kind.NUMERIC
         && text.contains(".")
@@ -33,11 +30,6 @@ final class UntypedLiterals {
       case UNKNOWN, OTHER -> readByForm(text, value, other);
       default -> value;
     };
-  }
-
-  /** Casts a literal to the type of the other operand, and checks its range if that is a float. */
-  static Operand asFloat(Operand value, Operand other) {
-    return call("pg_op_float_literal", other, value.sql());
   }
 
   /** Reads a literal that is an array or a document if the other operand is one. */

@@ -104,7 +104,7 @@ public record IncrementalPlan(List<Merge> merges, @Nullable String obstacle) {
   /** PostgreSQL's dialect converts the type of a sum, and takes that type from a min or max. */
   private static Expr aggregateOf(Expr item) {
     return item instanceof Expr.Call call
-            && call.name().matches("pg_op_sum(_in_range)?")
+            && call.name().matches("pg_op_(sum|checked_(total|aggregate)(_once)?)")
             && !call.arguments().isEmpty()
             && call.arguments().getFirst() instanceof Expr.Call sum
             && sum.name().equals("sum")

@@ -43,29 +43,30 @@ CREATE MACRO acosd(x) AS weir_acosd(x);
 CREATE MACRO atand(x) AS atan(x) / atan(1) * 45;
 CREATE MACRO atan2d(y, x) AS atan2(y, x) / atan(1) * 45;
 
--- Outside of their domains, DuckDB's functions return NaN or an infinity.
+-- Outside of their domains, DuckDB's functions return NaN or an infinity. The lambdas bind a nested formula only once.
 CREATE MACRO weir_logarithm_operand(x) AS
-  CASE WHEN x::DOUBLE = 0 THEN weir_error('2201E', 'cannot take logarithm of zero')
-    WHEN x::DOUBLE < 0 THEN weir_error('2201E', 'cannot take logarithm of a negative number') ELSE x::DOUBLE END;
+  invoke(lambda _pg_x: CASE WHEN _pg_x = 0 THEN weir_error('2201E', 'cannot take logarithm of zero')
+    WHEN _pg_x < 0 THEN weir_error('2201E', 'cannot take logarithm of a negative number') ELSE _pg_x END, x::DOUBLE);
 CREATE MACRO weir_unit_operand(x) AS
-  CASE WHEN abs(x::DOUBLE) > 1 AND NOT isnan(x::DOUBLE) THEN weir_error('22003', 'input is out of range') ELSE x::DOUBLE END;
+  invoke(lambda _pg_x: CASE WHEN abs(_pg_x) > 1 AND NOT isnan(_pg_x) THEN weir_error('22003', 'input is out of range') ELSE _pg_x END, x::DOUBLE);
 CREATE MACRO pg_ln(x) AS ln(weir_logarithm_operand(x));
 CREATE MACRO pg_log10(x) AS log10(weir_logarithm_operand(x));
 CREATE MACRO pg_log(x) AS pg_log10(x),
   (base, x) AS CASE WHEN base::DOUBLE = 1 AND x IS NOT NULL THEN weir_error('22012', 'division by zero')
     ELSE weir_log(weir_logarithm_operand(base), weir_logarithm_operand(x)) END;
 CREATE MACRO pg_sqrt(x) AS
-  sqrt(CASE WHEN x::DOUBLE < 0 THEN weir_error('2201F', 'cannot take square root of a negative number') ELSE x::DOUBLE END);
+  invoke(lambda _pg_x: sqrt(CASE WHEN _pg_x < 0 THEN weir_error('2201F', 'cannot take square root of a negative number') ELSE _pg_x END), x::DOUBLE);
 CREATE MACRO pg_exp(x) AS
-  exp(CASE WHEN x::DOUBLE BETWEEN 709.782712893385 AND 1.7976931348623157e308
+  invoke(lambda _pg_x: exp(CASE WHEN _pg_x BETWEEN 709.782712893385 AND 1.7976931348623157e308
     THEN weir_error('22003', 'value out of range: overflow')
-    WHEN x::DOUBLE BETWEEN -1.7976931348623157e308 AND -745.1332191019412 THEN weir_error('22003', 'value out of range: underflow')
-    ELSE x::DOUBLE END);
-CREATE MACRO pg_degrees(x) AS invoke(lambda _pg_x: pg_op_float_scaling(degrees(_pg_x), _pg_x, 1), x::DOUBLE);
-CREATE MACRO pg_radians(x) AS invoke(lambda _pg_x: pg_op_float_scaling(radians(_pg_x), _pg_x, 1), x::DOUBLE);
+    WHEN _pg_x BETWEEN -1.7976931348623157e308 AND -745.1332191019412 THEN weir_error('22003', 'value out of range: underflow')
+    ELSE _pg_x END), x::DOUBLE);
+CREATE MACRO pg_degrees(x) AS invoke(lambda _pg_x: pg_op_checked_product(degrees(_pg_x), _pg_x, 1), x::DOUBLE);
+CREATE MACRO pg_radians(x) AS invoke(lambda _pg_x: pg_op_checked_product(radians(_pg_x), _pg_x, 1), x::DOUBLE);
 CREATE MACRO pg_power(a, b) AS weir_power(a, b);
 CREATE MACRO pg_pow(a, b) AS weir_power(a, b);
-CREATE MACRO weir_angle(x) AS CASE WHEN isinf(x::DOUBLE) THEN weir_error('22003', 'input is out of range') ELSE x::DOUBLE END;
+CREATE MACRO weir_angle(x) AS
+  invoke(lambda _pg_x: CASE WHEN isinf(_pg_x) THEN weir_error('22003', 'input is out of range') ELSE _pg_x END, x::DOUBLE);
 CREATE MACRO pg_sin(x) AS sin(weir_angle(x));
 CREATE MACRO pg_cos(x) AS cos(weir_angle(x));
 CREATE MACRO pg_tan(x) AS tan(weir_angle(x));

@@ -69,7 +69,7 @@ CREATE MACRO pg_op_shifted(x, span) AS
 
 CREATE MACRO pg_op_addition_as(tag STRUCT(instant_first BOOL), a, b) AS pg_op_shifted(a, b),
   (tag STRUCT(span_first BOOL), a, b) AS pg_op_shifted(b, a),
-  (tag STRUCT(floats BOOL), a, b) AS pg_op_float_addition(pg_op_operand(a, b) + pg_op_operand(b, a), a, b),
+  (tag STRUCT(floats BOOL), a, b) AS pg_op_checked_sum(a + b, a, b),
   (tag, a, b) AS pg_op_term(a, b) + pg_op_term(b, a);
 
 CREATE MACRO pg_op_addition_kind(types) AS
@@ -93,7 +93,7 @@ CREATE MACRO pg_op_difference_as(tag STRUCT(dates BOOL), a, b) AS
   (tag STRUCT(instants BOOL), a, b) AS timezone('UTC', a::TIMESTAMPTZ) - timezone('UTC', b::TIMESTAMPTZ),
   (tag STRUCT(shift BOOL), a, b) AS pg_op_shifted(a, -b),
   (tag STRUCT(times BOOL), a, b) AS to_microseconds(epoch_us(a) - epoch_us(b)),
-  (tag STRUCT(floats BOOL), a, b) AS pg_op_float_addition(pg_op_operand(a, b) - pg_op_operand(b, a), a, b),
+  (tag STRUCT(floats BOOL), a, b) AS pg_op_checked_sum(a - b, a, b),
   (tag, a, b) AS pg_op_term(a, b) - pg_op_term(b, a);
 
 CREATE MACRO pg_op_difference_kind(types) AS
@@ -124,33 +124,42 @@ CREATE MACRO pg_op_precise_product(a, b) AS weir_product(a::VARCHAR, b::VARCHAR)
 -- Leaves a small product to weir_product, which refuses it if rounding loses too much of it.
 CREATE MACRO pg_op_significant_product(product, a, b) AS
   invoke(lambda _pg_product, _pg_x, _pg_y:
-    CASE WHEN abs(_pg_product) < 0.0000001 AND _pg_x <> 0 AND _pg_y <> 0 THEN pg_op_precise_product(_pg_x, _pg_y) ELSE _pg_product END,
+    CASE WHEN abs(_pg_product) < 0.0000000000001 AND _pg_x <> 0 AND _pg_y <> 0 THEN pg_op_precise_product(_pg_x, _pg_y) ELSE _pg_product END,
     product, a, b);
 
 CREATE MACRO pg_op_product_as(tag STRUCT(long BOOL), a, b) AS pg_op_significant_product(pg_op_long_product(a, b), a, b),
   -- pg_op_long_product would round a factor with more than 18 decimal places.
   (tag STRUCT(precise BOOL), a, b) AS pg_op_precise_product(a, b),
-  (tag STRUCT(floats BOOL), a, b) AS pg_op_float_scaling(pg_op_operand(a, b) * pg_op_operand(b, a), a, b),
   -- DuckDB multiplies short decimals in 18 digits, of which a long fraction leaves too few.
   (tag STRUCT(wide BOOL), a, b) AS a * 1::DECIMAL(19, 0) * b,
-  (tag, a, b) AS pg_op_operand(a, b) * pg_op_operand(b, a);
+  (tag, a, b) AS a * b;
 
 CREATE MACRO pg_op_product_kind(a_type, b_type) AS
   CASE
     WHEN contains(a_type || b_type, 'INTERVAL') THEN 'other'
-    WHEN regexp_matches(a_type || b_type, 'DOUBLE|FLOAT') THEN 'floats'
     WHEN regexp_matches(a_type || b_type, ',(19|[23]\d)\)') THEN 'precise'
     WHEN pg_op_scale(a_type) + pg_op_scale(b_type) > 18 THEN 'long'
     WHEN (a_type || b_type) LIKE '%DECIMAL%' THEN 'wide'
     ELSE 'other' END;
 
--- Decimals of a small scale are the usual case, and this test for them binds much faster than pg_op_product_kind.
+-- Returns "matches" for a pattern of the operands' types, and otherwise "reals" or "doubles" for a floating-point result.
+-- No numeric type has a V in its name, unlike INTERVAL and VARCHAR.
+CREATE MACRO pg_op_factors_kind(types, type_pattern) AS
+  CASE
+    WHEN regexp_matches(types, type_pattern) THEN 'matches'
+    WHEN types = 'TUPLE(FLOAT, FLOAT)' THEN 'reals'
+    WHEN regexp_matches(types, '^TUPLE\((DOUBLE|FLOAT), [^V]*$|^TUPLE\([^V]*, (DOUBLE|FLOAT)\)$') THEN 'doubles'
+    ELSE 'other' END;
+
+-- Floats and decimals of a small scale are the usual cases, and the test for them binds much faster than pg_op_product_kind.
 CREATE MACRO pg_op_usual_product_as(tag STRUCT(matches BOOL), a, b) AS a * 1::DECIMAL(19, 0) * b,
+  (tag STRUCT(reals BOOL), a, b) AS pg_op_checked_product(a * b, a, b),
+  (tag STRUCT(doubles BOOL), a, b) AS pg_op_checked_product(a::DOUBLE * b::DOUBLE, a, b),
   (tag, a, b) AS pg_op_product_as(pg_op_tag(pg_op_product_kind(typeof([a]), typeof([b]))), a, b);
 
 CREATE MACRO pg_op_multiply_once(a, b) AS
   invoke(lambda _pg_a, _pg_b:
-    pg_op_usual_product_as(pg_op_tag_if((_pg_a, _pg_b), '^TUPLE\(DECIMAL\(\d+,\d\), (DECIMAL\(\d+,\d\)|INTEGER|BIGINT)'), _pg_a, _pg_b), a, b);
+    pg_op_usual_product_as(pg_op_tag(pg_op_factors_kind(typeof((_pg_a, _pg_b)), '^TUPLE\(DECIMAL\(\d+,\d\), (DECIMAL\(\d+,\d\)|INTEGER|BIGINT)')), _pg_a, _pg_b), a, b);
 
 CREATE MACRO pg_op_multiply_as(tag STRUCT(matches BOOL), a, b) AS pg_op_multiply_once(a, b), (tag, a, b) AS a * b;
 
@@ -166,21 +175,19 @@ CREATE MACRO pg_op_exact_quotient_as(tag STRUCT(matches BOOL), a, b) AS
     CASE WHEN b <> 0 THEN decimal_division(a::DECIMAL(38, 18), b::DECIMAL(19, 0), 18) ELSE weir_quotient(a::VARCHAR, b::VARCHAR)::DECIMAL(38, 18) END,
   (tag, a, b) AS pg_op_decimal_quotient(a, b);
 
-CREATE MACRO pg_op_other_quotient_as(tag STRUCT(span BOOL), a, b) AS a / b,
-  (tag STRUCT(floats BOOL), a, b) AS pg_op_float_scaling(pg_op_operand(a, b) // pg_op_operand(b, a), a, b),
+CREATE MACRO pg_op_other_quotient_as(tag STRUCT(matches BOOL), a, b) AS a / b,
   (tag, a, b) AS a // b;
-
-CREATE MACRO pg_op_other_quotient_kind(types) AS
-  CASE WHEN types LIKE 'TUPLE(INTERVAL%' THEN 'span' WHEN regexp_matches(types, 'DOUBLE|FLOAT') THEN 'floats' ELSE 'other' END;
 
 -- A short decimal, or an epoch, divided by an integer needs no test of its size.
 CREATE MACRO pg_op_quotient_as(tag STRUCT(matches BOOL), a, b) AS
     pg_op_exact_quotient_as(pg_op_tag_if((a, b), '^TUPLE\(DECIMAL\((1?\d,\d|25,6)\), (INTEGER|BIGINT)'), a, b),
-  (tag, a, b) AS pg_op_other_quotient_as(pg_op_tag(pg_op_other_quotient_kind(typeof((a, b)))), a, b);
+  (tag STRUCT(reals BOOL), a, b) AS pg_op_checked_product(a // b, a, b),
+  (tag STRUCT(doubles BOOL), a, b) AS pg_op_divide_doubles(a, b),
+  (tag, a, b) AS pg_op_other_quotient_as(pg_op_tag_if(a, '^INTERVAL'), a, b);
 
 -- HUGEINT is the type of sum(bigint), which is numeric in PostgreSQL.
 CREATE MACRO pg_op_tag_if_numeric(a, b) AS
-  pg_op_tag_if((a, b), '^TUPLE\((DECIMAL\S*|U?HUGEINT), (DECIMAL|\w*INT\b|U?INTEGER)|^TUPLE\((\w*INT|U?INTEGER), (DECIMAL|U?HUGEINT)');
+  pg_op_tag(pg_op_factors_kind(typeof((a, b)), '^TUPLE\((DECIMAL\S*|U?HUGEINT), (DECIMAL|\w*INT\b|U?INTEGER)|^TUPLE\((\w*INT|U?INTEGER), (DECIMAL|U?HUGEINT)'));
 
 CREATE MACRO pg_op_divide_once(a, b) AS
   invoke(lambda _pg_a, _pg_b: pg_op_quotient_as(pg_op_tag_if_numeric(_pg_a, _pg_b), _pg_a, _pg_b), a, b);

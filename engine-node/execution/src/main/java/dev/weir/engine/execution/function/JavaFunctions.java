@@ -31,6 +31,21 @@ public final class JavaFunctions {
         },
         VARCHAR,
         VARCHAR);
+    add(
+        "finite",
+        DOUBLE,
+        a -> FloatChecks.finite(a.real(0), a.real(1), a.real(2)),
+        DOUBLE,
+        DOUBLE,
+        DOUBLE);
+    add(
+        "finite_nonzero",
+        DOUBLE,
+        a -> FloatChecks.finiteNonzero(a.real(0), a.real(1), a.real(2)),
+        DOUBLE,
+        DOUBLE,
+        DOUBLE);
+    add("infinity", DOUBLE, a -> FloatChecks.infinity(a.text(0), a.real(1)), VARCHAR, DOUBLE);
     add("power", DOUBLE, a -> MathFunctions.power(a.real(0), a.real(1)), DOUBLE, DOUBLE);
     add("log", DOUBLE, a -> MathFunctions.log(a.real(0), a.real(1)), DOUBLE, DOUBLE);
     add(

@@ -19,8 +19,11 @@ final class MathFunctions {
 
   private static final int QUOTIENT_SCALE = 18;
 
-  /** A rounded product has this many significant digits, as a quotient has decimal places. */
-  private static final int RELIABLE_DIGITS = 12;
+  /** The significant digits that a rounded product must retain, which are those of a real. */
+  private static final int PRODUCT_DIGITS_MIN = 6;
+
+  /** A numeric with more decimal places is assumed to be a rounded quotient. */
+  private static final int EXACT_PLACES_MAX = 12;
 
   private MathFunctions() {}
 
@@ -53,15 +56,17 @@ final class MathFunctions {
     BigDecimal b = decimal(right);
     BigDecimal exact = a.multiply(b);
     BigDecimal rounded = exact.setScale(QUOTIENT_SCALE, RoundingMode.HALF_UP);
-    if (rounded.compareTo(exact) != 0 && rounded.precision() < RELIABLE_DIGITS) {
-      // Statistics multiply small differences of quotients, and must not fail on rounding errors.
+    if (rounded.compareTo(exact) != 0 && rounded.precision() < PRODUCT_DIGITS_MIN) {
+      // Statistics multiply small differences of quotients, which may be mere rounding errors.
       boolean mayBeQuotient = a.scale() == QUOTIENT_SCALE || b.scale() == QUOTIENT_SCALE;
       if (!mayBeQuotient || (rounded.signum() == 0 && !looksRounded(a) && !looksRounded(b))) {
         throw new FunctionException(
             OUT_OF_RANGE,
             "the product of %s and %s needs more than %d decimal places"
                 .formatted(left, right, QUOTIENT_SCALE),
-            "Cast a factor to double precision.");
+            rounded.signum() == 0
+                ? "Cast a factor to double precision."
+                : "Cast a factor to numeric to accept the rounding, or to double precision.");
       }
     }
     return rounded.toPlainString();
@@ -69,7 +74,7 @@ final class MathFunctions {
 
   private static boolean looksRounded(BigDecimal factor) {
     return factor.scale() == QUOTIENT_SCALE
-        && factor.stripTrailingZeros().scale() > RELIABLE_DIGITS;
+        && factor.stripTrailingZeros().scale() > EXACT_PLACES_MAX;
   }
 
   private static String divide(String dividend, String divisor, int scale, RoundingMode rounding) {

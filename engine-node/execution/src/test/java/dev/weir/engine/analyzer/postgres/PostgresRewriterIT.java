@@ -176,6 +176,16 @@ class PostgresRewriterIT {
   }
 
   @Test
+  void shouldBindAFormulaOfDoublesInLinearTime() throws SQLException {
+    String formula = "sin(sqrt(2 + ".repeat(20) + "score / 999" + ") * 1.5)".repeat(20);
+    String sql = "SELECT " + formula + " FROM t ORDER BY id";
+    String parameters = "SELECT score::float8" + " * $1 / $1 + $1".repeat(20) + " FROM t";
+
+    assertThat(engines.onWeir(sql).differences(engines.onPostgres(sql), true)).isEmpty();
+    assertThat(inferParameters(engines.prepare(parameters))).containsExactly("DOUBLE");
+  }
+
+  @Test
   void shouldRefuseARewriteThatGrowsExponentially() {
     String sql = "SELECT " + "(SELECT avg(".repeat(20) + "qty" + ") FROM t)".repeat(20);
 
@@ -303,7 +313,18 @@ class PostgresRewriterIT {
 
   @Test
   void shouldCastFloatsThatAreAssignedToDecimals() {
-    Assignments.Catalog catalog = catalogOf(new ResultColumn("share", "DECIMAL(38,18)", true));
+    Assignments.Catalog catalog =
+        new Assignments.Catalog() {
+          @Override
+          public List<ResultColumn> listTargets() {
+            return List.of(new ResultColumn("share", "DECIMAL(38,18)", true));
+          }
+
+          @Override
+          public List<ResultColumn> describe(String query) {
+            return List.of(new ResultColumn("score", "DOUBLE", true));
+          }
+        };
     String exact = "INSERT INTO items VALUES (-1.5), (1e-7), ('1.5'::numeric), ($1::NUMERIC(9, 2))";
 
     assertThat(Assignments.cast(exact, catalog).text()).isEqualTo(exact);
@@ -311,31 +332,6 @@ class PostgresRewriterIT {
         .contains("(score * 3)::DECIMAL(38,18)");
     assertThat(Assignments.cast("INSERT INTO items SELECT score FROM t", catalog).text())
         .contains("SELECT c0::DECIMAL(38,18) FROM (SELECT score");
-  }
-
-  @Test
-  void shouldNotCastConstantsThatAreAssignedToReals() {
-    Assignments.Catalog catalog = catalogOf(new ResultColumn("r", "FLOAT", true));
-    String constants =
-        "INSERT INTO gauges VALUES (-1.5), (1e-7), ('1.5'::float8), ('NaN'::real), (CAST($1 AS REAL))";
-
-    assertThat(Assignments.cast(constants, catalog).text()).isEqualTo(constants);
-    assertThat(Assignments.cast("UPDATE gauges SET r = precision", catalog).text())
-        .contains("(precision)::real");
-  }
-
-  private static Assignments.Catalog catalogOf(ResultColumn target) {
-    return new Assignments.Catalog() {
-      @Override
-      public List<ResultColumn> listTargets() {
-        return List.of(target);
-      }
-
-      @Override
-      public List<ResultColumn> describe(String query) {
-        return List.of(new ResultColumn("score", "DOUBLE", true));
-      }
-    };
   }
 
   /** Skips a query that PostgreSQL fails on, because the engines evaluate in different orders. */

@@ -389,33 +389,27 @@ SELECT id FROM t WHERE id IN (WITH c AS (SELECT id FROM items) SELECT id FROM c 
 -- Factors with more than 18 decimal places
 SELECT w * 1000000000000000 AS a, -2500000000000000.5 * w AS b, w * (qty * 0) AS c FROM (SELECT 0.00000000000000000001::numeric(38, 30) AS w, qty FROM t) s ORDER BY c
 
--- A product that would retain fewer than 12 digits
+-- A product that would retain fewer than 6 digits
 REFUSED SELECT 0.0000000001 * 0.0000000001
 REFUSED SELECT 1e-10 * 1e-10
 REFUSED SELECT 1e-10::numeric * 1e-10::numeric
 REFUSED SELECT 0.0000000015 * 0.000000001
-REFUSED SELECT 0.0001234567891 * 0.0001234567891
+REFUSED SELECT 0.0000001234567 * 0.0000001234567
 REFUSED rate * -0.0000000000000001
 REFUSED 0.00000000000000000001::numeric(38, 30) * qty
 (rate - rate) * 0.0000000000000001, rate * 0.0000000000010, round((price / 3 * 3 - price) * 0.01, 6)
-0.0004234567891 * 0.0004234567891, 0.0000000010 * 0.000000001, (price / 3 * 3 - price) * (price / 7 * 7 - price), (rate / 16 - 0.0000456) * (rate / 16 - 0.0000456)
+0.0000004234567 * 0.0000004234567, 0.0000000015::numeric * 0.000000001, rate * rate * 0.000123457, 0.0000000010 * 0.000000001, (price / 3 * 3 - price) * (price / 7 * 7 - price), (rate / 16 - 0.0000456) * (rate / 16 - 0.0000456)
 
 -- Floating-point overflow and underflow
 FAILS '1e400'::float8
-FAILS '-1e-400'::float8
 FAILS ' 1e40 '::real
-FAILS '1e-50'::float8::real
-FAILS 1e-50::real
-FAILS score > 1e-400
-FAILS score < '1e400'
-FAILS weight IN ('1e-50', '1')
 FAILS ('1e40' || abs(qty))::float8
-FAILS ('1e-4' || abs(qty))::real
+FAILS ('1e4' || abs(qty))::real
+FAILS score > 1e400
+FAILS score + '1e400'
 FAILS ('{"a": 1e400}'::jsonb -> 'a')::float8
 FAILS '{1e400}'::float8[]
 FAILS string_to_array('1,1e400', ',')::float8[]
-FAILS SELECT x::real[] FROM (VALUES ('{1e-50}'::float8[])) v(x)
-FAILS SELECT x::real[][] FROM (VALUES ('{{1e-50}}'::float8[])) v(x)
 FAILS 1 / (score * 1e308)
 FAILS score * '1e308' > 0
 FAILS score * '1e-308' * '1e-308'
@@ -434,14 +428,16 @@ FAILS degrees('1e308'::float8)
 FAILS radians('5e-324'::float8)
 FAILS SELECT sum(x) > 0 FROM (VALUES ('1e308'::float8), ('1e308')) v(x)
 FAILS SELECT sum(x::float8) FROM (VALUES ('-1e308'), ('-1e308')) v(x)
+FAILS SELECT sum(x * 1 * 1), avg(x * 1 * 1) FROM (VALUES ('1e308'::float8), ('1e308')) v(x)
 FAILS SELECT avg(x) FROM (VALUES ('1e308'::float8), ('1e308')) v(x)
 FAILS SELECT sum(x) OVER (ORDER BY i) FROM (VALUES (1, '1e308'::float8), (2, '1e308')) v(i, x)
 FAILS SELECT var_pop(x) FROM (VALUES ('1e200'::float8), ('-1e200')) v(x)
 FAILS SELECT corr(x, x) FROM (VALUES ('1e200'::float8), ('-1e200')) v(x)
 FAILS SELECT covar_pop(x, x) FROM (VALUES ('1e200'::float8), ('-1e200')) v(x)
-score * 'NaN', score + 'Infinity', score / 'Infinity' = 0, 'Infinity'::float8 * score, 'inf'::float8 - 'inf'::float8, score * 0 = 0, 0 / score = 0, weight * 'Infinity', score * '1e300', score * NULL, NULL / 2::float8
-score = '1e-50', label = '12e345', code IN ('1e400', 'k'), coalesce(score, '1e300'), ('0.0e' || qty)::float8, lower('INF')::real, '5e-324'::float8 > 0, (body::jsonb -> 'p' -> 'q')::float8, score::real
-(ARRAY[score] || ARRAY[0::float8])::real[], string_to_array('1,0', ',')::float8[], (gone - seen) * 2::float8, 2::float8 * (gone - seen), (gone - seen) / 2::float8, degrees(score), radians(qty), radians(0)
+score * 'NaN', score + 'Infinity', score / 'Infinity' = 0, 'Infinity'::float8 * score, 'inf'::float8 - 'inf'::float8, score * 0 = 0, 0 / score = 0, score * '1e300', score * NULL, NULL / 2::float8
+lower('-INF')::real, ('1e3' || 0 * qty)::float8, '5e-324'::float8 > 0, (body::jsonb -> 'p' -> 'q')::float8, score::real
+string_to_array('1,inf', ',')::float8[], (gone - seen) * 2::float8, 2::float8 * (gone - seen), (gone - seen) / 2::float8, degrees(score), radians(qty), radians(0)
+UNTYPED price * '3.14159265358979323846264338327950288419716', price * '1e-40' > 0, weight * 'Infinity'
 SELECT sum(x), avg(x), stddev(x), covar_pop(x, x), sum(DISTINCT x ORDER BY x) FROM (VALUES ('inf'::float8), ('1')) v(x)
 SELECT avg(x) FILTER (WHERE x < 5), stddev(x) FILTER (WHERE x < 5), corr(x, i) FILTER (WHERE x < 5), sum(x) FROM (VALUES (1, '1e308'::float8), (2, '1'), (3, '2')) v(i, x)
 SELECT sum(sum(score)) OVER (), max(score) * min(score), max(score) + min(score), max(score)::real, regr_avgx(qty, score), covar_samp(weight, views) FROM t

@@ -169,12 +169,9 @@ record ExactType(PgType type, List<Integer> sizes) {
 
   private static @Nullable Float single(Object value) {
     Double real = real(value);
-    if (real == null) {
-      return null;
-    }
-    boolean overflows = Double.isFinite(real) && Math.abs(real) > Float.MAX_VALUE;
-    boolean underflows = real != 0 && real.floatValue() == 0;
-    return overflows || underflows ? null : Float.valueOf(real.floatValue());
+    return real == null || (Double.isFinite(real) && Math.abs(real) > Float.MAX_VALUE)
+        ? null
+        : Float.valueOf(real.floatValue());
   }
 
   private @Nullable BigDecimal decimal(Object value) {

@@ -34,7 +34,6 @@ public final class ValueDecoder {
   private static final int QUOTED_CHARACTERS_MAX = 60;
   private static final Pattern REAL =
       Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)(e[+-]?\\d++)?");
-  private static final Pattern NONZERO = Pattern.compile("[+-]?[0.]*+[1-9]");
 
   private final TemporalDecoder temporals;
   private final SqlDialect dialect;
@@ -195,16 +194,13 @@ public final class ValueDecoder {
     };
   }
 
-  private double real(String text, PgType type) {
+  private static double real(String text, PgType type) {
     if (!REAL.matcher(text).matches()) {
       return special(text);
     }
     double value = type == PgType.FLOAT4 ? Float.parseFloat(text) : Double.parseDouble(text);
     if (Double.isInfinite(value)) {
       throw new ArithmeticException("overflow");
-    }
-    if (value == 0 && dialect != SqlDialect.DUCKDB && NONZERO.matcher(text).lookingAt()) {
-      throw new ArithmeticException("underflow");
     }
     return value;
   }

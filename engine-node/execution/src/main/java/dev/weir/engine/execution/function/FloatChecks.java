@@ -1,0 +1,40 @@
+package dev.weir.engine.execution.function;
+
+import static dev.weir.engine.analyzer.function.FunctionException.OUT_OF_RANGE;
+import static dev.weir.engine.analyzer.function.FunctionException.quote;
+
+import dev.weir.engine.analyzer.function.FunctionException;
+import java.util.Locale;
+
+/** Returns a floating-point result unless it is due to an overflow or underflow. Stateless. */
+final class FloatChecks {
+  private static final String RESCALE = "Rescale the values, or compute with their logarithms.";
+
+  private FloatChecks() {}
+
+  static double finite(double result, double a, double b) {
+    if (!Double.isFinite(result) && Double.isFinite(a) && Double.isFinite(b)) {
+      throw new FunctionException(OUT_OF_RANGE, "value out of range: overflow", RESCALE);
+    }
+    return result;
+  }
+
+  /** Checks the product or quotient of operands that are not 0. */
+  static double finiteNonzero(double result, double a, double b) {
+    if (result == 0 && Double.isFinite(b)) {
+      throw new FunctionException(OUT_OF_RANGE, "value out of range: underflow", RESCALE);
+    }
+    return finite(result, a, b);
+  }
+
+  /** Checks the infinite result of a cast of text. */
+  static double infinity(String text, double result) {
+    if (!text.toLowerCase(Locale.ROOT).contains("inf")) {
+      throw new FunctionException(
+          OUT_OF_RANGE,
+          quote(text) + " is out of range for its floating-point type",
+          "A real holds up to 3.4e38, and a double precision up to 1.7e308.");
+    }
+    return result;
+  }
+}
