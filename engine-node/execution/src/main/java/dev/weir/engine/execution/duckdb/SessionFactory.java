@@ -215,7 +215,7 @@ final class SessionFactory {
    * Returns whether the footers of a statement's files are worth caching. DuckDB retains a footer
    * until it reaches its memory limit, even if the file was deleted.
    */
-  private static boolean readsLastingFiles(StatementPlan plan) {
+  private static boolean readsLongLivedFiles(StatementPlan plan) {
     long hourAgoMillis = Instant.now().minus(1, ChronoUnit.HOURS).toEpochMilli();
     for (ResolvedRelation relation : plan.resolution().relations().values()) {
       if (relation instanceof ResolvedTable table) {
@@ -246,7 +246,7 @@ final class SessionFactory {
           !plan.streamed().isEmpty()
               || plan.hot().values().stream().anyMatch(scan -> scan.externalSql() != null);
       ViewSetCache.Lease lease =
-          viewSets.acquire(template, namespace, singleUse, readsLastingFiles(plan));
+          viewSets.acquire(template, namespace, singleUse, readsLongLivedFiles(plan));
       EditedText named =
           text.replacing(statement.text().text(), ViewSetSql.DATABASE, lease.database());
       return new DuckSession(
