@@ -370,6 +370,9 @@ class PostgresDialectIT {
     assertThat(outcome(postgres, sql)).startsWith("22003").contains("overflow");
     assertThat(outcome(weir, "FROM overflowing")).startsWith("22003");
     assertThat(run(weir, sql)).isEqualTo("infinite: t");
+    assertThat(outcome(postgres, "SELECT ('x' || i)::float8 FROM n"))
+        .contains("'x7'")
+        .doesNotContain("_pg_");
   }
 
   @Test

@@ -28,7 +28,8 @@ public final class FunctionLibrary {
   /** The maximum number of arguments of a variadic function, as in PostgreSQL. */
   public static final int ARGUMENTS_MAX = 100;
 
-  private static final List<String> FILES =
+  /** The resources that define the macros. */
+  public static final List<String> FILES =
       List.of(
           "array.sql",
           "datetime.sql",

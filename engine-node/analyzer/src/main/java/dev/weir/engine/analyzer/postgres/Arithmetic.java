@@ -54,21 +54,29 @@ final class Arithmetic {
             && (other.kind() == Kind.INTERVAL
                 ? !text.matches("\\d{4}-\\d\\d?-\\d.*")
                 : symbol.equals("+") && text.matches("[^-]*\\d ?[a-zA-Z]+"));
-    return interval ? Operand.of(IntervalLiteral.parse(text), Kind.INTERVAL) : asNumber(value);
+    return interval
+        ? Operand.of(IntervalLiteral.parse(text), Kind.INTERVAL)
+        : asNumber(value, other);
   }
 
-  /** A quoted number that no decimal can represent is a double, as it is without the quotes. */
-  private static Operand asNumber(Operand value) {
+  /** A quoted number that no decimal can represent is a float, as it is without the quotes. */
+  private static Operand asNumber(Operand value, Operand other) {
     Operand number = value.asNumber();
     String text = number.string();
-    return text != null && FloatRange.isFloat(text)
-        ? Operand.of(FloatRange.DOUBLE.checkCast(number).sql().cast(Types.DOUBLE), Kind.DOUBLE)
-        : number;
+    if (text == null || !FloatRange.isFloat(text)) {
+      return number;
+    }
+    FloatRange.DOUBLE.requireInside(text);
+    if (other.kind() != Kind.UNKNOWN) {
+      return Operand.of(number.sql().cast(Types.DOUBLE), Kind.DOUBLE);
+    }
+    Fragment typed = Fragment.call("pg_op_float_literal", number.sql(), other.sql());
+    return new Operand(typed, Kind.UNKNOWN, null, Operand.REPEATS_MAX);
   }
 
   static Operand multiply(Operand left, Operand right) {
-    Operand a = asNumber(left);
-    Operand b = asNumber(right);
+    Operand a = asNumber(left, right);
+    Operand b = asNumber(right, left);
     if (a.kind() == Kind.INTERVAL || b.kind() == Kind.INTERVAL) {
       return infix(a, "*", b, Kind.INTERVAL);
     }
@@ -86,8 +94,8 @@ final class Arithmetic {
 
   /** Unlike {@code /}, DuckDB's {@code //} truncates integers, and fails on a divisor of zero. */
   static Operand divide(Operand left, Operand right) {
-    Operand a = asNumber(left);
-    Operand b = asNumber(right);
+    Operand a = asNumber(left, right);
+    Operand b = asNumber(right, left);
     if (a.kind() == Kind.INTERVAL) {
       return infix(a, "/", b, Kind.INTERVAL);
     }

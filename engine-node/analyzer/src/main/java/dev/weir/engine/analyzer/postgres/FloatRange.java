@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
  * whereas PostgreSQL fails. The macros are in {@code floats.sql}.
  */
 enum FloatRange {
-  REAL("real", "FLOAT", "3.4e38"),
-  DOUBLE("double precision", "DOUBLE", "1.7e308");
+  REAL("real", "FLOAT", "3.402e38"),
+  DOUBLE("double precision", "DOUBLE", "1.797e308");
 
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?+(\\d++\\.?+\\d*+|\\.\\d++)([eE][+-]?+\\d++)?+");

@@ -14,16 +14,16 @@ CREATE MACRO make_interval(years := 0, months := 0, weeks := 0, days := 0, hours
     hours::BIGINT * 3600000000 + mins::BIGINT * 60000000 + (secs::DOUBLE * 1000000)::BIGINT);
 
 CREATE MACRO justify_hours(duration) AS
-  list_transform([duration::INTERVAL], lambda i: weir_interval(weir_months(i),
-    (datepart('day', i)::HUGEINT * 86400000000 + weir_micros(i)) // 86400000000,
-    (datepart('day', i)::HUGEINT * 86400000000 + weir_micros(i)) % 86400000000))[1];
+  list_transform([duration::INTERVAL], lambda _pg_i: weir_interval(weir_months(_pg_i),
+    (datepart('day', _pg_i)::HUGEINT * 86400000000 + weir_micros(_pg_i)) // 86400000000,
+    (datepart('day', _pg_i)::HUGEINT * 86400000000 + weir_micros(_pg_i)) % 86400000000))[1];
 CREATE MACRO justify_days(duration) AS
-  list_transform([duration::INTERVAL], lambda i: weir_interval((weir_months(i) * 30 + datepart('day', i)) // 30,
-    (weir_months(i) * 30 + datepart('day', i)) % 30, weir_micros(i)))[1];
+  list_transform([duration::INTERVAL], lambda _pg_i: weir_interval((weir_months(_pg_i) * 30 + datepart('day', _pg_i)) // 30,
+    (weir_months(_pg_i) * 30 + datepart('day', _pg_i)) % 30, weir_micros(_pg_i)))[1];
 CREATE MACRO justify_interval(duration) AS
   list_transform(
-    list_transform([duration::INTERVAL], lambda i: (weir_months(i) * 30 + datepart('day', i))::HUGEINT * 86400000000 + weir_micros(i)),
-    lambda micros: weir_interval(micros // 2592000000000, micros % 2592000000000 // 86400000000, micros % 86400000000))[1];
+    list_transform([duration::INTERVAL], lambda _pg_i: (weir_months(_pg_i) * 30 + datepart('day', _pg_i))::HUGEINT * 86400000000 + weir_micros(_pg_i)),
+    lambda _pg_micros: weir_interval(_pg_micros // 2592000000000, _pg_micros % 2592000000000 // 86400000000, _pg_micros % 86400000000))[1];
 
 -- Converts x to the timestamp type that also holds the other value. Without a TIMESTAMP, PostgreSQL prefers TIMESTAMPTZ.
 CREATE MACRO weir_instant(x, other) AS

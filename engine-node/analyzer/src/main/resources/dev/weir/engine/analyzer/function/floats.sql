@@ -5,12 +5,12 @@
 -- Operators
 
 CREATE MACRO pg_op_checked_sum(result, a, b) AS
-  invoke(lambda _pg_r, _pg_x, _pg_y: CASE WHEN isinf(_pg_r) THEN weir_finite(_pg_r, _pg_x, _pg_y)::FLOAT ELSE _pg_r END, result, a, b);
+  invoke(lambda _pg_r, _pg_x, _pg_y: CASE WHEN isinf(_pg_r) THEN weir_require_finite(_pg_r, _pg_x, _pg_y)::FLOAT ELSE _pg_r END, result, a, b);
 
 -- Also checks a quotient. Only 0, an infinity and NaN give NaN when divided by themselves.
 CREATE MACRO pg_op_checked_product(result, a, b) AS
   invoke(lambda _pg_r, _pg_x, _pg_y:
-    CASE WHEN isnan(_pg_r / _pg_r) AND _pg_x <> 0 AND _pg_y <> 0 THEN weir_finite_nonzero(_pg_r, _pg_x, _pg_y)::FLOAT ELSE _pg_r END,
+    CASE WHEN isnan(_pg_r / _pg_r) AND _pg_x <> 0 AND _pg_y <> 0 THEN weir_require_nonzero(_pg_r, _pg_x, _pg_y)::FLOAT ELSE _pg_r END,
     result, a, b);
 
 -- For two numbers, of which one is known to be a double.
@@ -24,7 +24,7 @@ CREATE MACRO pg_op_multiply_doubles(a, b) AS
   invoke(lambda _pg_a, _pg_b: pg_op_checked_product(_pg_a * _pg_b, _pg_a, _pg_b), a::DOUBLE, b::DOUBLE);
 
 CREATE MACRO pg_op_divide_doubles(a, b) AS
-  invoke(lambda dividend, divisor: pg_op_checked_product(dividend // divisor, dividend, divisor), a::DOUBLE, b::DOUBLE);
+  invoke(lambda _pg_a, _pg_b: pg_op_checked_product(_pg_a // _pg_b, _pg_a, _pg_b), a::DOUBLE, b::DOUBLE);
 
 -- For a double and an operand that may be an interval. The names tell RoundedUnions that the result is not a decimal.
 CREATE MACRO pg_op_multiply_by_double(a, b) AS pg_op_multiply_once(a, b);
@@ -34,7 +34,7 @@ CREATE MACRO pg_op_divide_by_double(a, b) AS pg_op_divide_once(a, b);
 -- Checks a sum or difference with a parameter, whose type DuckDB infers only beside its own operator. The other operand is
 -- not repeated: the sum can overflow only if the parameter is large.
 CREATE MACRO pg_op_parameter_check_as(tag STRUCT(matches BOOL), result, parameter) AS
-    CASE WHEN isinf(result) AND abs(parameter::DOUBLE) > 1e31 THEN weir_finite(result, parameter, 0)::FLOAT ELSE result END,
+    CASE WHEN isinf(result) AND abs(parameter::DOUBLE) > 1e31 THEN weir_require_finite(result, parameter, 0)::FLOAT ELSE result END,
   (tag, result, parameter) AS result;
 
 CREATE MACRO pg_op_parameter_sum_once(result, parameter) AS
@@ -49,8 +49,11 @@ CREATE MACRO pg_op_parameter_sum(result, parameter) AS
 -- Casts of text, which DuckDB reads as an infinity if the number is too large. The target is a NULL of the type of the cast.
 
 CREATE MACRO pg_op_read_float(written, target) AS
-  invoke(lambda _pg_r, _pg_text: CASE WHEN isinf(_pg_r) THEN weir_infinity(_pg_text, _pg_r)::FLOAT ELSE _pg_r END,
+  invoke(lambda _pg_r, _pg_text: CASE WHEN isinf(_pg_r) THEN weir_require_infinity(_pg_text, _pg_r)::FLOAT ELSE _pg_r END,
     cast_to_type(written, target), written::VARCHAR);
+
+-- A quoted operand such as 'NaN', which is a real only beside a real.
+CREATE MACRO pg_op_float_literal(written, other) AS pg_op_read_float(written, pg_op_operand(NULL::FLOAT, other));
 
 CREATE MACRO pg_op_float_input_as(tag STRUCT(matches BOOL), x, target) AS pg_op_read_float(x, target), (tag, x, target) AS x;
 
@@ -71,7 +74,7 @@ CREATE MACRO pg_op_to_floats(x, target) AS
 -- Aggregates. The peak is the maximum magnitude of the inputs.
 
 -- Raises the error in a branch of any type, as weir_error does.
-CREATE MACRO pg_op_overflow() AS from_json(weir_finite('Infinity', 0, 0)::VARCHAR, '"NULL"');
+CREATE MACRO pg_op_overflow() AS from_json(weir_require_finite('Infinity', 0, 0)::VARCHAR, '"NULL"');
 
 -- Widens an integer as pg_op_sum does, so that the smallest integer has a magnitude too.
 CREATE MACRO pg_op_magnitude(x) AS abs(coalesce(replace_type(x, NULL::BIGINT, NULL::HUGEINT), 0::BIGINT));
@@ -81,13 +84,15 @@ CREATE MACRO pg_op_checked_aggregate(result, peak) AS
   CASE WHEN typeof(peak) = 'DOUBLE' AND NOT isfinite(result::DOUBLE) AND isfinite(peak::DOUBLE)
     THEN pg_op_overflow() ELSE result END;
 
+CREATE MACRO pg_op_peak_of_doubles(peak) AS CASE WHEN typeof(peak) = 'DOUBLE' THEN peak END;
+
 CREATE MACRO pg_op_checked_aggregate_once(result, peak) AS
-  invoke(lambda _pg_r, _pg_peak: pg_op_checked_aggregate(_pg_r, _pg_peak), result, peak);
+  invoke(lambda _pg_r, _pg_peak: pg_op_checked_aggregate(_pg_r, _pg_peak), result, pg_op_peak_of_doubles(peak));
 
 CREATE MACRO pg_op_checked_total(total, peak) AS cast_to_type(pg_op_checked_aggregate(total, peak), peak + 0);
 
 CREATE MACRO pg_op_checked_total_once(total, peak) AS
-  invoke(lambda _pg_r, _pg_peak: pg_op_checked_total(_pg_r, _pg_peak), total, peak);
+  invoke(lambda _pg_r, _pg_peak: pg_op_checked_total(_pg_r, _pg_peak), total, pg_op_peak_of_doubles(peak));
 
 CREATE MACRO pg_op_pair_magnitude(y, x) AS abs(y::DOUBLE) / 2 + abs(x::DOUBLE) / 2;
 

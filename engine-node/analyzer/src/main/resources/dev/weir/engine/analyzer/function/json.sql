@@ -3,10 +3,10 @@
 
 -- The lambda function names the argument, so that nested calls do not multiply it.
 CREATE MACRO weir_json_text(x) AS
-  list_transform([x], lambda content:
-    CASE WHEN typeof(content) IN ('JSON', 'BOOLEAN') OR weir_is_integer(content) THEN content::VARCHAR
-      WHEN typeof(content) = 'VARCHAR' AND NOT regexp_matches(content::VARCHAR, '[\x0b\x0e-\x1f]') THEN to_json(content)::VARCHAR
-      ELSE weir_convert_json(to_json(replace_type(content, NULL::JSON, NULL::VARCHAR)), typeof(content)) END)[1];
+  list_transform([x], lambda _pg_content:
+    CASE WHEN typeof(_pg_content) IN ('JSON', 'BOOLEAN') OR weir_is_integer(_pg_content) THEN _pg_content::VARCHAR
+      WHEN typeof(_pg_content) = 'VARCHAR' AND NOT regexp_matches(_pg_content::VARCHAR, '[\x0b\x0e-\x1f]') THEN to_json(_pg_content)::VARCHAR
+      ELSE weir_convert_json(to_json(replace_type(_pg_content, NULL::JSON, NULL::VARCHAR)), typeof(_pg_content)) END)[1];
 CREATE MACRO weir_json_element(x) AS coalesce(weir_json_text(x), 'null');
 CREATE MACRO weir_json_key(element) AS
   CASE WHEN starts_with(element, '"') THEN element
@@ -17,8 +17,8 @@ CREATE MACRO weir_json_list(elements) AS list_aggr(elements, 'string_agg', ', ')
 CREATE MACRO weir_json_array(elements) AS '[' || coalesce(weir_json_list(elements), '') || ']';
 CREATE MACRO weir_json_object(elements, element_count) AS
   CASE WHEN element_count % 2 = 1 THEN weir_error('22023', 'argument list must have even number of elements')
-    ELSE '{' || coalesce(list_aggr(list_transform(elements, lambda element, i:
-      CASE WHEN i % 2 = 0 THEN ' : ' || element WHEN i = 1 THEN weir_json_key(element) ELSE ', ' || weir_json_key(element) END),
+    ELSE '{' || coalesce(list_aggr(list_transform(elements, lambda _pg_element, _pg_i:
+      CASE WHEN _pg_i % 2 = 0 THEN ' : ' || _pg_element WHEN _pg_i = 1 THEN weir_json_key(_pg_element) ELSE ', ' || weir_json_key(_pg_element) END),
       'string_agg', ''), '') || '}' END;
 
 CREATE MACRO pg_jsonb(document) AS weir_jsonb(document::VARCHAR)::JSON;
@@ -33,29 +33,29 @@ CREATE MACRO pg_json_build_object(...) AS weir_json_object([weir_json_element(..
 CREATE MACRO pg_jsonb_build_object(...) AS pg_jsonb(weir_json_object([weir_json_element(...)]::VARCHAR[], #count));
 CREATE MACRO pg_json_object(texts) AS
   CASE WHEN weir_depth(texts) > 1 THEN weir_error('0A000', 'json_object supports only one dimension: pass the keys and the values as two arrays')
-    WHEN texts IS NOT NULL THEN weir_json_object(list_transform(texts::VARCHAR[], lambda item: weir_json_element(item)), len(texts::VARCHAR[]))::JSON END,
+    WHEN texts IS NOT NULL THEN weir_json_object(list_transform(texts::VARCHAR[], lambda _pg_item: weir_json_element(_pg_item)), len(texts::VARCHAR[]))::JSON END,
   (names, texts) AS
   CASE WHEN len(names::VARCHAR[]) <> len(texts::VARCHAR[]) THEN weir_error('2202E', 'mismatched array dimensions')
     WHEN names IS NOT NULL AND texts IS NOT NULL THEN weir_json_object(flatten(list_transform(list_zip(names::VARCHAR[], texts::VARCHAR[]),
-      lambda pair: [weir_json_element(pair[1]), weir_json_element(pair[2])])), 0)::JSON END;
+      lambda _pg_pair: [weir_json_element(_pg_pair[1]), weir_json_element(_pg_pair[2])])), 0)::JSON END;
 CREATE MACRO jsonb_object(texts) AS pg_jsonb(pg_json_object(texts)), (names, texts) AS pg_jsonb(pg_json_object(names, texts));
 
 -- The aggregates take the result of DuckDB's list; see LibraryCalls. PostgreSQL starts a new line for a row or an array.
 CREATE MACRO pg_json_agg(items) AS
-  ('[' || list_aggr(list_transform(items, lambda item, i:
-    CASE WHEN i > 1 AND item IS NOT NULL AND regexp_matches(typeof(item), '^(STRUCT|TUPLE)|\]$') THEN chr(10) || ' ' ELSE '' END
-      || weir_json_element(item)), 'string_agg', ', ') || ']')::JSON;
+  ('[' || list_aggr(list_transform(items, lambda _pg_item, _pg_i:
+    CASE WHEN _pg_i > 1 AND _pg_item IS NOT NULL AND regexp_matches(typeof(_pg_item), '^(STRUCT|TUPLE)|\]$') THEN chr(10) || ' ' ELSE '' END
+      || weir_json_element(_pg_item)), 'string_agg', ', ') || ']')::JSON;
 CREATE MACRO pg_jsonb_agg(items) AS
-  ('[' || weir_json_list(list_transform(items, lambda item: weir_jsonb(weir_json_element(item)))) || ']')::JSON;
+  ('[' || weir_json_list(list_transform(items, lambda _pg_item: weir_jsonb(weir_json_element(_pg_item)))) || ']')::JSON;
 CREATE MACRO pg_json_member(name, content) AS [weir_json_element(name), weir_json_element(content)];
 CREATE MACRO pg_json_object_agg(members) AS
-  ('{ ' || weir_json_list(list_transform(members, lambda pair: weir_json_key(pair[1]) || ' : ' || pair[2])) || ' }')::JSON;
+  ('{ ' || weir_json_list(list_transform(members, lambda _pg_pair: weir_json_key(_pg_pair[1]) || ' : ' || _pg_pair[2])) || ' }')::JSON;
 CREATE MACRO pg_jsonb_object_agg(members) AS pg_jsonb(pg_json_object_agg(members));
 
 CREATE MACRO json_typeof(document) AS
-  list_transform([json_type(document::JSON)], lambda name:
-    CASE WHEN name = 'VARCHAR' THEN 'string' WHEN name IN ('OBJECT', 'ARRAY', 'BOOLEAN', 'NULL') THEN lower(name)
-      WHEN name IS NOT NULL THEN 'number' END)[1];
+  list_transform([json_type(document::JSON)], lambda _pg_name:
+    CASE WHEN _pg_name = 'VARCHAR' THEN 'string' WHEN _pg_name IN ('OBJECT', 'ARRAY', 'BOOLEAN', 'NULL') THEN lower(_pg_name)
+      WHEN _pg_name IS NOT NULL THEN 'number' END)[1];
 CREATE MACRO jsonb_typeof(document) AS json_typeof(document);
 CREATE MACRO pg_json_array_length(document) AS
   CASE WHEN json_type(document::JSON) <> 'ARRAY' THEN weir_error('22023', 'cannot get array length of a non-array')

@@ -30,9 +30,9 @@ CREATE MACRO width_bucket(operand, low, high, buckets) AS
     ELSE weir_decimal_bucket(operand::VARCHAR, low::VARCHAR, high::VARCHAR, buckets) END)::INTEGER,
   (operand, thresholds) AS
   invoke(lambda _pg_operand, _pg_thresholds:
-    CASE WHEN _pg_operand IS NOT NULL THEN len(list_filter(_pg_thresholds, lambda threshold:
-      CASE WHEN threshold IS NULL THEN weir_error('22004', 'thresholds array must not contain NULLs')
-        ELSE threshold <= _pg_operand END))::INTEGER END, weir_as_element(operand, thresholds), thresholds);
+    CASE WHEN _pg_operand IS NOT NULL THEN len(list_filter(_pg_thresholds, lambda _pg_threshold:
+      CASE WHEN _pg_threshold IS NULL THEN weir_error('22004', 'thresholds array must not contain NULLs')
+        ELSE _pg_threshold <= _pg_operand END))::INTEGER END, weir_as_element(operand, thresholds), thresholds);
 
 CREATE MACRO sind(x) AS weir_sind(x);
 CREATE MACRO cosd(x) AS weir_cosd(x);

@@ -30,7 +30,7 @@ CREATE MACRO pg_reverse(string) AS
 CREATE MACRO initcap(string) AS weir_initcap(string);
 CREATE MACRO pg_upper(string) AS
   invoke(lambda _pg_text: CASE WHEN contains(_pg_text, 'ß')
-    THEN array_to_string(list_transform(string_split(_pg_text, 'ß'), lambda piece: upper(piece)), 'ß') ELSE upper(_pg_text) END, string::VARCHAR);
+    THEN array_to_string(list_transform(string_split(_pg_text, 'ß'), lambda _pg_piece: upper(_pg_piece)), 'ß') ELSE upper(_pg_text) END, string::VARCHAR);
 CREATE MACRO normalize(string) AS nfc_normalize(string);
 
 CREATE MACRO pg_concat(...) AS concat(weir_output(...));

@@ -33,6 +33,11 @@ public final class DuckErrors {
       Pattern.compile("message=(Out of Memory Error: ArrowBuffer|std::bad_alloc)");
 
   private static final String HIDDEN_VALUE = "a value cannot be converted or computed";
+
+  /** Names the parameter of a lambda in Weir's macros, which is not one of the user's columns. */
+  private static final Pattern LAMBDA_SOURCE =
+      Pattern.compile(" when casting from source column _pg_\\w+$");
+
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]+)\"");
   private static final int SUGGESTED_LENGTH_MIN = 3;
 
@@ -85,7 +90,8 @@ public final class DuckErrors {
     }
     ErrorCode code = code(type, error, raw);
     // The first line is the error. Later lines list candidates, which become the hint.
-    String message = PATHS.matcher(raw.lines().findFirst().orElse(raw)).replaceAll("$1");
+    String line = LAMBDA_SOURCE.matcher(raw.lines().findFirst().orElse(raw)).replaceFirst("");
+    String message = PATHS.matcher(line).replaceAll("$1");
     if (hideValues && (code == ErrorCode.VALUE_ERROR || code == ErrorCode.TYPE_MISMATCH)) {
       message = HIDDEN_VALUE;
     }

@@ -12,7 +12,7 @@ final class FloatChecks {
 
   private FloatChecks() {}
 
-  static double finite(double result, double a, double b) {
+  static double requireFinite(double result, double a, double b) {
     if (!Double.isFinite(result) && Double.isFinite(a) && Double.isFinite(b)) {
       throw new FunctionException(OUT_OF_RANGE, "value out of range: overflow", RESCALE);
     }
@@ -20,20 +20,20 @@ final class FloatChecks {
   }
 
   /** Checks the product or quotient of operands that are not 0. */
-  static double finiteNonzero(double result, double a, double b) {
+  static double requireNonzero(double result, double a, double b) {
     if (result == 0 && Double.isFinite(b)) {
       throw new FunctionException(OUT_OF_RANGE, "value out of range: underflow", RESCALE);
     }
-    return finite(result, a, b);
+    return requireFinite(result, a, b);
   }
 
-  /** Checks the infinite result of a cast of text. */
-  static double infinity(String text, double result) {
+  /** Checks that a text which was cast to an infinite result denotes an infinity. */
+  static double requireInfinity(String text, double result) {
     if (!text.toLowerCase(Locale.ROOT).contains("inf")) {
       throw new FunctionException(
           OUT_OF_RANGE,
           quote(text) + " is out of range for its floating-point type",
-          "A real holds up to 3.4e38, and a double precision up to 1.7e308.");
+          "A real holds up to 3.402e38, and a double precision up to 1.797e308.");
     }
     return result;
   }

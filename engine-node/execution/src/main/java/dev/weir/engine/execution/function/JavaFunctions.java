@@ -32,20 +32,25 @@ public final class JavaFunctions {
         VARCHAR,
         VARCHAR);
     add(
-        "finite",
+        "require_finite",
         DOUBLE,
-        a -> FloatChecks.finite(a.real(0), a.real(1), a.real(2)),
+        a -> FloatChecks.requireFinite(a.real(0), a.real(1), a.real(2)),
         DOUBLE,
         DOUBLE,
         DOUBLE);
     add(
-        "finite_nonzero",
+        "require_nonzero",
         DOUBLE,
-        a -> FloatChecks.finiteNonzero(a.real(0), a.real(1), a.real(2)),
+        a -> FloatChecks.requireNonzero(a.real(0), a.real(1), a.real(2)),
         DOUBLE,
         DOUBLE,
         DOUBLE);
-    add("infinity", DOUBLE, a -> FloatChecks.infinity(a.text(0), a.real(1)), VARCHAR, DOUBLE);
+    add(
+        "require_infinity",
+        DOUBLE,
+        a -> FloatChecks.requireInfinity(a.text(0), a.real(1)),
+        VARCHAR,
+        DOUBLE);
     add("power", DOUBLE, a -> MathFunctions.power(a.real(0), a.real(1)), DOUBLE, DOUBLE);
     add("log", DOUBLE, a -> MathFunctions.log(a.real(0), a.real(1)), DOUBLE, DOUBLE);
     add(

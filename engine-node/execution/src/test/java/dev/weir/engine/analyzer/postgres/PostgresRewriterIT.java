@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.files.BundledResources;
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.engine.analyzer.function.FunctionLibrary;
 import dev.weir.engine.analyzer.postgres.TestingEngines.Result;
 import dev.weir.engine.execution.duckdb.ParameterTypes;
 import java.sql.PreparedStatement;
@@ -15,6 +16,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -91,6 +93,25 @@ class PostgresRewriterIT {
         ResultSet plan = statement.executeQuery("EXPLAIN (FORMAT JSON) " + sql)) {
       plan.next();
       assertThat(plan.getString(2)).doesNotContain("invoke", "min(", "max(");
+    }
+  }
+
+  @Test
+  void shouldCheckOnlySumsOfDoublesForOverflow() throws SQLException {
+    String sql = "SELECT sum(%1$s * step * qty), avg(%1$s * step * qty) FROM t";
+
+    assertThat(explain(engines.prepare(sql.formatted("price")))).doesNotContain("max(");
+    assertThat(explain(engines.prepare(sql.formatted("score")))).contains("max(");
+  }
+
+  @Test
+  void shouldPrefixTheParametersOfLambdas() {
+    Pattern unprefixed = Pattern.compile("(lambda|\\bFOR) (_\\w+, )*[a-zA-Z]\\w*(,|:| IN\\b)");
+
+    for (String file : FunctionLibrary.FILES) {
+      assertThat(BundledResources.text(FunctionLibrary.class, file).lines())
+          .filteredOn(line -> !line.startsWith("--"))
+          .noneMatch(unprefixed.asPredicate());
     }
   }
 

@@ -437,8 +437,14 @@ FAILS SELECT covar_pop(x, x) FROM (VALUES ('1e200'::float8), ('-1e200')) v(x)
 score * 'NaN', score + 'Infinity', score / 'Infinity' = 0, 'Infinity'::float8 * score, 'inf'::float8 - 'inf'::float8, score * 0 = 0, 0 / score = 0, score * '1e300', score * NULL, NULL / 2::float8
 lower('-INF')::real, ('1e3' || 0 * qty)::float8, '5e-324'::float8 > 0, (body::jsonb -> 'p' -> 'q')::float8, score::real
 string_to_array('1,inf', ',')::float8[], (gone - seen) * 2::float8, 2::float8 * (gone - seen), (gone - seen) / 2::float8, degrees(score), radians(qty), radians(0)
-UNTYPED price * '3.14159265358979323846264338327950288419716', price * '1e-40' > 0, weight * 'Infinity'
+UNTYPED price * '3.14159265358979323846264338327950288419716', price * '1e-40' > 0
+weight * 'Infinity', weight + 'NaN', weight - '1e-40', '1e-40' * weight
+FAILS SELECT x + '1e38' FROM (VALUES ('3e38'::real)) v(x)
 SELECT sum(x), avg(x), stddev(x), covar_pop(x, x), sum(DISTINCT x ORDER BY x) FROM (VALUES ('inf'::float8), ('1')) v(x)
 SELECT avg(x) FILTER (WHERE x < 5), stddev(x) FILTER (WHERE x < 5), corr(x, i) FILTER (WHERE x < 5), sum(x) FROM (VALUES (1, '1e308'::float8), (2, '1'), (3, '2')) v(i, x)
 SELECT sum(sum(score)) OVER (), max(score) * min(score), max(score) + min(score), max(score)::real, regr_avgx(qty, score), covar_samp(weight, views) FROM t
 SELECT (SELECT max(b.score * a.score + a.score::float8) FROM t b WHERE b.score / a.score > 0) AS m FROM t a ORDER BY id
+
+-- An alias in GROUP BY that a macro could use for the parameter of a lambda
+SELECT qty AS item, step AS i, array_remove(array_agg(step), 4), array_positions(array_agg(step), 4), array_replace(array_agg(step), 4, 0) FROM t WHERE id < 4 GROUP BY item, i ORDER BY 1
+SELECT label AS name, code AS content, json_typeof(to_json(max(qty))), to_json(min(qty))::text, sum(score) / 2 FROM t WHERE id < 4 GROUP BY name, content ORDER BY 1

@@ -79,8 +79,8 @@ final class Casts {
 
   private static Term toObjects(String type, Term array, String label) {
     String source = array.value() == null ? array.sql() : arrayOf(array.value());
-    String each = "list_transform(" + source + ", lambda element: ";
-    Term element = toObject(type, "element", label);
+    String each = "list_transform(" + source + ", lambda _pg_element: ";
+    Term element = toObject(type, "_pg_element", label);
     return new Term(
         Term.Kind.EXPRESSION,
         each + element.sql() + ")",

@@ -113,7 +113,7 @@ CREATE MACRO pg$acldefault(kind, owner) AS list_transform(
   string_split(CASE kind WHEN 'r' THEN '@=arwdDxt' WHEN 's' THEN '@=rwU' WHEN 'n' THEN '@=UC' WHEN 'd' THEN '=Tc @=CTc'
     WHEN 'f' THEN '=X @=X' WHEN 'l' THEN '=U @=U' WHEN 'T' THEN '=U @=U' WHEN 'F' THEN '@=U' WHEN 'S' THEN '@=U'
     WHEN 'L' THEN '@=rw' WHEN 't' THEN '@=C' END, ' '),
-  lambda item: replace(item || '/@', '@', pg$pg_get_userbyid(owner)));
+  lambda _pg_item: replace(_pg_item || '/@', '@', pg$pg_get_userbyid(owner)));
 CREATE MACRO pg$pg_has_role(role, wanted) AS java('is_admin')::BOOLEAN OR role::VARCHAR IN ('16383', java('user'));
 
 -- Strings and arrays
@@ -128,10 +128,10 @@ CREATE MACRO pg$array_length(items, dimension) AS CASE WHEN dimension = 1 THEN n
 CREATE MACRO pg$array_upper(items, dimension) AS pg$array_length(items, dimension);
 CREATE MACRO pg$array_lower(items, dimension) AS CASE WHEN dimension = 1 AND len(items) > 0 THEN 1 END;
 CREATE MACRO pg$array_remove(items, removed) AS
-  invoke(lambda _pg_items, _pg_removed: list_filter(_pg_items, lambda item: item IS DISTINCT FROM _pg_removed),
+  invoke(lambda _pg_items, _pg_removed: list_filter(_pg_items, lambda _pg_item: _pg_item IS DISTINCT FROM _pg_removed),
     items, cast_to_type(removed, [removed, items[1]][1]));
 CREATE MACRO pg$_pg_expandarray(items) AS
-  unnest(list_transform(items, lambda item, number: {'x': item, 'n': number::INTEGER}));
+  unnest(list_transform(items, lambda _pg_item, _pg_number: {'x': _pg_item, 'n': _pg_number::INTEGER}));
 CREATE MACRO pg$pg_get_keywords() AS TABLE
   SELECT keyword_name AS word,
     CASE keyword_category WHEN 'reserved' THEN 'R' WHEN 'unreserved' THEN 'U' WHEN 'column_name' THEN 'C' ELSE 'T' END AS catcode,
