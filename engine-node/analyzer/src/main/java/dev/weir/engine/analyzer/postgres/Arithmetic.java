@@ -215,7 +215,11 @@ final class Arithmetic {
 
   /** Calls a macro that checks the range of a double, and that is too slow to bind repeatedly. */
   private static Operand withDouble(String macro, Operand a, Operand b, Kind kind) {
-    return new Operand(Fragment.call(macro, a.sql(), b.sql()), kind, null, Operand.REPEATS_MAX);
+    List<Fragment> operands =
+        Stream.of(a, b)
+            .map(each -> each.kind().isUntyped() ? each.sql().cast(Types.DOUBLE) : each.sql())
+            .toList();
+    return new Operand(Fragment.call(macro, operands), kind, null, Operand.REPEATS_MAX);
   }
 
   private static Operand infix(Operand a, String symbol, Operand b, Kind kind) {

@@ -15,16 +15,16 @@ CREATE MACRO pg_op_checked_product(result, a, b) AS
 
 -- For two numbers, of which one is known to be a double.
 CREATE MACRO pg_op_add_doubles(a, b) AS
-  invoke(lambda _pg_a, _pg_b: pg_op_checked_sum(_pg_a + _pg_b, _pg_a, _pg_b), a::DOUBLE, b::DOUBLE);
+  invoke(lambda _pg_a, _pg_b: pg_op_checked_sum(_pg_a + _pg_b, _pg_a, _pg_b), a, b);
 
 CREATE MACRO pg_op_subtract_doubles(a, b) AS
-  invoke(lambda _pg_a, _pg_b: pg_op_checked_sum(_pg_a - _pg_b, _pg_a, _pg_b), a::DOUBLE, b::DOUBLE);
+  invoke(lambda _pg_a, _pg_b: pg_op_checked_sum(_pg_a - _pg_b, _pg_a, _pg_b), a, b);
 
 CREATE MACRO pg_op_multiply_doubles(a, b) AS
-  invoke(lambda _pg_a, _pg_b: pg_op_checked_product(_pg_a * _pg_b, _pg_a, _pg_b), a::DOUBLE, b::DOUBLE);
+  invoke(lambda _pg_a, _pg_b: pg_op_checked_product(_pg_a * _pg_b, _pg_a, _pg_b), a, b);
 
 CREATE MACRO pg_op_divide_doubles(a, b) AS
-  invoke(lambda _pg_a, _pg_b: pg_op_checked_product(_pg_a // _pg_b, _pg_a, _pg_b), a::DOUBLE, b::DOUBLE);
+  invoke(lambda _pg_a, _pg_b: pg_op_checked_product(_pg_a // _pg_b, _pg_a, _pg_b), a, b);
 
 -- For a double and an operand that may be an interval. The names tell RoundedUnions that the result is not a decimal.
 CREATE MACRO pg_op_multiply_by_double(a, b) AS pg_op_multiply_once(a, b);

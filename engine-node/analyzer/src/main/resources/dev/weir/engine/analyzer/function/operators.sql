@@ -184,7 +184,7 @@ CREATE MACRO pg_op_other_quotient_as(tag STRUCT(matches BOOL), a, b) AS a / b,
 CREATE MACRO pg_op_quotient_as(tag STRUCT(matches BOOL), a, b) AS
     pg_op_exact_quotient_as(pg_op_tag_if((a, b), '^TUPLE\(DECIMAL\((1?\d,\d|25,6)\), (INTEGER|BIGINT)'), a, b),
   (tag STRUCT(reals BOOL), a, b) AS pg_op_checked_product(a // b, a, b),
-  (tag STRUCT(doubles BOOL), a, b) AS pg_op_divide_doubles(a, b),
+  (tag STRUCT(doubles BOOL), a, b) AS pg_op_divide_doubles(a::DOUBLE, b::DOUBLE),
   (tag, a, b) AS pg_op_other_quotient_as(pg_op_tag_if(a, '^INTERVAL'), a, b);
 
 -- HUGEINT is the type of sum(bigint), which is numeric in PostgreSQL.

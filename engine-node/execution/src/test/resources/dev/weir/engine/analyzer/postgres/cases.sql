@@ -417,6 +417,10 @@ FAILS '1e308'::float8 + '1e308'::float8
 FAILS '-1e308'::float8 - '1e308'::float8
 FAILS '1e-308'::float8 * '1e-308'::float8
 FAILS qty / '1e-308'::float8
+FAILS paid + 2::float8
+FAILS qty::text - 2::float8
+FAILS 2::float8 / paid
+weight + 0.1::float8, 0.1::float8 - price, views + 0.5::float8, 3::float8 / weight, 3::float8 / rate, 7 / 2::float8, 0.1 * 3::float8, 2::float8 + NULL, 2::float8 * '3'
 FAILS SELECT x + x FROM (VALUES ('1e308'::float8)) v(x)
 FAILS SELECT x + '1e308' FROM (VALUES ('1e308'::float8)) v(x)
 FAILS SELECT x + x FROM (VALUES ('3e38'::real)) v(x)
