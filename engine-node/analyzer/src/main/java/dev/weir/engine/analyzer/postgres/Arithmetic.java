@@ -59,7 +59,7 @@ final class Arithmetic {
         : asNumber(value, other);
   }
 
-  /** A quoted number that no decimal can represent is a float, as it is without the quotes. */
+  /** Reads a quoted number. One that no decimal can represent, such as NaN, becomes a float. */
   private static Operand asNumber(Operand value, Operand other) {
     Operand number = value.asNumber();
     String text = number.string();

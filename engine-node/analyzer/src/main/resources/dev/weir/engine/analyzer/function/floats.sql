@@ -23,8 +23,9 @@ CREATE MACRO pg_op_subtract_doubles(a, b) AS
 CREATE MACRO pg_op_multiply_doubles(a, b) AS
   invoke(lambda _pg_a, _pg_b: pg_op_checked_product(_pg_a * _pg_b, _pg_a, _pg_b), a, b);
 
+-- The error for a divisor of 0 shows the names of the parameters.
 CREATE MACRO pg_op_divide_doubles(a, b) AS
-  invoke(lambda _pg_a, _pg_b: pg_op_checked_product(_pg_a // _pg_b, _pg_a, _pg_b), a, b);
+  invoke(lambda _pg_dividend, _pg_divisor: pg_op_checked_product(_pg_dividend // _pg_divisor, _pg_dividend, _pg_divisor), a, b);
 
 -- For a double and an operand that may be an interval. The names tell RoundedUnions that the result is not a decimal.
 CREATE MACRO pg_op_multiply_by_double(a, b) AS pg_op_multiply_once(a, b);
@@ -84,6 +85,7 @@ CREATE MACRO pg_op_checked_aggregate(result, peak) AS
   CASE WHEN typeof(peak) = 'DOUBLE' AND NOT isfinite(result::DOUBLE) AND isfinite(peak::DOUBLE)
     THEN pg_op_overflow() ELSE result END;
 
+-- DuckDB would compute a peak of any type that is passed through invoke.
 CREATE MACRO pg_op_peak_of_doubles(peak) AS CASE WHEN typeof(peak) = 'DOUBLE' THEN peak END;
 
 CREATE MACRO pg_op_checked_aggregate_once(result, peak) AS

@@ -5,8 +5,8 @@
 -- aggregates or windows. A macro therefore passes its arguments through invoke, which binds and evaluates them once, to
 -- overloads (named …_as) that are selected by a tag.
 --
--- In every file, the parameters of a lambda start with an underscore and a prefix, because an alias in GROUP BY replaces a
--- parameter of the same name.
+-- In every file, the parameters of a lambda start with _pg_ or _weir_, because an alias in GROUP BY replaces a parameter of
+-- the same name.
 --
 -- "Unbounded" is DECIMAL(38, 18), which stands for PostgreSQL's numeric without a precision.
 

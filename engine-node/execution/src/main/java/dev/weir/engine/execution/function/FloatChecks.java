@@ -19,7 +19,7 @@ final class FloatChecks {
     return result;
   }
 
-  /** Checks the product or quotient of operands that are not 0. */
+  /** Checks the product or quotient of nonzero operands for an underflow and an overflow. */
   static double requireNonzero(double result, double a, double b) {
     if (result == 0 && Double.isFinite(b)) {
       throw new FunctionException(OUT_OF_RANGE, "value out of range: underflow", RESCALE);
