@@ -174,9 +174,8 @@ public final class CatalogCommit {
   private void drop(ConditionalWrite write, Change change, List<DropRecord.RoleGrant> grants) {
     RelationRecord record = change.record();
     if (record.getView()) {
-      return;
-    }
-    if (change.purge()) {
+      DroppedViews.schedulePurge(write, context, record);
+    } else if (change.purge()) {
       write.put(StateKeys.purge(record.getMetadataLocation()), record);
     } else {
       RetainedTables.retain(write, context, identifier(change.from()), record, userId, grants);

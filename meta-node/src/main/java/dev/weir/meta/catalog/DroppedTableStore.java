@@ -102,9 +102,8 @@ public final class DroppedTableStore {
       write.requireUnchanged(key, found.changedAt(), DroppedTableStore::conflict).delete(key);
       RelationRecord record = found.value();
       if (record.getView()) {
-        continue;
-      }
-      if (request.getPurge()) {
+        DroppedViews.schedulePurge(write, context, record);
+      } else if (request.getPurge()) {
         write.put(StateKeys.purge(record.getMetadataLocation()), record);
       } else {
         RetainedTables.retain(

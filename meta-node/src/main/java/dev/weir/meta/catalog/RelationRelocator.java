@@ -33,10 +33,11 @@ public final class RelationRelocator {
    * @throws WeirException like {@link MetaLog#write}
    */
   public static int relocate(MetaLog log, String tenant, TableRelocator tables) {
-    // Include dropped tables that are retained or still waiting to be purged.
+    // A dropped table moves through the prefixes in this order, also during the relocation.
     return relocate(log, tenant, StateKeys.relations(tenant), tables)
+        + relocate(log, tenant, StateKeys.droppedTables(tenant), tables)
         + relocate(log, tenant, StateKeys.purges(), tables)
-        + relocate(log, tenant, StateKeys.droppedTables(tenant), tables);
+        + relocate(log, tenant, StateKeys.droppedView(tenant, ""), tables);
   }
 
   private static int relocate(MetaLog log, String tenant, byte[] prefix, TableRelocator tables) {
@@ -73,14 +74,23 @@ public final class RelationRelocator {
       LOG.warn("cannot relocate moved metadata file {}", name, e);
       return false;
     }
-    ConditionalWrite.of(tenant)
-        .changesCatalog()
-        .requireUnchanged(
-            entry.key(),
-            entry.value().changedAt(),
-            () -> new CommitFailedException("%s was changed concurrently during relocation", name))
-        .put(entry.key(), relation.toBuilder().setMetadataLocation(newLocation).build())
-        .commit(log);
+    try {
+      ConditionalWrite.of(tenant)
+          .changesCatalog()
+          .requireUnchanged(
+              entry.key(),
+              entry.value().changedAt(),
+              () ->
+                  new CommitFailedException("%s was changed concurrently during relocation", name))
+          .put(entry.key(), relation.toBuilder().setMetadataLocation(newLocation).build())
+          .commit(log);
+    } catch (CommitFailedException changed) {
+      if (relation.hasDrop()) {
+        // The purger has found that its retention ended.
+        return false;
+      }
+      throw changed;
+    }
     return true;
   }
 }

@@ -94,8 +94,8 @@ final class RetainedTables {
   }
 
   /**
-   * Returns the UUIDs of a tenant's current tables. They include a dropped table whose metadata
-   * file was registered again, which therefore must be neither purged nor undropped.
+   * Returns the UUIDs of a tenant's current tables and views. They include a dropped one whose
+   * metadata file was registered again, which therefore must be neither purged nor undropped.
    */
   static Set<String> liveUuids(MetaLog log, String tenant) {
     Set<String> uuids = new HashSet<>();

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Deletes the files of dropped tables in the background, one table at a time. Pending purges are
  * recorded in the log entry that drops the table, so an unfinished purge is completed after a
- * restart or by another node. Thread-safe.
+ * restart or by another node. The same worker purges the {@link DroppedViews}. Thread-safe.
  */
 public final class TablePurger implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TablePurger.class);
@@ -98,7 +98,8 @@ public final class TablePurger implements AutoCloseable {
         List.of(
             () -> RetainedTables.releaseExpired(log, nowMillis()),
             this::purgeAll,
-            extension::deleteState);
+            extension::deleteState,
+            () -> DroppedViews.purgeExpired(log, io, nowMillis(), worker::isStopped));
     PeriodicTask.forEach(
         steps,
         step -> {

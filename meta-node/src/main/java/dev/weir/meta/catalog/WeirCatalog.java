@@ -136,6 +136,10 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
                         "Cannot drop: %s was changed concurrently", identifier))
             .delete(key);
     BoundGrants.drop(write, context, BoundGrants.levels(identifier));
+    if (found.value().getView()) {
+      // Another catalog may use the files, so an earlier drop of this view must not delete them.
+      write.delete(StateKeys.droppedView(context.tenant(), found.value().getUuid()));
+    }
     context.commit(
         purge
             ? write.put(StateKeys.purge(found.value().getMetadataLocation()), found.value())

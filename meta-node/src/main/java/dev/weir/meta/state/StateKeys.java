@@ -214,6 +214,16 @@ public final class StateKeys {
     return new byte[] {0, 'x'};
   }
 
+  /** Returns the key of a dropped view; with an empty UUID, the prefix of a tenant's keys. */
+  public static byte[] droppedView(String tenant, String uuid) {
+    return join(droppedViews(), (tenant + "\0" + uuid).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the key prefix of the dropped views of all tenants. */
+  public static byte[] droppedViews() {
+    return new byte[] {0, 'V'};
+  }
+
   /** Returns the key of an open SQL transaction; with an empty ID, the prefix of a user's keys. */
   public static byte[] sqlTransaction(String tenant, String userId, String id) {
     return owned(sqlTransactions(), tenant, userId, id);

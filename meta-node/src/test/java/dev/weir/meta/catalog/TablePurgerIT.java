@@ -6,15 +6,20 @@ import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.meta.v1.DropRelationsRequest;
 import dev.weir.contracts.meta.v1.ListDroppedTablesRequest;
 import dev.weir.contracts.meta.v1.TableName;
+import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.RaftNode;
 import dev.weir.meta.raft.TestingGroup;
 import dev.weir.meta.state.StateKeys;
+import dev.weir.meta.state.Versioned;
+import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.folder.FolderObjectStore;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
+import dev.weir.storage.iceberg.TableRelocator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -32,6 +37,8 @@ import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.io.FileIO;
 import org.apache.iceberg.types.Types;
+import org.apache.iceberg.view.BaseView;
+import org.apache.iceberg.view.View;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -183,6 +190,120 @@ class TablePurgerIT {
           .anyMatch(key -> key.contains("/registered-"));
       assertThat(catalog(later).loadTable(NAME).schema().columns()).hasSize(1);
     }
+  }
+
+  @Test
+  void shouldDeleteTheFilesOfADroppedViewOnlyAfterItsRetention() {
+    // Given views with two versions each, all in the directory of a table
+    TablePurger stopped = TablePurger.start(raft, io);
+    stopped.close();
+    WeirCatalog catalog = catalog(stopped);
+    catalog.createNamespace(NAME.namespace());
+    String shared = catalog.createTable(NAME, SCHEMA).location();
+    View registered = createView(catalog, "registered", shared);
+    View foreign = createView(catalog, "foreign", shared);
+    foreign.updateProperties().set(TableProperties.GC_ENABLED, "false").commit();
+    createView(catalog, "live", shared);
+    View unregistered = createView(catalog, "unregistered", shared);
+    List<String> retained = files();
+    View dropped = createView(catalog, "dropped", shared);
+    createView(catalog, "transactional", shared);
+    List<String> all = files();
+    assertThat(all).hasSize(retained.size() + 4);
+
+    // When they are dropped
+    DropRelationsRequest.Builder drop = DropRelationsRequest.newBuilder().setTenant("default");
+    Map.of(
+            "registered",
+            registered,
+            "foreign",
+            foreign,
+            "dropped",
+            dropped,
+            "unregistered",
+            unregistered)
+        .forEach(
+            (name, view) ->
+                drop.addRelationsBuilder()
+                    .setUuid(view.uuid().toString())
+                    .setName(TableName.newBuilder().addNamespace("default").setName(name)));
+    new DroppedTableStore(tenant -> context(stopped)).drop(drop.build());
+    dropInTransaction(context(stopped), "transactional");
+    catalog.registerView(TableIdentifier.of("default", "again"), locationOf(registered));
+    catalog.registerView(TableIdentifier.of("default", "moved"), locationOf(unregistered));
+    catalog.dropView(TableIdentifier.of("default", "moved"));
+
+    // Then
+    purgeViewsAfter(Duration.ofHours(71), io);
+    assertThat(files()).isEqualTo(all);
+    try (TablePurger later =
+        TablePurger.start(raft, io, Clock.offset(Clock.systemUTC(), Duration.ofHours(73)))) {
+      TestingGroup.await(this::isNoViewLeft);
+      assertThat(files()).isEqualTo(retained);
+      assertThat(catalog(later).loadView(TableIdentifier.of("default", "again")).uuid())
+          .isEqualTo(registered.uuid());
+    }
+  }
+
+  @Test
+  void shouldPurgeADroppedViewOfAMovedStoreAfterItsRelocation() throws IOException {
+    // Given
+    TablePurger stopped = TablePurger.start(raft, io);
+    stopped.close();
+    catalog(stopped).createNamespace(NAME.namespace());
+    createView(catalog(stopped), "v", store.locationOf("warehouse/v"));
+    dropInTransaction(context(stopped), "v");
+    store.close();
+    store = FolderObjectStore.open(Files.move(folder.resolve("objects"), folder.resolve("moved")));
+    FileIO moved = new ObjectStoreFileIO(store);
+
+    // When a scan precedes the relocation
+    purgeViewsAfter(Duration.ofHours(73), moved);
+    assertThat(files()).hasSize(2);
+    RelationRelocator.relocate(
+        raft, "default", new TableRelocator(store, "warehouse", (key, relocated) -> 0));
+    purgeViewsAfter(Duration.ofHours(73), moved);
+
+    // Then
+    assertThat(files()).isEmpty();
+    assertThat(isNoViewLeft()).isTrue();
+  }
+
+  private void purgeViewsAfter(Duration delay, FileIO files) {
+    DroppedViews.purgeExpired(
+        raft, files, System.currentTimeMillis() + delay.toMillis(), () -> false);
+  }
+
+  private boolean isNoViewLeft() {
+    return raft.read(view -> view.scan(StateKeys.droppedViews(), new byte[0], 1).isEmpty());
+  }
+
+  private static String locationOf(View view) {
+    return ((BaseView) view).operations().current().metadataFileLocation();
+  }
+
+  private static View createView(WeirCatalog catalog, String name, String location) {
+    View view =
+        catalog
+            .buildView(TableIdentifier.of("default", name))
+            .withSchema(SCHEMA)
+            .withDefaultNamespace(NAME.namespace())
+            .withQuery("duckdb", "SELECT 1 AS id")
+            .withLocation(location)
+            .create();
+    view.updateProperties().set("comment", name).commit();
+    return view;
+  }
+
+  private void dropInTransaction(CatalogContext context, String name) {
+    Versioned<RelationRecord> found =
+        raft.read(
+            view -> CatalogRecords.relation(view, "default", TableIdentifier.of("default", name)));
+    CatalogCommit commit = new CatalogCommit(context, "user");
+    commit.add(
+        new CatalogCommit.Change(
+            List.of("default", name), found.changedAt(), List.of(), found.value(), false));
+    assertThat(commit.commit(ConditionalWrite.of("default"))).isTrue();
   }
 
   @Test
