@@ -1,6 +1,5 @@
 package dev.weir.meta.catalog;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.StateKeys;
@@ -9,19 +8,21 @@ import dev.weir.meta.state.v1.DropRecord;
 import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.storage.StorageFailures;
 import dev.weir.storage.iceberg.MetadataFiles;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.zip.ZipException;
 import org.apache.iceberg.TableProperties;
-import org.apache.iceberg.exceptions.NotFoundException;
+import org.apache.iceberg.exceptions.CommitFailedException;
 import org.apache.iceberg.io.FileIO;
+import org.apache.iceberg.io.InputFile;
 import org.apache.iceberg.io.SupportsPrefixOperations;
+import org.apache.iceberg.util.PropertyUtil;
 import org.apache.iceberg.view.ViewMetadata;
 import org.apache.iceberg.view.ViewMetadataParser;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +46,12 @@ final class DroppedViews {
         view.toBuilder().clearFormerNames().setDrop(drop).build());
   }
 
-  /** Purges the views whose retention has ended. One that was registered again keeps its files. */
+  /** Extends a write to retain the files of a view that an earlier statement may have dropped. */
+  static void cancelPurge(ConditionalWrite write, CatalogContext context, String uuid) {
+    write.delete(StateKeys.droppedView(context.tenant(), uuid));
+  }
+
+  /** Purges the views whose retention has ended, unless another name still refers to them. */
   static void purgeExpired(MetaLog log, FileIO io, long nowMillis, BooleanSupplier stopped) {
     Map<String, Set<String>> live = new HashMap<>();
     RetainedTables.forEach(
@@ -63,61 +69,57 @@ final class DroppedViews {
         });
   }
 
-  /** An outage ends the scan. After any other failure, the next scan retries this view. */
+  /**
+   * Removes the record before the files, so that a concurrent registration of the view prevents
+   * their deletion. After an earlier failure, the next scan retries the view.
+   */
   private static void purge(MetaLog log, FileIO io, StateView.Entry entry, Set<String> live) {
     RelationRecord view = CatalogRecords.relationOf(entry);
+    String last = view.getMetadataLocation();
     try {
-      if (!live.contains(view.getUuid())) {
-        deleteFiles(view.getMetadataLocation(), io);
+      List<String> files = live.contains(view.getUuid()) ? List.of() : listFiles(last, io);
+      ConditionalWrite.of(view.getDrop().getTenant())
+          .requireUnchanged(
+              entry.key(),
+              entry.value().changedAt(),
+              () -> new CommitFailedException("The dropped view was changed concurrently"))
+          .delete(entry.key())
+          .commit(log);
+      if (files.isEmpty()) {
+        LOG.info("retaining a dropped view that is in use or unreadable: metadata={}", last);
       }
+      files.forEach(io::deleteFile);
+    } catch (CommitFailedException purgedOrRegistered) {
+      return;
     } catch (RuntimeException failure) {
-      if (StorageFailures.isUnavailable(failure)) {
-        throw failure;
-      }
-      LOG.warn(
-          "cannot delete the files of a dropped view: metadata={} cause={}",
-          view.getMetadataLocation(),
-          failure.toString());
-      return;
+      LOG.warn("cannot purge a dropped view: metadata={} cause={}", last, failure.toString());
     }
-    ConditionalWrite.of(view.getDrop().getTenant()).delete(entry.key()).commit(log);
   }
 
-  /** Deletes the last version last, so that a retry can still identify the others. */
-  private static void deleteFiles(String last, FileIO io) {
-    ViewMetadata view;
-    try {
-      view = ViewMetadataParser.read(io.newInputFile(last));
-    } catch (NotFoundException done) {
-      return;
-    } catch (UncheckedIOException unreadable) {
-      if (unreadable.getCause() instanceof JsonProcessingException
-          || unreadable.getCause() instanceof ZipException) {
-        LOG.warn("retaining the files of a dropped view with corrupt metadata: metadata={}", last);
-        return;
-      }
-      throw unreadable;
+  /** Lists the versions to delete. A table or another view may share their directory. */
+  private static List<String> listFiles(String last, FileIO io) {
+    ViewMetadata view = read(last, io);
+    if (view == null
+        || !PropertyUtil.propertyAsBoolean(view.properties(), TableProperties.GC_ENABLED, true)
+        || !(io instanceof SupportsPrefixOperations store)) {
+      return List.of();
     }
-    if (!Boolean.parseBoolean(view.properties().getOrDefault(TableProperties.GC_ENABLED, "true"))) {
-      return;
-    }
-    if (io instanceof SupportsPrefixOperations store) {
-      MetadataFiles.listVersions(store, last).stream()
-          .filter(file -> !file.equals(last) && belongsTo(view, file, io))
-          .forEach(io::deleteFile);
-    }
-    io.deleteFile(last);
+    return MetadataFiles.listVersions(store, last).stream()
+        .filter(file -> read(file, io) instanceof ViewMetadata v && v.uuid().equals(view.uuid()))
+        .toList();
   }
 
-  /** A table or another view may share the directory. */
-  private static boolean belongsTo(ViewMetadata view, String file, FileIO io) {
+  /** Returns null if the file is missing, corrupt, or not the metadata of a view. */
+  private static @Nullable ViewMetadata read(String location, FileIO io) {
+    // This throws for a location of a moved data directory that has not been relocated yet.
+    InputFile file = io.newInputFile(location);
     try {
-      return view.uuid().equals(ViewMetadataParser.read(io.newInputFile(file)).uuid());
+      return ViewMetadataParser.read(file);
     } catch (RuntimeException unreadable) {
       if (StorageFailures.isUnavailable(unreadable)) {
         throw unreadable;
       }
-      return false;
+      return null;
     }
   }
 }

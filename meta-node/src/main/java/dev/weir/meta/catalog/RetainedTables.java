@@ -94,7 +94,7 @@ final class RetainedTables {
   }
 
   /**
-   * Returns the UUIDs of a tenant's current tables and views. They include a dropped one whose
+   * Returns the UUIDs of a tenant's current tables and views. They include a dropped table whose
    * metadata file was registered again, which therefore must be neither purged nor undropped.
    */
   static Set<String> liveUuids(MetaLog log, String tenant) {

@@ -137,8 +137,8 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
             .delete(key);
     BoundGrants.drop(write, context, BoundGrants.levels(identifier));
     if (found.value().getView()) {
-      // Another catalog may use the files, so an earlier drop of this view must not delete them.
-      write.delete(StateKeys.droppedView(context.tenant(), found.value().getUuid()));
+      // The client may have registered the view in another catalog.
+      DroppedViews.cancelPurge(write, context, found.value().getUuid());
     }
     context.commit(
         purge

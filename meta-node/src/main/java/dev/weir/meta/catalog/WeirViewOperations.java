@@ -48,6 +48,9 @@ final class WeirViewOperations extends BaseViewOperations {
     boolean writtenHere = !location.equals(metadata.metadataFileLocation());
     ConditionalWrite write = context.write().changesCatalog();
     RelationPointer.move(write, context, name, pointer, RelationPointer.to(metadata, location));
+    if (!writtenHere) {
+      DroppedViews.cancelPurge(write, context, metadata.uuid());
+    }
     try {
       if (write.commit(context.log()).replayed() && writtenHere) {
         io().deleteFile(location);

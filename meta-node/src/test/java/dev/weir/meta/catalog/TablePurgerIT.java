@@ -193,7 +193,7 @@ class TablePurgerIT {
   }
 
   @Test
-  void shouldDeleteTheFilesOfADroppedViewOnlyAfterItsRetention() {
+  void shouldDeleteTheFilesOfADroppedViewOnlyAfterItsRetention() throws IOException {
     // Given views with two versions each, all in the directory of a table
     TablePurger stopped = TablePurger.start(raft, io);
     stopped.close();
@@ -201,15 +201,19 @@ class TablePurgerIT {
     catalog.createNamespace(NAME.namespace());
     String shared = catalog.createTable(NAME, SCHEMA).location();
     View registered = createView(catalog, "registered", shared);
+    String registeredFile = locationOf(registered);
     View foreign = createView(catalog, "foreign", shared);
     foreign.updateProperties().set(TableProperties.GC_ENABLED, "false").commit();
-    createView(catalog, "live", shared);
+    View live = createView(catalog, "live", shared);
+    String corrupt = locationOf(createView(catalog, "corrupt", shared));
     View unregistered = createView(catalog, "unregistered", shared);
     List<String> retained = files();
     View dropped = createView(catalog, "dropped", shared);
     createView(catalog, "transactional", shared);
     List<String> all = files();
     assertThat(all).hasSize(retained.size() + 4);
+    catalog.registerView(TableIdentifier.of("default", "moved"), locationOf(unregistered));
+    catalog.registerView(TableIdentifier.of("default", "alias"), locationOf(live));
 
     // When they are dropped
     DropRelationsRequest.Builder drop = DropRelationsRequest.newBuilder().setTenant("default");
@@ -229,8 +233,10 @@ class TablePurgerIT {
                     .setName(TableName.newBuilder().addNamespace("default").setName(name)));
     new DroppedTableStore(tenant -> context(stopped)).drop(drop.build());
     dropInTransaction(context(stopped), "transactional");
-    catalog.registerView(TableIdentifier.of("default", "again"), locationOf(registered));
-    catalog.registerView(TableIdentifier.of("default", "moved"), locationOf(unregistered));
+    dropInTransaction(context(stopped), "alias");
+    io.newOutputFile(corrupt).createOrOverwrite().close();
+    dropInTransaction(context(stopped), "corrupt");
+    catalog.registerView(TableIdentifier.of("default", "again"), registeredFile);
     catalog.dropView(TableIdentifier.of("default", "moved"));
 
     // Then
