@@ -70,8 +70,8 @@ final class DroppedViews {
   }
 
   /**
-   * Removes the record before the files, so that a concurrent registration of the view prevents
-   * their deletion. After an earlier failure, the next scan retries the view.
+   * Removes the record before the files, so that a registration earlier in the scan retains them.
+   * The next scan retries a view only if the failure preceded the removal of its record.
    */
   private static void purge(MetaLog log, FileIO io, StateView.Entry entry, Set<String> live) {
     RelationRecord view = CatalogRecords.relationOf(entry);
