@@ -4,6 +4,8 @@ import dev.weir.config.ServerSettings;
 import dev.weir.contracts.component.TlsDirectory;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
@@ -92,7 +94,7 @@ public final class PodTraining {
     try (PodProcess meta = start("meta", version);
         PodProcess gateway =
             PodProcess.start(
-                settings("gateway"), new CollectorRegistry(), version, meta.memberCatalog());
+                settings("gateway"), new CollectorRegistry(), version, awaitCatalog(meta));
         PodProcess web = start("web", version);
         TrainingComputeProcess compute =
             new TrainingComputeProcess(variables("compute"), computeOptions)) {
@@ -114,6 +116,23 @@ public final class PodTraining {
 
   private PodProcess start(String role, String version) {
     return PodProcess.start(settings(role), new CollectorRegistry(), version);
+  }
+
+  /**
+   * Waits until meta is ready, as its Service does in a cluster. A new Raft group creates the
+   * tenant and its administrator in the background.
+   */
+  private static Catalog awaitCatalog(PodProcess meta) {
+    return StartupRetry.untilAvailable(
+        "the catalog",
+        () -> {
+          for (ComponentStatus status : meta.check()) {
+            if (!status.ready()) {
+              throw new WeirException(ErrorCode.UNAVAILABLE, status.detail());
+            }
+          }
+          return meta.memberCatalog();
+        });
   }
 
   private static void runQuery(QueryGateway gateway, String sql) throws IOException {
