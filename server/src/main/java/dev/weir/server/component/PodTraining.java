@@ -119,8 +119,8 @@ public final class PodTraining {
   }
 
   /**
-   * Waits until meta is ready, as its Service does in a cluster. A new Raft group creates the
-   * tenant and its administrator in the background.
+   * Waits until meta has created the tenant and its administrator. On Kubernetes, the Service
+   * routes only to ready members.
    */
   private static Catalog awaitCatalog(PodProcess meta) {
     return StartupRetry.untilAvailable(

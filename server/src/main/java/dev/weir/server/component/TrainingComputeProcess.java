@@ -1,12 +1,13 @@
 package dev.weir.server.component;
 
 import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.URI;
-import java.net.URL;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -42,13 +43,21 @@ final class TrainingComputeProcess implements AutoCloseable {
     process = builder.start();
   }
 
-  /** Requests the probes and the metrics, as Kubernetes and Prometheus do. */
-  void probe() throws IOException {
+  /** Requests the probes and the metrics, with retries, as Kubernetes and Prometheus do. */
+  void probe() {
     for (String path : List.of("/health/live", "/health/ready", "/metrics")) {
-      URL url = URI.create("http://127.0.0.1:" + HTTP_PORT + path).toURL();
-      try (InputStream response = url.openStream()) {
-        response.transferTo(OutputStream.nullOutputStream());
-      }
+      StartupRetry.untilAvailable("the compute node", () -> request(path));
+    }
+  }
+
+  /** Returns the size of the response. */
+  private static long request(String path) {
+    URI endpoint = URI.create("http://127.0.0.1:" + HTTP_PORT + path);
+    try (InputStream response = endpoint.toURL().openStream()) {
+      return response.transferTo(OutputStream.nullOutputStream());
+    } catch (IOException e) {
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE, "the request for " + path + " failed: " + e.getMessage());
     }
   }
 
