@@ -46,6 +46,8 @@
           </includes>
           <!-- Image hashing and TLS handshakes are slow without the C2 compiler. -->
           <argLine>${weir.jvm.args} -XX:TieredStopAtLevel=4 -Xmx2g</argLine>
+          <!-- The shared cluster is removed on exit. Deleting its gigabytes of images and volumes can exceed the default of 30 s. -->
+          <forkedProcessExitTimeoutInSeconds>300</forkedProcessExitTimeoutInSeconds>
           <systemPropertyVariables>
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
             <weir.root>${maven.multiModuleProjectDirectory}</weir.root>
