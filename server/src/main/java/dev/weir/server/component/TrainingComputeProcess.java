@@ -43,14 +43,14 @@ final class TrainingComputeProcess implements AutoCloseable {
     process = builder.start();
   }
 
-  /** Requests the probes and the metrics, with retries, as Kubernetes and Prometheus do. */
+  /** Requests the probes and the metrics, and retries each until it succeeds or times out. */
   void probe() {
     for (String path : List.of("/health/live", "/health/ready", "/metrics")) {
       StartupRetry.untilAvailable("the compute node", () -> request(path));
     }
   }
 
-  /** Returns the size of the response. */
+  /** Requests the path, discards the response, and returns its size in bytes. */
   private static long request(String path) {
     URI endpoint = URI.create("http://127.0.0.1:" + HTTP_PORT + path);
     try (InputStream response = endpoint.toURL().openStream()) {
