@@ -51,7 +51,10 @@ final class TrainingComputeProcess implements AutoCloseable {
   }
 
   /** Requests the path, discards the response, and returns its size in bytes. */
-  private static long request(String path) {
+  private long request(String path) {
+    if (!process.isAlive()) {
+      throw new IllegalStateException("the compute node exited with code " + process.exitValue());
+    }
     URI endpoint = URI.create("http://127.0.0.1:" + HTTP_PORT + path);
     try (InputStream response = endpoint.toURL().openStream()) {
       return response.transferTo(OutputStream.nullOutputStream());
