@@ -30,7 +30,11 @@ final class ArrayRules {
       return value;
     }
     Fragment literal =
-        Fragment.call("pg_op_literal", value.sql(), array.toList(Fragment::string), other.sql());
+        Fragment.call(
+            "pg_op_literal",
+            value.sql(),
+            array.toList(text -> FloatRange.checkLiteral(text, other)),
+            other.sql());
     return new Operand(literal, Kind.UNKNOWN, null, other.repeats() + 1);
   }
 

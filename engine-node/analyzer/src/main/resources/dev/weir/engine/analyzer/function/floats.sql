@@ -56,6 +56,12 @@ CREATE MACRO pg_op_read_float(written, target) AS
 -- A quoted operand such as 'NaN', which is a real only beside a real.
 CREATE MACRO pg_op_float_literal(written, other) AS pg_op_read_float(written, pg_op_operand(NULL::FLOAT, other));
 
+-- Returns the text of a literal that is too large for the types in a pattern, unless the other operand has such a type.
+CREATE MACRO pg_op_large_literal(written, type_pattern, other) AS
+  invoke(lambda _pg_other:
+    CASE WHEN regexp_matches(pg_op_type(_pg_other), type_pattern) THEN weir_require_infinity(written, 0)::VARCHAR ELSE written END,
+    pg_op_null_like(other));
+
 CREATE MACRO pg_op_float_input_as(tag STRUCT(matches BOOL), x, target) AS pg_op_read_float(x, target), (tag, x, target) AS x;
 
 CREATE MACRO pg_op_to_float_once(x, target) AS
@@ -65,12 +71,16 @@ CREATE MACRO pg_op_to_float_as(tag STRUCT(matches BOOL), x, target) AS pg_op_to_
 
 CREATE MACRO pg_op_to_float(x, target) AS pg_op_to_float_as(pg_op_tag_if(x, '^(VARCHAR|JSON)\[\]$'), x, target);
 
-CREATE MACRO pg_op_to_floats_as(tag STRUCT(matches BOOL), x, target) AS
-    list_transform(x, lambda _pg_element: pg_op_read_float(_pg_element, target)),
+CREATE MACRO pg_op_read_floats(texts, target) AS list_transform(texts, lambda _pg_element: pg_op_read_float(_pg_element, target));
+
+CREATE MACRO pg_op_to_floats_as(tag STRUCT(list BOOL), x, target) AS pg_op_read_floats(x, target),
+  (tag STRUCT(matrix BOOL), x, target) AS list_transform(x, lambda _pg_row: pg_op_read_floats(_pg_row, target)),
   (tag, x, target) AS x;
 
+CREATE MACRO pg_op_texts_kind(type_name) AS CASE type_name WHEN 'VARCHAR[]' THEN 'list' WHEN 'VARCHAR[][]' THEN 'matrix' ELSE 'other' END;
+
 CREATE MACRO pg_op_to_floats(x, target) AS
-  invoke(lambda _pg_x: pg_op_to_floats_as(pg_op_tag_if(_pg_x, '^VARCHAR\[\]\[\]$'), _pg_x, target), x);
+  invoke(lambda _pg_x: pg_op_to_floats_as(pg_op_tag(pg_op_texts_kind(pg_op_type(_pg_x))), _pg_x, target), x);
 
 -- Aggregates. The peak is the maximum magnitude of the inputs.
 

@@ -410,6 +410,29 @@ FAILS score + '1e400'
 FAILS ('{"a": 1e400}'::jsonb -> 'a')::float8
 FAILS '{1e400}'::float8[]
 FAILS string_to_array('1,1e400', ',')::float8[]
+FAILS SELECT x::float8[][] FROM (SELECT ARRAY[ARRAY['1e400']] AS x) q
+FAILS score < '1e400'
+FAILS weight < '1.5e39'
+FAILS score IN ('1', '1e400')
+FAILS (score, 1) < ('1e400', 1)
+FAILS coalesce(score, '1e400')
+FAILS coalesce(NULL::float8, '-1e400')
+FAILS greatest(weight, '1e39')
+FAILS CASE WHEN paid THEN score ELSE '1e400' END
+FAILS nullif(score, '1e400')
+FAILS ARRAY[score, '1e400']
+FAILS ARRAY[score] || '{1e400}'
+FAILS score < ANY ('{1e400}')
+FAILS lag(score, 1, '1e400') OVER (ORDER BY id)
+FAILS sqrt('1e400')
+FAILS ceil('1e400')
+FAILS power(score, '1e400')
+FAILS atan2(score, '1e400')
+FAILS SELECT score FROM t UNION ALL SELECT '1e400'
+FAILS VALUES (1.5::float8), ('1e400')
+label = '12e4567', coalesce(label, '12e4567'), tags || '{12e4567}', lag(label, 1, '12e4567') OVER (ORDER BY id), score < '1e39', coalesce(score, '1e39'), ARRAY[score] || '{1e39}'
+SELECT label FROM t WHERE id = 1 UNION ALL SELECT '12e4567' ORDER BY 1
+SELECT (x::float8[][])[1][2] FROM (SELECT ARRAY[ARRAY['1', 'Infinity']] AS x) q
 FAILS 1 / (score * 1e308)
 FAILS score * '1e308' > 0
 FAILS score * '1e-308' * '1e-308'
