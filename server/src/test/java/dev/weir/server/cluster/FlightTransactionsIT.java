@@ -131,6 +131,12 @@ class FlightTransactionsIT {
       assertThatThrownBy(
               () -> update(connection, "CREATE TABLE pairs (a jsonb, b jsonb, CHECK (a <> b))"))
           .hasStackTraceContaining("cannot send the warning: The JSONB column a");
+      String product = "(x * 0.123456789012345678 * 100)::bigint FROM exacts";
+      assertThatThrownBy(() -> value(connection, product))
+          .hasStackTraceContaining("18 decimal places, and Flight SQL cannot send a warning");
+      assertThatThrownBy(() -> update(connection, "INSERT INTO exacts SELECT " + product))
+          .hasStackTraceContaining("18 decimal places, and Flight SQL cannot send a warning");
+      assertThat(value(connection, "(x / 3 * 0.9 * 100)::bigint FROM exacts")).isEqualTo(3);
       update(connection, "CREATE SEQUENCE ranks");
       update(connection, "CREATE TABLE ranked (a numeric(10), b numeric)");
       update(connection, "INSERT INTO ranked VALUES (nextval('ranks'), nextval('ranks')::numeric)");

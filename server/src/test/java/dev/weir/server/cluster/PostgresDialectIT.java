@@ -1,42 +1,26 @@
 package dev.weir.server.cluster;
 
+import static dev.weir.server.cluster.TestingPostgresGateway.run;
 import static dev.weir.server.testing.TestingQueryRunner.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.weir.contracts.config.PostgresConfig;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
-import dev.weir.contracts.meta.v1.TrinoCluster;
-import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Origin;
-import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.testing.TestingPostgresDatabase;
-import dev.weir.engine.ComputeNode;
-import dev.weir.engine.EngineNode;
-import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
-import dev.weir.engine.protocol.postgres.PostgresServer;
-import dev.weir.engine.protocol.postgres.catalog.SystemCatalog;
-import dev.weir.storage.iceberg.ObjectStoreFileIO;
-import io.prometheus.client.CollectorRegistry;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,45 +40,16 @@ import org.postgresql.util.PSQLException;
  */
 @Timeout(120)
 class PostgresDialectIT {
-  private static final Caller BOB = new Caller("default", "bob", "Bob", List.of("clerk"), false);
-
   @TempDir static Path folder;
+  private static TestingPostgresGateway gateway;
   private static TestingCluster cluster;
-  private static ComputeNode compute;
-  private static SystemCatalog catalog;
-  private static PostgresServer server;
   private static Connection postgres;
   private static Connection weir;
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = new TestingCluster(folder);
-    cluster.store(
-        WarehouseSettings.newBuilder()
-            .setDefaultCluster("main")
-            .addClusters(TestingCluster.definition("main"))
-            .addClusters(
-                TestingCluster.definition("big").setTrino(TrinoCluster.getDefaultInstance()))
-            .build());
-    EngineNode node = cluster.gateway().engine();
-    compute = cluster.computeOf("main", "one");
-    catalog =
-        new SystemCatalog(
-            node.gateway(),
-            cluster.meta(),
-            new IcebergMetadataCache(new ObjectStoreFileIO(cluster.store()), 1 << 20),
-            node.allocator());
-    server =
-        PostgresServer.start(
-            PostgresConfig.defaults(0),
-            new PostgresServer.Dependencies(
-                node.gateway(),
-                token -> token.equals("bob") ? BOB : ADMIN,
-                cluster.uploads(),
-                node.allocator(),
-                new CollectorRegistry(),
-                catalog::before,
-                List::of));
+    gateway = new TestingPostgresGateway(folder);
+    cluster = gateway.cluster();
     postgres = connect("postgres", "admin");
     weir = connect("weir", "admin");
     run(weir, "CREATE TABLE n AS SELECT 7 AS i");
@@ -104,10 +59,7 @@ class PostgresDialectIT {
   static void stop() throws Exception {
     postgres.close();
     weir.close();
-    server.close();
-    catalog.close();
-    compute.close();
-    cluster.close();
+    gateway.close();
   }
 
   @Test
@@ -281,88 +233,6 @@ class PostgresDialectIT {
   }
 
   @Test
-  void shouldWarnOnlyWhereAValueCanDifferFromPostgres() throws SQLException {
-    run(weir, "CREATE TABLE shirts (fit ENUM('s', 'm'), doc JSONB, p DECIMAL(38, 18))");
-    run(weir, "CREATE TABLE coats (fit VARCHAR)");
-
-    assertThat(warning("SELECT 1 FROM shirts WHERE fit = 'x'")).contains("not one of its labels");
-    assertThat(warning("DELETE FROM shirts WHERE fit NOT IN ('s', 'x')")).contains("its labels");
-    assertThat(warning("SELECT 1 FROM shirts s, coats c WHERE s.fit <> 'x'"))
-        .contains("its labels");
-    assertThat(warning("SELECT 1 FROM shirts s, coats c WHERE s.fit = 's' AND c.fit = 'x'"))
-        .isEmpty();
-    assertThat(warning("SELECT doc -> 0 FROM shirts")).contains("doc::jsonb");
-    assertThat(warning("SELECT doc ->> -1 FROM shirts")).contains("doc::jsonb");
-    assertThat(warning("SELECT doc::jsonb -> 0, doc -> 1, doc -> '0' FROM shirts")).isEmpty();
-    assertThat(warning("SELECT scale(p) FROM shirts")).contains("min_scale");
-    assertThat(warning("CREATE TABLE scales AS SELECT scale(p) FROM shirts")).contains("min_scale");
-    for (String value :
-        List.of(
-            "'0.0004'::numeric",
-            "CAST('abc' AS varchar(2))",
-            "substr('abc', -1)",
-            "(ARRAY[1])[-1]",
-            "to_hex(255)",
-            "1.0 / 3")) {
-      assertThat(warning("SELECT version(), " + value)).as(value).contains("DuckDB's rules");
-    }
-    assertThat(warning("SELECT upper(relname) AS date, NULL::numeric FROM pg_class")).isEmpty();
-  }
-
-  @Test
-  void shouldWarnOfUnknownLabelsInParametersAndRenamedColumns() throws SQLException {
-    run(weir, "CREATE TABLE hats (id INT, fit ENUM('s', 'm', 'a\"b'), doc JSONB)");
-    run(postgres, "CREATE VIEW caps AS SELECT fit AS cut, doc AS body FROM hats");
-
-    for (String sql :
-        List.of(
-            "SELECT 1 FROM hats WHERE fit = ?",
-            "SELECT 1 FROM hats WHERE coalesce(fit, 's') IN ('m', ?)",
-            "SELECT nullif(cut, ?) FROM caps",
-            "SELECT coalesce(" + "cut, ".repeat(40) + "cut) = ? FROM caps",
-            "SELECT ? IN (SELECT fit FROM hats)",
-            "DELETE FROM hats WHERE fit <> ?")) {
-      assertThat(warning(sql, "x")).as(sql).contains("its labels");
-      assertThat(warning(sql, "s")).as(sql).isEmpty();
-    }
-    String any = "SELECT 1 FROM hats WHERE fit = ANY (?)";
-    assertThat(warning(any, new String[] {"s", "x"})).contains("its labels");
-    assertThat(warning(any, new String[] {"s", "a\"b", null})).isEmpty();
-    assertThat(warning("SELECT 1 FROM caps WHERE cut = 'x'")).contains("its labels");
-    assertThat(warning("SELECT 1 FROM hats WHERE fit::text = ?", "x")).isEmpty();
-    for (String q : List.of("upper(fit) AS fit FROM hats", "fit FROM hats UNION SELECT user")) {
-      assertThat(warning("SELECT 1 FROM (SELECT " + q + ") q WHERE fit = ?", "S")).isEmpty();
-    }
-    assertThat(warning("SELECT max(cut) > ? FROM caps", "s")).contains("string order");
-    assertThat(warning("SELECT 1 FROM hats a, hats b WHERE a.doc = b.doc")).contains("as text");
-    assertThat(warning("SELECT 1 FROM caps ORDER BY body")).contains("as text");
-    String wide = "1 FROM (SELECT coalesce(" + "fit, ".repeat(250) + "fit) AS f FROM hats)";
-    assertThat(warning(weir, "SELECT " + "f = 's', ".repeat(250) + wide)).contains("too complex");
-  }
-
-  @Test
-  void shouldWarnWhereARealIsComparedInSinglePrecision() throws SQLException {
-    run(weir, "CREATE TABLE reals (id INT, v REAL)");
-    run(weir, "CREATE TABLE exacts (id INT, v DECIMAL(9, 2))");
-
-    assertThat(warning("SELECT 1 FROM reals JOIN exacts USING (v)")).contains("single precision");
-    assertThat(warning("SELECT 1 FROM reals NATURAL JOIN exacts")).contains("single precision");
-    assertThat(warning("SELECT 1 FROM (SELECT v AS id FROM reals) r JOIN exacts USING (id)"))
-        .contains("single precision");
-    assertThat(warning("SELECT r.v AS id FROM reals r JOIN exacts USING (id)")).isEmpty();
-    String sql = "SELECT 1 FROM reals WHERE v > ?";
-    assertThat(warning(sql, new BigDecimal("0.1"))).contains("single precision");
-    assertThat(warning(sql, new BigDecimal("0.5"))).isEmpty();
-    assertThat(warning(sql, 0.1f)).isEmpty();
-    run(postgres, "CREATE FUNCTION exceeds(a, b) AS a > b");
-    run(postgres, "CREATE FUNCTION lesser(a) AS TABLE SELECT id FROM exacts WHERE v < a");
-    assertThat(warning("SELECT exceeds(v, 0.1) FROM reals")).contains("REAL argument");
-    assertThat(warning("SELECT * FROM lesser(0.1::real)")).contains("REAL argument");
-    assertThat(warning("SELECT exceeds(?, 0.1)", 0.1f)).contains("REAL argument");
-    assertThat(warning("SELECT exceeds(v::float8, id) FROM reals")).isEmpty();
-  }
-
-  @Test
   void shouldRefuseAnOverflowOnlyInPostgresDialect() throws SQLException {
     String sql = "SELECT isinf('1e308'::float8 * i) AS infinite FROM n";
     run(postgres, "CREATE VIEW overflowing AS " + sql);
@@ -373,26 +243,6 @@ class PostgresDialectIT {
     assertThat(outcome(postgres, "SELECT ('x' || i)::float8 FROM n"))
         .contains("'x7'")
         .doesNotContain("_pg_");
-  }
-
-  @Test
-  void shouldWarnOfTheParametersOfABatch() throws Exception {
-    run(weir, "CREATE TABLE socks (fit ENUM('s', 'm'), r REAL)");
-    Path rows = folder.resolve("rows.parquet");
-    try (Connection duck = DriverManager.getConnection("jdbc:duckdb:")) {
-      run(duck, "COPY (SELECT 'x' AS s, 0.1 AS d, 0.1::REAL AS r) TO '" + rows + "'");
-    }
-
-    assertThat(batchWarnings("fit = $1", rows)).contains("its labels");
-    assertThat(batchWarnings("r > $2", rows)).contains("single precision");
-    assertThat(batchWarnings("fit::text = $1 AND r > $3", rows)).isEmpty();
-  }
-
-  private static String batchWarnings(String condition, Path rows) throws Exception {
-    String file = cluster.uploads().store(ADMIN, "rows", to -> Files.copy(rows, to)).reference();
-    QueryRequest request =
-        QueryRequest.of(ADMIN, "DELETE FROM socks WHERE " + condition, Origin.POSTGRES);
-    return String.join(" ", cluster.sql().run(request.withParameterRows(file)).status().warnings());
   }
 
   @Test
@@ -412,25 +262,6 @@ class PostgresDialectIT {
 
     assertThat(run(postgres, "SELECT is_after(DATE '2025-01-02', '2025-01-01') AS b"))
         .isEqualTo("b: t");
-  }
-
-  private static String warning(String sql, Object parameter) throws SQLException {
-    try (PreparedStatement statement = postgres.prepareStatement(sql)) {
-      statement.setObject(1, parameter);
-      statement.execute();
-      return statement.getWarnings() == null ? "" : statement.getWarnings().getMessage();
-    }
-  }
-
-  private static String warning(String sql) throws SQLException {
-    return warning(postgres, sql);
-  }
-
-  private static String warning(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-      return statement.getWarnings() == null ? "" : statement.getWarnings().getMessage();
-    }
   }
 
   /** Returns a line with the result or the SQLSTATE, followed by the error's message. */
@@ -657,8 +488,7 @@ class PostgresDialectIT {
   }
 
   private static Connection connect(String database, String token) throws SQLException {
-    return DriverManager.getConnection(
-        "jdbc:postgresql://127.0.0.1:" + server.port() + "/" + database, "any", token);
+    return gateway.connect(database, token);
   }
 
   private static PSQLException failure(Connection connection, String sql) {
@@ -667,31 +497,5 @@ class PostgresDialectIT {
 
   private static List<QueryStatus> history() {
     return cluster.sql().history(ADMIN, 1);
-  }
-
-  /** Returns the update count, or the names and rows with numbers in their shortest form. */
-  private static String run(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      if (!statement.execute(sql)) {
-        return String.valueOf(statement.getUpdateCount());
-      }
-      ResultSet rows = statement.getResultSet();
-      List<String> names = new ArrayList<>();
-      for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
-        names.add(rows.getMetaData().getColumnLabel(i));
-      }
-      StringJoiner text = new StringJoiner(", ", String.join("|", names) + ": ", "");
-      while (rows.next()) {
-        StringJoiner row = new StringJoiner("|");
-        for (int i = 1; i <= names.size(); i++) {
-          row.add(
-              rows.getObject(i) instanceof Number number
-                  ? new BigDecimal(number.toString()).stripTrailingZeros().toPlainString()
-                  : rows.getString(i));
-        }
-        text.add(row.toString());
-      }
-      return text.toString();
-    }
   }
 }

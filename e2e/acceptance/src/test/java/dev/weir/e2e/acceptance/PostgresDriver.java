@@ -125,6 +125,8 @@ final class PostgresDriver {
           .hasMessageContainingAll("would get no warning", "min_scale");
       assertThatThrownBy(() -> statement.execute("SELECT sum(id * 1e308::float8) FROM wired"))
           .hasMessageContaining("overflow");
+      statement.execute("SELECT id * 0.1234567891 * 0.1234567891 FROM wired WHERE id = 7");
+      assertThat(statement.getWarnings().getMessage()).contains("product was rounded");
       statement.execute("CREATE TABLE seats (id serial, wire bigint UNIQUE CHECK (wire >= 0))");
       String insert =
           "INSERT INTO seats (wire) SELECT id FROM wired WHERE id IN (4, 7) ORDER BY id DESC";

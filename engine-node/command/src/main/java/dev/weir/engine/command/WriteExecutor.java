@@ -19,6 +19,7 @@ import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.session.WarningScope;
 import dev.weir.engine.write.apply.AppliedChanges;
 import dev.weir.engine.write.apply.ChangeExecutor;
 import dev.weir.engine.write.apply.ChangeSet;
@@ -105,16 +106,20 @@ public final class WriteExecutor {
       Progress progress)
       throws InterruptedException {
     try (SessionOpener.Reservation memory = sessions.reserve(context.queryId(), cluster)) {
-      return switch (command) {
-        case DataCommand change -> WriteOutcome.of(change(change, context, progress));
-        case ExportCommand export -> WriteOutcome.of(exporter.run(export, context, progress));
-        case TableCommand.CreateTableAs create ->
-            WriteOutcome.of(creations.run(create, replace, context, progress));
-        case DynamicTableCommand.RunRefresh refresh ->
-            WriteOutcome.of(refresher.run(RefreshTask.of(refresh), context, progress));
-        case MaintenanceCommand.Optimize optimize ->
-            WriteOutcome.of(compaction.run(optimize, context, progress));
-      };
+      return WarningScope.run(
+          progress::warn,
+          () ->
+              switch (command) {
+                case DataCommand change -> WriteOutcome.of(change(change, context, progress));
+                case ExportCommand export ->
+                    WriteOutcome.of(exporter.run(export, context, progress));
+                case TableCommand.CreateTableAs create ->
+                    WriteOutcome.of(creations.run(create, replace, context, progress));
+                case DynamicTableCommand.RunRefresh refresh ->
+                    WriteOutcome.of(refresher.run(RefreshTask.of(refresh), context, progress));
+                case MaintenanceCommand.Optimize optimize ->
+                    WriteOutcome.of(compaction.run(optimize, context, progress));
+              });
     }
   }
 

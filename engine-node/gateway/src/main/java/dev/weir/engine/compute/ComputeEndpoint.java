@@ -241,6 +241,11 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     }
 
     @Override
+    public void warn(String warning) {
+      events.post(RunEvent.newBuilder().setWarning(warning).build());
+    }
+
+    @Override
     public void completed(RunTotals counted) {
       totals = counted;
     }

@@ -15,6 +15,7 @@ import dev.weir.engine.execution.memory.MemoryWatch;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.CommandRows;
 import dev.weir.engine.session.SequenceScope;
+import dev.weir.engine.session.WarningScope;
 import dev.weir.engine.task.AdmissionController;
 import dev.weir.engine.task.PlanTotals;
 import dev.weir.engine.task.QueryCanceller;
@@ -94,7 +95,14 @@ public final class LocalRunner implements StatementRunner {
     RollupStatement statement =
         sessions.forRollups(task.context(), task.statement(), task.resolution(), task.cluster());
     try (RollupAttempt rollup = rollups.attempt(statement, watcher.canceller())) {
-      memory.run(watcher, restartable, watch -> run(task, watcher, restartable, watch, rollup));
+      var unused =
+          WarningScope.run(
+              watcher::warn,
+              () -> {
+                memory.run(
+                    watcher, restartable, watch -> run(task, watcher, restartable, watch, rollup));
+                return task;
+              });
     }
   }
 

@@ -27,6 +27,11 @@ class MeteringWatcher implements StatementRunner.Watcher {
   }
 
   @Override
+  public void warn(String warning) {
+    query.warn(warning);
+  }
+
+  @Override
   public void completed(RunTotals totals) {
     query.meter().profile(totals);
   }

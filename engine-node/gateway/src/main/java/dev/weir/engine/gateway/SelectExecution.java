@@ -16,6 +16,7 @@ import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.StringComparisons;
 import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.execution.duckdb.RoundedProducts;
 import dev.weir.engine.execution.duckdb.SessionDescription;
 import dev.weir.engine.execution.duckdb.StatementWarnings;
 import dev.weir.engine.result.BatchSink;
@@ -225,7 +226,8 @@ final class SelectExecution {
       @Nullable ResultKey key)
       throws NodeLostException {
     StoredResult stored = run(query, cluster, task, sink, rowsMax, key != null);
-    if (key != null && stored != null) {
+    // The cache stores no warnings, and only running the query finds this one.
+    if (key != null && stored != null && !query.hasWarning(RoundedProducts.WARNING)) {
       cache.put(key, stored, query.meter().stats());
     }
     return stored;

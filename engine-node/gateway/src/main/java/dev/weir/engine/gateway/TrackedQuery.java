@@ -244,6 +244,11 @@ final class TrackedQuery implements QueryHandle {
     filterFindings = findings;
   }
 
+  /** Returns whether the query has a warning, or too many to tell. */
+  boolean hasWarning(String warning) {
+    return warnings.contains(warning) || warnings.size() > WARNINGS_MAX;
+  }
+
   /** Adds a warning, unless an earlier attempt of the statement has added it. */
   void warn(String warning) {
     warnings.addIfAbsent(

@@ -50,6 +50,9 @@ public interface StatementRunner extends AutoCloseable {
      */
     default void suspected(boolean suspected) {}
 
+    /** Called from any thread with a warning that depends on values. Must not block. */
+    void warn(String warning);
+
     /** Called when the execution completes. Not called if the sink stopped it early. */
     void completed(RunTotals totals);
 

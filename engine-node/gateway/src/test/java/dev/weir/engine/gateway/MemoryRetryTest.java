@@ -121,6 +121,9 @@ class MemoryRetryTest {
     public void planned(PlanTotals totals, DoubleSupplier percent) {}
 
     @Override
+    public void warn(String warning) {}
+
+    @Override
     public void completed(RunTotals totals) {}
   }
 }

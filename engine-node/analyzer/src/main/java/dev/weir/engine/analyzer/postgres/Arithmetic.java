@@ -144,21 +144,28 @@ final class Arithmetic {
   /** Rewrites {@code round} or {@code trunc} with a number of digits, which return a numeric. */
   static Operand toDigits(String function, Operand value, Operand digits) {
     String literal = digits.kind() == Kind.INTEGER ? digits.literal() : null;
-    if (literal == null || literal.length() > 2) {
+    if (literal == null
+        || literal.length() > 2
+        || Integer.parseInt(literal) > Types.UNBOUNDED_SCALE) {
       return value
-          .with(
-              Fragment.call(function, Casts.toDecimal(value, Types.UNBOUNDED).sql(), digits.sql()),
-              Kind.NUMERIC)
+          .with(Fragment.call(function, exact(value), digits.sql()), Kind.NUMERIC)
           .narrowed();
     }
-    int scale = Math.clamp(Integer.parseInt(literal), 0, Types.UNBOUNDED_SCALE);
+    int scale = Math.max(Integer.parseInt(literal), 0);
     Fragment type =
         Fragment.type("DECIMAL", Types.DIGITS_MAX - Types.UNBOUNDED_SCALE + scale, scale);
     if (function.equals("round") && !literal.startsWith("-")) {
       return Casts.toDecimal(value, type);
     }
-    Fragment exact = Casts.toDecimal(value, Types.UNBOUNDED).sql();
-    return value.with(Fragment.call(function, exact, digits.sql()).cast(type), Kind.NUMERIC);
+    return value.with(Fragment.call(function, exact(value), digits.sql()).cast(type), Kind.NUMERIC);
+  }
+
+  /** Converts a number to a decimal with at least 18 decimal places. */
+  private static Fragment exact(Operand value) {
+    Operand number = value.asNumber();
+    return number.kind().mayBeDecimal()
+        ? Fragment.call("pg_op_exact", number.sql())
+        : Casts.toDecimal(value, Types.UNBOUNDED).sql();
   }
 
   /** Returns the kind of the common type of the branches of a CASE, or the like. */

@@ -11,6 +11,7 @@ import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.types.ColumnTypes;
 import dev.weir.types.LogicalType;
+import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -219,6 +220,46 @@ public final class ComparedValues {
       }
     }
     return false;
+  }
+
+  /**
+   * Returns the largest scale of the columns, literals and casts from which a value is computed.
+   * Products and quotients of PostgreSQL's dialect count as 0.
+   */
+  int estimateScale(Expr value) {
+    Deque<Node> pending = new ArrayDeque<>(List.of(value));
+    Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    int scale = 0;
+    while (!pending.isEmpty()) {
+      switch (pending.removeFirst()) {
+        case Expr.Column column -> {
+          for (Source source : findColumns(column, false)) {
+            scale = Math.max(scale, RoundedBranches.scaleOf(source.stored()));
+          }
+          if (names.add(column.path().getLast())) {
+            pending.addAll(listInputs(column));
+          }
+        }
+        case Expr.Literal(_, Expr.LiteralKind kind, String text)
+            when kind == Expr.LiteralKind.NUMERIC && text.matches("-?\\d*\\.\\d+") ->
+            scale = Math.max(scale, new BigDecimal(text).scale());
+        case Expr.Cast cast -> scale = Math.max(scale, scaleOf(cast.type()));
+        case Expr.Case choice -> pending.addAll(choice.results());
+        case Expr.Call call
+            when call.name().matches("pg_op_(multiply|divide|average).*|count") -> {}
+        case Node other -> pending.addAll(other.children());
+      }
+    }
+    return scale;
+  }
+
+  private static int scaleOf(Expr.TypeName type) {
+    return type.name().equals("DECIMAL")
+            && type.parameters().size() == 2
+            && type.parameters().getLast() instanceof Expr.Literal scale
+            && scale.text().matches("\\d\\d?")
+        ? Integer.parseInt(scale.text())
+        : 0;
   }
 
   private boolean isReal(Expr value) {

@@ -202,6 +202,13 @@ public record Resolution(
     return views().stream().filter(view -> view.definition().foreignDialect() != null);
   }
 
+  /** Returns the texts of a statement and of its views and macros, in DuckDB's dialect. */
+  public Stream<String> texts(ParsedStatement statement) {
+    return Stream.concat(
+        Stream.of(statement.sql()),
+        views().stream().map(view -> view.definition().statement().sql()));
+  }
+
   /** Returns whether a view or macro was translated from PostgreSQL's dialect. */
   public boolean hasTranslatedView() {
     return views().stream().anyMatch(view -> view.definition().translated());

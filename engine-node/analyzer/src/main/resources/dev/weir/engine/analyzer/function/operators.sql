@@ -115,13 +115,26 @@ CREATE MACRO pg_op_subtract_as(tag STRUCT(matches BOOL), a, b) AS pg_op_subtract
 
 CREATE MACRO pg_op_subtract(a, b) AS pg_op_subtract_as(pg_op_tag_if((a, b), 'FLOAT|DOUBLE, DOUBLE|DATE|TIME'), a, b);
 
+-- The ID of the statement's RoundingWatch.
+CREATE MACRO pg_op_rounding_watch() AS coalesce(getvariable('weir_rounding'), 0);
+
+-- The same test as MathFunctions.looksRounded.
+CREATE MACRO pg_op_looks_rounded(x) AS pg_op_type(x) = 'DECIMAL(38,18)' AND x <> round(x, 12)::DECIMAL(38, 18);
+
+-- Rounds the product of the fractions of a and b. weir_report_rounding returns 0.
+CREATE MACRO pg_op_rounded_fraction(product, a, b) AS
+  invoke(lambda _pg_exact:
+    CAST(_pg_exact AS DECIMAL(38, 18)) + CASE WHEN _pg_exact % 0.000000000000000001 <> 0
+      THEN weir_report_rounding(pg_op_rounding_watch(), (pg_op_looks_rounded(a) OR pg_op_looks_rounded(b))::INTEGER) ELSE 0 END,
+    product);
+
 -- Multiplies the integer parts and the fractions separately, because the exact product can have 76 digits.
 CREATE MACRO pg_op_long_product(a, b) AS
   invoke(lambda _pg_x, _pg_y, _pg_i, _pg_j:
-    CAST(_pg_i * _pg_y + (_pg_x - _pg_i) * _pg_j + CAST((_pg_x - _pg_i) * (_pg_y - _pg_j) AS DECIMAL(38, 18)) AS DECIMAL(38, 18)),
+    CAST(_pg_i * _pg_y + (_pg_x - _pg_i) * _pg_j + pg_op_rounded_fraction((_pg_x - _pg_i) * (_pg_y - _pg_j), a, b) AS DECIMAL(38, 18)),
     a::DECIMAL(38, 18), b::DECIMAL(38, 18), trunc(a)::DECIMAL(20, 0), trunc(b)::DECIMAL(20, 0));
 
-CREATE MACRO pg_op_precise_product(a, b) AS weir_product(a::VARCHAR, b::VARCHAR)::DECIMAL(38, 18);
+CREATE MACRO pg_op_precise_product(a, b) AS weir_product(a::VARCHAR, b::VARCHAR, pg_op_rounding_watch())::DECIMAL(38, 18);
 
 -- Leaves a small product to weir_product, which refuses it if rounding loses too much of it.
 CREATE MACRO pg_op_significant_product(product, a, b) AS
@@ -223,6 +236,11 @@ CREATE MACRO pg_op_digits(x) AS
   invoke(lambda _pg_x: pg_op_digits_as(pg_op_tag(regexp_replace(pg_op_type(_pg_x), '\W', '_', 'g')), _pg_x), x);
 
 CREATE MACRO pg_op_numeric(x) AS CAST(pg_op_digits(x) AS DECIMAL(38, 18));
+
+-- Like pg_op_numeric, but a decimal with more decimal places retains them.
+CREATE MACRO pg_op_exact_as(tag STRUCT(matches BOOL), x) AS x, (tag, x) AS pg_op_numeric(x);
+
+CREATE MACRO pg_op_exact(x) AS invoke(lambda _pg_value: pg_op_exact_as(pg_op_tag_if(_pg_value, ',(19|[23]\d)\)\[\]$'), _pg_value), x);
 
 CREATE MACRO pg_op_unbounded_as(tag STRUCT(matches BOOL), x) AS x::DECIMAL(38, 18), (tag, x) AS x;
 

@@ -15,6 +15,7 @@ import dev.weir.engine.analyzer.resolve.IntervalPrediction;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.execution.function.RoundingWatch;
 import dev.weir.engine.execution.memory.MemoryGuard;
 import dev.weir.engine.execution.memory.MemoryWatch;
 import dev.weir.engine.planner.OrderedColumns;
@@ -59,6 +60,7 @@ public final class DuckSession implements SqlSession {
   private @Nullable PreparedStatement prepared;
   private @Nullable Statement direct;
   private @Nullable QueryContext examined;
+  private @Nullable RoundingWatch rounding;
   private boolean running;
   private ResourceBudget.@Nullable Claim claim;
   private boolean usable = true;
@@ -270,6 +272,30 @@ public final class DuckSession implements SqlSession {
       }
     } catch (SQLException e) {
       throw DuckErrors.plain(e);
+    }
+  }
+
+  /**
+   * Calls a listener, instead of any earlier one, if the statement rounds a product of decimals.
+   * Must be called before the statement is prepared.
+   */
+  void watchRounding(Runnable listener) {
+    if (!RoundedProducts.multiplies(parsed, plan.resolution())) {
+      return;
+    }
+    closeRoundingWatch();
+    rounding = RoundingWatch.open(RoundedProducts.divides(parsed, plan.resolution()), listener);
+    try {
+      RoundedProducts.set(connection, rounding);
+    } catch (SQLException e) {
+      throw DuckErrors.plain(e);
+    }
+  }
+
+  /** The variable of the connection needs no reset, because a closed watch ignores reports. */
+  private void closeRoundingWatch() {
+    if (rounding != null) {
+      rounding.close();
     }
   }
 
@@ -516,6 +542,7 @@ public final class DuckSession implements SqlSession {
       closed = true;
       running = false;
     }
+    closeRoundingWatch();
     files.cancel();
     try {
       try {

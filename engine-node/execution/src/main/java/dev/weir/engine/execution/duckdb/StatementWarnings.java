@@ -8,6 +8,7 @@ import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.resolve.ComparedValues;
 import dev.weir.engine.analyzer.resolve.RealComparisons;
 import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.analyzer.resolve.RoundedBranches;
 import dev.weir.engine.analyzer.resolve.RoundedUnions;
 import dev.weir.engine.analyzer.resolve.StringComparisons;
 import dev.weir.engine.planner.Int96Columns;
@@ -32,6 +33,7 @@ public final class StatementWarnings {
         Stream.of(
                 RealComparisons.warnings(statement, resolution, parameters),
                 StringComparisons.inDuckDb(statement, resolution, parameters),
+                RoundedBranches.warnings(statement, resolution),
                 RoundedUnions.warnings(statement, resolution))
             .flatMap(List::stream)
             .distinct()

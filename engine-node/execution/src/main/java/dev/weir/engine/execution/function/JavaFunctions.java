@@ -21,7 +21,22 @@ public final class JavaFunctions {
 
   static {
     add("div", VARCHAR, a -> MathFunctions.divide(a.text(0), a.text(1)), VARCHAR, VARCHAR);
-    add("product", VARCHAR, a -> MathFunctions.product(a.text(0), a.text(1)), VARCHAR, VARCHAR);
+    add(
+        "product",
+        VARCHAR,
+        a -> MathFunctions.product(a.text(0), a.text(1), a.integer(2)),
+        VARCHAR,
+        VARCHAR,
+        BIGINT);
+    add(
+        "report_rounding",
+        BIGINT,
+        a -> {
+          RoundingWatch.report(a.integer(0), a.integer(1) != 0);
+          return 0;
+        },
+        BIGINT,
+        BIGINT);
     add("quotient", VARCHAR, a -> MathFunctions.quotient(a.text(0), a.text(1)), VARCHAR, VARCHAR);
     add(
         "raise",

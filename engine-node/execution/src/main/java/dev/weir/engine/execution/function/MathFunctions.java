@@ -49,14 +49,18 @@ final class MathFunctions {
    * Returns the product with the scale of a quotient. The factors are not rounded, and their texts
    * have the scales of their types.
    *
+   * @param watch the ID of the statement's {@link RoundingWatch}
    * @throws FunctionException if rounding loses more than the factors permit
    */
-  static String product(String left, String right) {
+  static String product(String left, String right, long watch) {
     BigDecimal a = decimal(left);
     BigDecimal b = decimal(right);
     BigDecimal exact = a.multiply(b);
     BigDecimal rounded = exact.setScale(QUOTIENT_SCALE, RoundingMode.HALF_UP);
-    if (rounded.compareTo(exact) != 0 && rounded.precision() < PRODUCT_DIGITS_MIN) {
+    if (rounded.compareTo(exact) == 0) {
+      return rounded.toPlainString();
+    }
+    if (rounded.precision() < PRODUCT_DIGITS_MIN) {
       // Statistics multiply small differences of quotients, which may be mere rounding errors.
       boolean mayBeQuotient = a.scale() == QUOTIENT_SCALE || b.scale() == QUOTIENT_SCALE;
       if (!mayBeQuotient || (rounded.signum() == 0 && !looksRounded(a) && !looksRounded(b))) {
@@ -69,6 +73,7 @@ final class MathFunctions {
                 : "Cast a factor to numeric to accept the rounding, or to double precision.");
       }
     }
+    RoundingWatch.report(watch, looksRounded(a) || looksRounded(b));
     return rounded.toPlainString();
   }
 

@@ -399,6 +399,7 @@ REFUSED rate * -0.0000000000000001
 REFUSED 0.00000000000000000001::numeric(38, 30) * qty
 (rate - rate) * 0.0000000000000001, rate * 0.0000000000010, round((price / 3 * 3 - price) * 0.01, 6)
 0.0000004234567 * 0.0000004234567, 0.0000000015::numeric * 0.000000001, rate * rate * 0.000123457, 0.0000000010 * 0.000000001, (price / 3 * 3 - price) * (price / 7 * 7 - price), (rate / 16 - 0.0000456) * (rate / 16 - 0.0000456)
+SELECT trunc(x, 2) = 0.99, round(x, 20) = x, trunc(x, 19) < x, round(x, 19) = 1, trunc(x, -1), round(1.5, 19), round('1.25', 19) FROM (VALUES (0.99999999999999999999)) v(x)
 
 -- Floating-point overflow and underflow
 FAILS '1e400'::float8

@@ -274,6 +274,7 @@ final class RemoteRunner implements StatementRunner {
         case BATCH -> result.batch(event.getBatch());
         case PERCENT -> progress.percent = event.getPercent();
         case SUSPECTED -> progress.suspected = event.getSuspected();
+        case WARNING -> watcher.warn(event.getWarning());
         case DONE -> {
           watcher.completed(totals(event.getDone()));
           result.end();

@@ -7,6 +7,7 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.engine.execution.duckdb.RoundedProducts;
 import dev.weir.engine.testing.TestingBucket;
 import dev.weir.engine.testing.TestingDeletes;
 import dev.weir.engine.testing.TestingEngine;
@@ -156,6 +157,20 @@ class RollupCacheIT {
 
     assertThat(node.metric("discards_total")).isEqualTo(2);
     assertThat(node.files()).isEmpty();
+  }
+
+  @Test
+  void shouldNotHideTheWarningOfARoundedProduct() throws IOException {
+    start(2_000, caches -> caches);
+    String sql =
+        "SELECT k, sum(pg_op_multiply(greatest(v, 0)::DECIMAL(18, 10) - least(v, 0) * 0.0000000001, 0.1234567891)) FROM t GROUP BY k ORDER BY k";
+    node.build(sql);
+    node.verifyServed(sql);
+
+    node.execute("INSERT INTO t VALUES (-1, 0, 0, -1234567891)");
+
+    assertThat(node.node().run(sql).status().warnings()).containsExactly(RoundedProducts.WARNING);
+    assertThat(node.verify(sql)).isEqualTo(Refusal.BUILD_FAILED.toUse());
   }
 
   @Test

@@ -1,0 +1,29 @@
+package dev.weir.engine.session;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The receiver of the warnings that arise only while DuckDB computes a statement's values. It
+ * applies to the sessions that its thread opens. Stateless.
+ */
+public final class WarningScope {
+  private static final ScopedValue<Consumer<String>> CURRENT = ScopedValue.newInstance();
+
+  private WarningScope() {}
+
+  /**
+   * Runs a statement in a new scope.
+   *
+   * @param warnings called on DuckDB's threads; must not block
+   */
+  public static <T, X extends Exception> T run(
+      Consumer<String> warnings, ScopedValue.CallableOp<T, X> statement) throws X {
+    return ScopedValue.where(CURRENT, warnings).call(statement);
+  }
+
+  /** Returns the receiver of the current thread's scope. */
+  public static Optional<Consumer<String>> find() {
+    return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
+  }
+}

@@ -1,0 +1,226 @@
+package dev.weir.server.cluster;
+
+import static dev.weir.server.cluster.TestingPostgresGateway.run;
+import static dev.weir.server.testing.TestingQueryRunner.ADMIN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryRequest;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the warnings about values that can differ from PostgreSQL's. */
+@Timeout(120)
+class PostgresWarningsIT {
+  @TempDir static Path folder;
+  private static TestingPostgresGateway gateway;
+  private static TestingCluster cluster;
+  private static Connection postgres;
+  private static Connection weir;
+
+  @BeforeAll
+  static void start() throws Exception {
+    gateway = new TestingPostgresGateway(folder);
+    cluster = gateway.cluster();
+    postgres = gateway.connect("postgres", "admin");
+    weir = gateway.connect("weir", "admin");
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    postgres.close();
+    weir.close();
+    gateway.close();
+  }
+
+  @Test
+  void shouldWarnOnlyWhereAValueCanDifferFromPostgres() throws SQLException {
+    run(weir, "CREATE TABLE shirts (fit ENUM('s', 'm'), doc JSONB, p DECIMAL(38, 18))");
+    run(weir, "CREATE TABLE coats (fit VARCHAR)");
+
+    assertThat(warning("SELECT 1 FROM shirts WHERE fit = 'x'")).contains("not one of its labels");
+    assertThat(warning("DELETE FROM shirts WHERE fit NOT IN ('s', 'x')")).contains("its labels");
+    assertThat(warning("SELECT 1 FROM shirts s, coats c WHERE s.fit <> 'x'"))
+        .contains("its labels");
+    assertThat(warning("SELECT 1 FROM shirts s, coats c WHERE s.fit = 's' AND c.fit = 'x'"))
+        .isEmpty();
+    assertThat(warning("SELECT doc -> 0 FROM shirts")).contains("doc::jsonb");
+    assertThat(warning("SELECT doc ->> -1 FROM shirts")).contains("doc::jsonb");
+    assertThat(warning("SELECT doc::jsonb -> 0, doc -> 1, doc -> '0' FROM shirts")).isEmpty();
+    assertThat(warning("SELECT scale(p) FROM shirts")).contains("min_scale");
+    assertThat(warning("CREATE TABLE scales AS SELECT scale(p) FROM shirts")).contains("min_scale");
+    for (String value :
+        List.of(
+            "'0.0004'::numeric",
+            "CAST('abc' AS varchar(2))",
+            "substr('abc', -1)",
+            "(ARRAY[1])[-1]",
+            "to_hex(255)",
+            "1.0 / 3")) {
+      assertThat(warning("SELECT version(), " + value)).as(value).contains("DuckDB's rules");
+    }
+    assertThat(warning("SELECT upper(relname) AS date, NULL::numeric FROM pg_class")).isEmpty();
+  }
+
+  @Test
+  void shouldWarnOfUnknownLabelsInParametersAndRenamedColumns() throws SQLException {
+    run(weir, "CREATE TABLE hats (id INT, fit ENUM('s', 'm', 'a\"b'), doc JSONB)");
+    run(postgres, "CREATE VIEW caps AS SELECT fit AS cut, doc AS body FROM hats");
+
+    for (String sql :
+        List.of(
+            "SELECT 1 FROM hats WHERE fit = ?",
+            "SELECT 1 FROM hats WHERE coalesce(fit, 's') IN ('m', ?)",
+            "SELECT nullif(cut, ?) FROM caps",
+            "SELECT coalesce(" + "cut, ".repeat(40) + "cut) = ? FROM caps",
+            "SELECT ? IN (SELECT fit FROM hats)",
+            "DELETE FROM hats WHERE fit <> ?")) {
+      assertThat(warning(sql, "x")).as(sql).contains("its labels");
+      assertThat(warning(sql, "s")).as(sql).isEmpty();
+    }
+    String any = "SELECT 1 FROM hats WHERE fit = ANY (?)";
+    assertThat(warning(any, new String[] {"s", "x"})).contains("its labels");
+    assertThat(warning(any, new String[] {"s", "a\"b", null})).isEmpty();
+    assertThat(warning("SELECT 1 FROM caps WHERE cut = 'x'")).contains("its labels");
+    assertThat(warning("SELECT 1 FROM hats WHERE fit::text = ?", "x")).isEmpty();
+    for (String q : List.of("upper(fit) AS fit FROM hats", "fit FROM hats UNION SELECT user")) {
+      assertThat(warning("SELECT 1 FROM (SELECT " + q + ") q WHERE fit = ?", "S")).isEmpty();
+    }
+    assertThat(warning("SELECT max(cut) > ? FROM caps", "s")).contains("string order");
+    assertThat(warning("SELECT 1 FROM hats a, hats b WHERE a.doc = b.doc")).contains("as text");
+    assertThat(warning("SELECT 1 FROM caps ORDER BY body")).contains("as text");
+    String wide = "1 FROM (SELECT coalesce(" + "fit, ".repeat(250) + "fit) AS f FROM hats)";
+    assertThat(warning(weir, "SELECT " + "f = 's', ".repeat(250) + wide)).contains("too complex");
+  }
+
+  @Test
+  void shouldWarnWhereARealIsComparedInSinglePrecision() throws SQLException {
+    run(weir, "CREATE TABLE reals (id INT, v REAL)");
+    run(weir, "CREATE TABLE exacts (id INT, v DECIMAL(9, 2))");
+
+    assertThat(warning("SELECT 1 FROM reals JOIN exacts USING (v)")).contains("single precision");
+    assertThat(warning("SELECT 1 FROM reals NATURAL JOIN exacts")).contains("single precision");
+    assertThat(warning("SELECT 1 FROM (SELECT v AS id FROM reals) r JOIN exacts USING (id)"))
+        .contains("single precision");
+    assertThat(warning("SELECT r.v AS id FROM reals r JOIN exacts USING (id)")).isEmpty();
+    String sql = "SELECT 1 FROM reals WHERE v > ?";
+    assertThat(warning(sql, new BigDecimal("0.1"))).contains("single precision");
+    assertThat(warning(sql, new BigDecimal("0.5"))).isEmpty();
+    assertThat(warning(sql, 0.1f)).isEmpty();
+    run(postgres, "CREATE FUNCTION exceeds(a, b) AS a > b");
+    run(postgres, "CREATE FUNCTION lesser(a) AS TABLE SELECT id FROM exacts WHERE v < a");
+    assertThat(warning("SELECT exceeds(v, 0.1) FROM reals")).contains("REAL argument");
+    assertThat(warning("SELECT * FROM lesser(0.1::real)")).contains("REAL argument");
+    assertThat(warning("SELECT exceeds(?, 0.1)", 0.1f)).contains("REAL argument");
+    assertThat(warning("SELECT exceeds(v::float8, id) FROM reals")).isEmpty();
+  }
+
+  @Test
+  void shouldWarnOnlyIfAProductIsRounded() throws SQLException {
+    run(postgres, "CREATE TABLE trades (id int, price numeric, rate numeric(12, 10))");
+    run(
+        postgres,
+        "INSERT INTO trades VALUES (1, 2.5, 0.1234567891), (2, 1.1234567891, 0.1234567891)");
+    run(postgres, "CREATE VIEW worth AS SELECT id, price * rate AS v FROM trades");
+    run(postgres, "CREATE FUNCTION times(a, b) AS a * b");
+    run(postgres, "CREATE TABLE totals (v numeric)");
+
+    for (String sql :
+        List.of(
+            "SELECT price * rate FROM trades WHERE id = %d",
+            "SELECT sum(price * rate) / 2 FROM trades WHERE id = %d",
+            "SELECT price::numeric(38, 20) * rate FROM trades WHERE id = %d",
+            "SELECT times(price, rate) FROM trades WHERE id = %d",
+            "SELECT v FROM worth WHERE id = %d",
+            "INSERT INTO totals SELECT v FROM worth WHERE id = %d",
+            "UPDATE trades SET id = id WHERE id = %d RETURNING price * rate")) {
+      // The second query could be served from the result cache.
+      for (int i = 0; i < 2; i++) {
+        assertThat(warning(sql.formatted(2))).as(sql).contains("product was rounded");
+        assertThat(warning(sql.formatted(1))).as(sql).isEmpty();
+      }
+    }
+    assertThat(warning(weir, "FROM worth")).contains("product was rounded");
+    assertThat(warning("SELECT 0.1234567891 * 0.1234567891")).contains("product was rounded");
+    assertThat(warning("SELECT 0.123456789012345679 * price FROM trades")).contains("rounded");
+    assertThat(warning("SELECT price / 3 * rate FROM trades")).isEmpty();
+    assertThat(warning("SELECT 0.2 * avg(price / 7), 1.96 * stddev(rate) FROM trades")).isEmpty();
+  }
+
+  @Test
+  void shouldWarnIfACommonTypeMayDropDecimalPlaces() throws SQLException {
+    run(postgres, "CREATE TABLE fine (w numeric(38, 20), n numeric, p numeric(9, 2), i int)");
+    run(postgres, "CREATE TABLE coarse (w numeric, n numeric, p numeric(9, 2), i int)");
+
+    for (String sql :
+        List.of(
+            "SELECT coalesce(w, n) FROM fine",
+            "SELECT CASE WHEN i > 0 THEN w + 1 ELSE p / 3 END FROM fine",
+            "SELECT greatest(x, n) FROM (SELECT sum(w) AS x, sum(n) AS n FROM fine) q",
+            "SELECT ARRAY[n, 0.12345678901234567891] FROM coarse",
+            "SELECT w % n FROM fine",
+            "SELECT i, w FROM fine UNION ALL SELECT i, n FROM fine")) {
+      assertThat(warning(sql)).as(sql).contains("may be rounded");
+    }
+    assertThat(warning("SELECT * FROM fine UNION SELECT * FROM coarse")).contains("may round");
+    for (String sql :
+        List.of(
+            "SELECT coalesce(w, p, i, 0), coalesce(n, p), least(w, w) FROM fine",
+            "SELECT coalesce(w, n::numeric(38, 20)), CASE WHEN w > 0 THEN n ELSE p END FROM fine",
+            "SELECT w, n FROM fine UNION ALL SELECT w, n FROM fine",
+            "SELECT * FROM fine UNION ALL SELECT * FROM fine")) {
+      assertThat(warning(sql)).as(sql).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldWarnOfTheParametersOfABatch() throws Exception {
+    run(weir, "CREATE TABLE socks (fit ENUM('s', 'm'), r REAL)");
+    Path rows = folder.resolve("rows.parquet");
+    try (Connection duck = DriverManager.getConnection("jdbc:duckdb:")) {
+      run(duck, "COPY (SELECT 'x' AS s, 0.1 AS d, 0.1::REAL AS r) TO '" + rows + "'");
+    }
+
+    assertThat(batchWarnings("fit = $1", rows)).contains("its labels");
+    assertThat(batchWarnings("r > $2", rows)).contains("single precision");
+    assertThat(batchWarnings("fit::text = $1 AND r > $3", rows)).isEmpty();
+  }
+
+  private static String batchWarnings(String condition, Path rows) throws Exception {
+    String file = cluster.uploads().store(ADMIN, "rows", to -> Files.copy(rows, to)).reference();
+    QueryRequest request =
+        QueryRequest.of(ADMIN, "DELETE FROM socks WHERE " + condition, Origin.POSTGRES);
+    return String.join(" ", cluster.sql().run(request.withParameterRows(file)).status().warnings());
+  }
+
+  private static String warning(String sql, Object parameter) throws SQLException {
+    try (PreparedStatement statement = postgres.prepareStatement(sql)) {
+      statement.setObject(1, parameter);
+      statement.execute();
+      return statement.getWarnings() == null ? "" : statement.getWarnings().getMessage();
+    }
+  }
+
+  private static String warning(String sql) throws SQLException {
+    return warning(postgres, sql);
+  }
+
+  private static String warning(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+      return statement.getWarnings() == null ? "" : statement.getWarnings().getMessage();
+    }
+  }
+}
