@@ -853,6 +853,7 @@ export interface ExportedFile {
   bytes: number;
   rows: number;
   expiresEpochMillis: number;
+  warnings: string[];
 }
 
 export interface FieldValuesRequest {

@@ -47,6 +47,7 @@ final class ResultExport {
     try (OutputStream out = Files.newOutputStream(file)) {
       client.copy("/api/v1/exports/" + job.path("id").asText() + "/file", "*/*", out);
     }
+    Terminal.printWarnings(job.path("file"));
     System.err.printf(
         "%s: %s, %s%n",
         file,

@@ -44,7 +44,7 @@ final class Terminal {
     }
   }
 
-  /** Prints the warnings of a {@code QueryStatus} to standard error. */
+  /** Prints the warnings of a {@code QueryStatus} or an {@code ExportedFile} to standard error. */
   static void printWarnings(JsonNode status) {
     status.path("warnings").forEach(warning -> System.err.println("Warning: " + warning.asText()));
   }

@@ -99,6 +99,13 @@ class ExportIT {
   }
 
   @Test
+  void shouldListTheWarningsOfTheQuery() throws InterruptedException {
+    JsonNode job = export("SELECT pg_op_multiply(0.1234567891, 0.1234567891)", "CSV");
+
+    assertThat(job.at("/file/warnings/0").asText()).contains("product was rounded");
+  }
+
+  @Test
   void shouldNotRoundParameters() throws InterruptedException {
     String request =
         """

@@ -94,7 +94,8 @@ public final class ExportRunner implements JobHandler {
                   export.format(),
                   bytes,
                   status.stats().rowsReturned(),
-                  job.createdEpochMillis() + JobResultStore.RETENTION.toMillis()));
+                  job.createdEpochMillis() + JobResultStore.RETENTION.toMillis(),
+                  status.warnings()));
       return result.set(ExportedFile.ACCESS_FIELD, JSON.valueToTree(status.access())).toString();
     } catch (IOException e) {
       throw StorageFailures.toWeirException("writing the export file", e);

@@ -1,5 +1,7 @@
 package dev.weir.contracts.query;
 
+import java.util.List;
+
 /**
  * A file that a worker exported from a query result.
  *
@@ -8,12 +10,22 @@ package dev.weir.contracts.query;
  * @param bytes the file size
  * @param rows the number of exported rows
  * @param expiresEpochMillis when the file is deleted
+ * @param warnings the warnings of the query; none for an export of an earlier release
  */
 public record ExportedFile(
-    String name, ExportFormat format, long bytes, long rows, long expiresEpochMillis) {
+    String name,
+    ExportFormat format,
+    long bytes,
+    long rows,
+    long expiresEpochMillis,
+    List<String> warnings) {
   /**
    * Name of the field in an export job's result that holds the {@link OutputAccess}: the
    * permissions with which the file was produced.
    */
   public static final String ACCESS_FIELD = "access";
+
+  public ExportedFile {
+    warnings = warnings == null ? List.of() : List.copyOf(warnings);
+  }
 }
