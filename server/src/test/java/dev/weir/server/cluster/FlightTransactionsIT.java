@@ -137,6 +137,7 @@ class FlightTransactionsIT {
       assertThatThrownBy(() -> update(connection, "INSERT INTO exacts SELECT " + product))
           .hasStackTraceContaining("18 decimal places, and Flight SQL cannot send a warning");
       assertThat(value(connection, "(x / 3 * 0.9 * 100)::bigint FROM exacts")).isEqualTo(3);
+      update(connection, "CREATE DYNAMIC TABLE scaled TARGET_LAG = '1 hour' AS SELECT " + product);
       update(connection, "CREATE SEQUENCE ranks");
       update(connection, "CREATE TABLE ranked (a numeric(10), b numeric)");
       update(connection, "INSERT INTO ranked VALUES (nextval('ranks'), nextval('ranks')::numeric)");

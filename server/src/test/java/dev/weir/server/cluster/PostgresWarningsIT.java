@@ -145,6 +145,8 @@ class PostgresWarningsIT {
             "SELECT times(price, rate) FROM trades WHERE id = %d",
             "SELECT v FROM worth WHERE id = %d",
             "INSERT INTO totals SELECT v FROM worth WHERE id = %d",
+            "CREATE OR REPLACE TABLE copied AS SELECT v FROM worth WHERE id = %d",
+            "MERGE INTO totals USING (SELECT * FROM trades WHERE id = %d) t ON false WHEN NOT MATCHED THEN INSERT VALUES (price * rate)",
             "UPDATE trades SET id = id WHERE id = %d RETURNING price * rate")) {
       // The second query could be served from the result cache.
       for (int i = 0; i < 2; i++) {
@@ -152,9 +154,12 @@ class PostgresWarningsIT {
         assertThat(warning(sql.formatted(1))).as(sql).isEmpty();
       }
     }
+    assertThat(warning("SELECT price * rate FROM trades WHERE id = ?", 2)).contains("was rounded");
     assertThat(warning(weir, "FROM worth")).contains("product was rounded");
     assertThat(warning("SELECT 0.1234567891 * 0.1234567891")).contains("product was rounded");
-    assertThat(warning("SELECT 0.123456789012345679 * price FROM trades")).contains("rounded");
+    run(postgres, "CREATE TABLE thirds AS SELECT price / 3 AS third FROM trades");
+    assertThat(warning("SELECT third * 0.85 FROM thirds")).isEmpty();
+    assertThat(warning("SELECT round(price, ?) FROM trades", 2L)).isEmpty();
     assertThat(warning("SELECT price / 3 * rate FROM trades")).isEmpty();
     assertThat(warning("SELECT 0.2 * avg(price / 7), 1.96 * stddev(rate) FROM trades")).isEmpty();
   }
@@ -171,14 +176,27 @@ class PostgresWarningsIT {
             "SELECT greatest(x, n) FROM (SELECT sum(w) AS x, sum(n) AS n FROM fine) q",
             "SELECT ARRAY[n, 0.12345678901234567891] FROM coarse",
             "SELECT w % n FROM fine",
+            "SELECT CASE WHEN i > 0 THEN w ELSE n END FROM fine",
+            "SELECT n FROM fine UNION ALL SELECT w FROM fine",
+            "SELECT z FROM (SELECT w AS z FROM fine) a UNION SELECT z FROM (SELECT n AS z FROM fine) b",
+            "SELECT coalesce(round(w, 20), round(w, 19)) FROM fine",
+            "VALUES (0.12345678901234567891), (1.5::numeric)",
+            "SELECT lag(w, 1, n) OVER () FROM fine",
+            "SELECT coalesce(w::numeric(38, 30), 123456789.5) FROM fine",
             "SELECT i, w FROM fine UNION ALL SELECT i, n FROM fine")) {
       assertThat(warning(sql)).as(sql).contains("may be rounded");
     }
+    assertThat(
+            warning("SELECT coalesce(n, ?) FROM coarse", new BigDecimal("0.12345678901234567891")))
+        .contains("may be rounded");
     assertThat(warning("SELECT * FROM fine UNION SELECT * FROM coarse")).contains("may round");
     for (String sql :
         List.of(
             "SELECT coalesce(w, p, i, 0), coalesce(n, p), least(w, w) FROM fine",
             "SELECT coalesce(w, n::numeric(38, 20)), CASE WHEN w > 0 THEN n ELSE p END FROM fine",
+            "SELECT coalesce(w, i + 1, -p, p + 1, n::numeric(9, 2)), coalesce(ceil(w), n) FROM fine",
+            "SELECT coalesce(sum(n) FILTER (WHERE w > 0), sum(n)), greatest(sum(w), max(w)) FROM fine",
+            "SELECT coalesce(c.w, c.n) FROM coarse c JOIN fine f USING (i)",
             "SELECT w, n FROM fine UNION ALL SELECT w, n FROM fine",
             "SELECT * FROM fine UNION ALL SELECT * FROM fine")) {
       assertThat(warning(sql)).as(sql).isEmpty();

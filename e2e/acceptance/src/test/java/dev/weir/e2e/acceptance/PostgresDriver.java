@@ -125,8 +125,19 @@ final class PostgresDriver {
           .hasMessageContainingAll("would get no warning", "min_scale");
       assertThatThrownBy(() -> statement.execute("SELECT sum(id * 1e308::float8) FROM wired"))
           .hasMessageContaining("overflow");
-      statement.execute("SELECT id * 0.1234567891 * 0.1234567891 FROM wired WHERE id = 7");
+      statement.execute("CREATE VIEW scaled AS SELECT id * 0.1234567891 * 0.1234567891 FROM wired");
+      statement.execute("SELECT * FROM scaled");
       assertThat(statement.getWarnings().getMessage()).contains("product was rounded");
+      String export = "{\"sql\": \"FROM scaled\", \"format\": \"CSV\"}";
+      assertThat(
+              suite
+                  .awaitJob(suite.admin.call("POST", "/api/v1/exports", export))
+                  .at("/file/warnings/0")
+                  .asText())
+          .contains("product was rounded");
+      statement.execute("DROP VIEW scaled");
+      assertThatThrownBy(() -> statement.execute("SELECT coalesce(id::float8, '1e400') FROM wired"))
+          .hasMessageContaining("out of range");
       statement.execute("CREATE TABLE seats (id serial, wire bigint UNIQUE CHECK (wire >= 0))");
       String insert =
           "INSERT INTO seats (wire) SELECT id FROM wired WHERE id IN (4, 7) ORDER BY id DESC";

@@ -106,8 +106,7 @@ public final class WriteExecutor {
       Progress progress)
       throws InterruptedException {
     try (SessionOpener.Reservation memory = sessions.reserve(context.queryId(), cluster)) {
-      return WarningScope.run(
-          progress::warn,
+      ScopedValue.CallableOp<WriteOutcome, InterruptedException> write =
           () ->
               switch (command) {
                 case DataCommand change -> WriteOutcome.of(change(change, context, progress));
@@ -119,7 +118,11 @@ public final class WriteExecutor {
                     WriteOutcome.of(refresher.run(RefreshTask.of(refresh), context, progress));
                 case MaintenanceCommand.Optimize optimize ->
                     WriteOutcome.of(compaction.run(optimize, context, progress));
-              });
+              };
+      // The outcome of a refresh must not depend on the protocol that requested it.
+      return command instanceof DynamicTableCommand.RunRefresh && !context.deliversWarnings()
+          ? write.call()
+          : WarningScope.run(progress::warn, write);
     }
   }
 

@@ -142,8 +142,7 @@ final class AggregateRules {
   /** DuckDB converts the default to the type of the value, and not both to a common type. */
   private static @Nullable Operand withDefault(List<Operand> arguments, Fragment call) {
     Operand fallback = arguments.getLast();
-    if (fallback.asNumber().kind() == Kind.NUMERIC
-        || (fallback.string() instanceof String text && FloatRange.REAL.isExceededBy(text))) {
+    if (fallback.asNumber().kind() == Kind.NUMERIC) {
       fallback = UntypedLiterals.read(fallback, arguments.getFirst());
     }
     if (!fallback.kind().mayBeDecimal() && fallback.kind() != Kind.DOUBLE) {

@@ -4,7 +4,9 @@ import dev.weir.engine.analyzer.function.FunctionException;
 import dev.weir.engine.analyzer.syntax.Fragment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,15 @@ record ArrayLiteral(List<@Nullable Object> elements) {
 
   boolean isNested() {
     return !isEmpty() && elements.getFirst() instanceof ArrayLiteral;
+  }
+
+  /** Returns the strings of all dimensions. */
+  Stream<String> texts() {
+    return elements.stream()
+        .filter(Objects::nonNull)
+        .flatMap(
+            each ->
+                each instanceof ArrayLiteral array ? array.texts() : Stream.of(each.toString()));
   }
 
   Fragment toList(Function<String, Fragment> conversion) {

@@ -30,11 +30,7 @@ final class ArrayRules {
       return value;
     }
     Fragment literal =
-        Fragment.call(
-            "pg_op_literal",
-            value.sql(),
-            array.toList(text -> FloatRange.checkLiteral(text, other)),
-            other.sql());
+        Fragment.call("pg_op_literal", value.sql(), array.toList(Fragment::string), other.sql());
     return new Operand(literal, Kind.UNKNOWN, null, other.repeats() + 1);
   }
 
@@ -205,7 +201,8 @@ final class ArrayRules {
         && select.parent() instanceof Expr.Subquery;
   }
 
-  private static @Nullable Expr findArray(Query query) {
+  /** Returns the array of an ANY or ALL; null for a subquery. */
+  static @Nullable Expr findArray(Query query) {
     return query.loneExpression() instanceof Expr.Call call && isExpansionOfAny(call)
         ? call.arguments().getFirst()
         : null;

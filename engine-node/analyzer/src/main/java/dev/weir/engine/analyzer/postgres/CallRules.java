@@ -63,7 +63,6 @@ final class CallRules {
       return Operand.of(match, Kind.OTHER);
     }
     List<Operand> arguments = translation.get(call.arguments());
-    FloatRange.checkArguments(call.name(), arguments);
     Operand result = null;
     if (call.argumentNames().stream().allMatch(String::isEmpty)) {
       result = aggregates.rewrite(call, rebuilt);

@@ -46,6 +46,7 @@ final class ExpressionRules {
   private final Choices choices;
   private final CharPadding padding;
   private final WholeRows wholeRows;
+  private final LargeLiterals largeLiterals;
 
   /** DuckDB can fail internally if a typed macro binds a column of an outer query. */
   private final Set<Node> correlatable = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -62,6 +63,7 @@ final class ExpressionRules {
     this.choices = new Choices(translation);
     this.padding = new CharPadding(translation);
     this.wholeRows = new WholeRows(translation, root);
+    this.largeLiterals = new LargeLiterals(translation);
     root.walk(
         node -> {
           boolean seesOuterColumns =
@@ -91,6 +93,10 @@ final class ExpressionRules {
     boolean sorted = JsonRules.convertWindowKeys(translation, expression);
     boolean checked = wholeRows.checkOperand(expression);
     Fragment rebuilt = padded || sorted || checked ? translation.rebuild(expression) : unchanged;
+    return largeLiterals.check(expression, convert(expression, rebuilt));
+  }
+
+  private Operand convert(Expr expression, Fragment rebuilt) {
     return switch (expression) {
       case Expr.Literal literal -> literal(literal, rebuilt);
       case Expr.Parameter _ -> Operand.of(rebuilt, Kind.PARAMETER);

@@ -5,7 +5,6 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.function.FunctionException;
 import dev.weir.engine.analyzer.postgres.Operand.Kind;
 import dev.weir.engine.analyzer.syntax.Fragment;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -19,10 +18,6 @@ enum FloatRange {
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?+(\\d++\\.?+\\d*+|\\.\\d++)([eE][+-]?+\\d++)?+");
   private static final Pattern SPECIAL = Pattern.compile("(?i)[+-]?+(nan|inf|infinity)");
-
-  private static final Pattern MATHEMATICAL =
-      Pattern.compile(
-          "[%^]|\\|\\|?/|(sq|cb)rt|exp|ln|log(10)?|mod|pow(er)?|ceil(ing)?|floor|round|trunc|a?(sin|cos|tan|cot)2?[dh]?|degrees|radians|width_bucket");
 
   private final String postgresName;
   private final String engineName;
@@ -52,25 +47,6 @@ enum FloatRange {
           ErrorCode.VALUE_ERROR,
           new FunctionException(FunctionException.OUT_OF_RANGE, message).withSqlState(message),
           "Use a magnitude of at most " + maximum + ", or 'Infinity'.");
-    }
-  }
-
-  /** Returns a text, which fails if it is too large for the type of an operand or its elements. */
-  static Fragment checkLiteral(String text, Operand other) {
-    if (!REAL.isExceededBy(text)) {
-      return Fragment.string(text);
-    }
-    String types = DOUBLE.isExceededBy(text) ? "^(FLOAT|DOUBLE)" : "^FLOAT";
-    return Fragment.call(
-        "pg_op_large_literal", Fragment.string(text), Fragment.string(types), other.sql());
-  }
-
-  /** Checks the strings that are passed to a function, if it takes only numbers. */
-  static void checkArguments(String function, List<Operand> arguments) {
-    for (Operand argument : arguments) {
-      if (argument.string() instanceof String text && MATHEMATICAL.matcher(function).matches()) {
-        DOUBLE.requireInside(text);
-      }
     }
   }
 

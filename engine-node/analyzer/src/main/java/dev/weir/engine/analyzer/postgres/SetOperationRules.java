@@ -6,6 +6,7 @@ import dev.weir.engine.analyzer.syntax.Fragment;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Query;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -88,13 +89,25 @@ final class SetOperationRules {
           .flatMap(List::stream)
           .forEach(each -> translation.set(each, translation.get(each).unbounded()));
     }
-    if (castsToWideDecimal && values.rows().size() > 1) {
+    if ((castsToWideDecimal || hasLongFraction(values)) && values.rows().size() > 1) {
       values.rows().stream()
           .flatMap(List::stream)
           .filter(each -> translation.get(each).kind() == Kind.NUMERIC)
           .forEach(each -> translation.set(each, translation.get(each).narrowed()));
     }
     return translation.rebuild(values);
+  }
+
+  /** Such a list is narrowed so that {@code RoundedBranches} examines it. */
+  private boolean hasLongFraction(FromItem.Values values) {
+    return values.rows().stream()
+        .flatMap(List::stream)
+        .map(translation::get)
+        .anyMatch(
+            each ->
+                each.kind() == Kind.NUMERIC
+                    && each.literal() instanceof String text
+                    && new BigDecimal(text).scale() > Types.UNBOUNDED_SCALE);
   }
 
   /** DuckDB would round the {@code '2.25'} of {@code VALUES (1.5), ('2.25')} to one place. */
@@ -111,6 +124,7 @@ final class SetOperationRules {
       }
     }
     literals.convertRemaining(column);
+    new LargeLiterals(translation).checkColumn(column);
   }
 
   /** Narrows the decimals of a star in an operand, as {@link Operand#narrowed} does. */
@@ -134,9 +148,10 @@ final class SetOperationRules {
     Operand read = UntypedLiterals.read(written, type);
     Fragment value =
         read.kind() == Kind.STRING ? ColumnLiterals.convert(written, type) : read.sql();
+    Operand checked = LargeLiterals.checkValue(List.of(literal), Operand.of(value));
     String name = names.of(literal);
     String alias = scopes.nameOf(literal, result ? name : conflicts.rename(name));
-    translation.set(literal, Operand.of(value.withAlias(alias)));
+    translation.set(literal, Operand.of(checked.sql().withAlias(alias)));
   }
 
   /** A time of day would be lost if the first operand has a date and a later one a timestamp. */

@@ -18,9 +18,6 @@ final class UntypedLiterals {
     if (text == null) {
       return value;
     }
-    if (other.kind().mayBeFloat() && FloatRange.REAL.isExceededBy(text)) {
-      return call("pg_op_as_type_of", other, FloatRange.checkLiteral(text, other));
-    }
     Operand number = value.asNumber();
     if (number.kind() == Kind.NUMERIC
         && text.contains(".")

@@ -11,7 +11,6 @@ import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
 import dev.weir.types.ColumnTypes;
 import dev.weir.types.LogicalType;
-import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -186,13 +185,18 @@ public final class ComparedValues {
           || (next instanceof Expr.Column column && !names.add(column.path().getLast()))) {
         continue;
       }
-      steps = Math.min(steps + inputs.size(), STEPS_MAX);
-      if (steps == STEPS_MAX) {
+      if (!spend(inputs.size())) {
         return List.of();
       }
       inputs.stream().filter(seen::add).forEach(pending::add);
     }
     return sources;
+  }
+
+  /** Counts steps of a trace, and returns whether it may continue. */
+  boolean spend(int count) {
+    steps = Math.min(steps + count, STEPS_MAX);
+    return steps < STEPS_MAX;
   }
 
   /** Returns a warning if a trace so far was abandoned, so that another warning may be missing. */
@@ -222,46 +226,6 @@ public final class ComparedValues {
     return false;
   }
 
-  /**
-   * Returns the largest scale of the columns, literals and casts from which a value is computed.
-   * Products and quotients of PostgreSQL's dialect count as 0.
-   */
-  int estimateScale(Expr value) {
-    Deque<Node> pending = new ArrayDeque<>(List.of(value));
-    Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    int scale = 0;
-    while (!pending.isEmpty()) {
-      switch (pending.removeFirst()) {
-        case Expr.Column column -> {
-          for (Source source : findColumns(column, false)) {
-            scale = Math.max(scale, RoundedBranches.scaleOf(source.stored()));
-          }
-          if (names.add(column.path().getLast())) {
-            pending.addAll(listInputs(column));
-          }
-        }
-        case Expr.Literal(_, Expr.LiteralKind kind, String text)
-            when kind == Expr.LiteralKind.NUMERIC && text.matches("-?\\d*\\.\\d+") ->
-            scale = Math.max(scale, new BigDecimal(text).scale());
-        case Expr.Cast cast -> scale = Math.max(scale, scaleOf(cast.type()));
-        case Expr.Case choice -> pending.addAll(choice.results());
-        case Expr.Call call
-            when call.name().matches("pg_op_(multiply|divide|average).*|count") -> {}
-        case Node other -> pending.addAll(other.children());
-      }
-    }
-    return scale;
-  }
-
-  private static int scaleOf(Expr.TypeName type) {
-    return type.name().equals("DECIMAL")
-            && type.parameters().size() == 2
-            && type.parameters().getLast() instanceof Expr.Literal scale
-            && scale.text().matches("\\d\\d?")
-        ? Integer.parseInt(scale.text())
-        : 0;
-  }
-
   private boolean isReal(Expr value) {
     return value instanceof Expr.Cast cast
         ? cast.type().name().matches("(?i)FLOAT4?|REAL")
@@ -282,7 +246,8 @@ public final class ComparedValues {
     return operand instanceof Expr.Column column && column.path().getFirst().equals(BATCH);
   }
 
-  private List<Expr> listInputs(Expr node) {
+  /** Returns the expressions whose type a node has. */
+  List<Expr> listInputs(Expr node) {
     return switch (node) {
       case Expr.Column column -> aliases.getOrDefault(column.path().getLast(), List.of());
       case Expr.Case choice -> choice.results();
@@ -302,7 +267,7 @@ public final class ComparedValues {
   }
 
   /** Returns the columns with a name; if {@code direct}, only those of its own FROM clause. */
-  private List<Source> findColumns(Expr name, boolean direct) {
+  List<Source> findColumns(Expr name, boolean direct) {
     if (!(name instanceof Expr.Column column)) {
       return List.of();
     }

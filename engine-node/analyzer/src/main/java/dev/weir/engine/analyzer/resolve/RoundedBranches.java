@@ -1,20 +1,23 @@
 package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.resolve.ComparedValues.Source;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.apache.iceberg.types.Type;
+import java.util.stream.Stream;
 import org.apache.iceberg.types.Types.DecimalType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Warns where PostgreSQL's dialect gives a decimal with more than 18 decimal places a common type
@@ -22,39 +25,43 @@ import org.apache.iceberg.types.Types.DecimalType;
  * Stateless.
  */
 public final class RoundedBranches {
-  private static final int DIGITS_MAX = 38;
-  private static final int SCALE_MAX = 18;
+  /** The macros that mark a branch which may be a decimal, and the default of lag or lead. */
+  private static final Pattern BRANCH = Pattern.compile("pg_op_(narrow(_once)?|as_type_of)");
 
-  /** The dialect passes each branch that may be a decimal to this macro, except a literal. */
-  private static final String NARROW = "pg_op_narrow";
-
-  private static final Pattern LONG_SCALE = Pattern.compile("\\.\\d{19}|, ?(19|[23]\\d)\\)");
+  private static final Pattern LONG_SCALE =
+      Pattern.compile("\\.\\d{19}|(?i:DECIMAL|NUMERIC)\"?\\(\\d+, ?(19|[23]\\d)\\)");
 
   private RoundedBranches() {}
 
-  public static List<String> warnings(ParsedStatement statement, Resolution resolution) {
-    if (resolution.texts(statement).noneMatch(sql -> sql.contains(NARROW))
-        || (resolution.texts(statement).noneMatch(LONG_SCALE.asPredicate())
-            && ComparedValues.listTables(resolution).stream()
-                .flatMap(table -> table.schema().columns().stream())
-                .noneMatch(column -> scaleOf(column.type()) > SCALE_MAX))) {
+  public static List<String> warnings(
+      ParsedStatement statement, Resolution resolution, List<@Nullable Object> parameters) {
+    if (resolution.texts(statement).noneMatch(BRANCH.asPredicate())
+        || !hasLongScale(statement, resolution, parameters)) {
       return List.of();
     }
-    ComparedValues values = new ComparedValues(statement, resolution, List.of());
+    ComparedValues values = new ComparedValues(statement, resolution, parameters);
     Set<Node> owners = Collections.newSetFromMap(new IdentityHashMap<>());
     resolution.findAll(statement, Expr.Call.class).stream()
-        .filter(RoundedBranches::isNarrowed)
+        .filter(call -> BRANCH.matcher(call.name()).matches())
         .forEach(branch -> owners.add(findOwner(branch)));
     return owners.stream()
             .flatMap(owner -> listBranches(owner).stream())
             .anyMatch(branches -> mayRound(branches, values))
         ? List.of(
-            "A decimal with more than 18 decimal places may be rounded to the common type of a CASE, COALESCE, UNION or the like. Cast all operands to one numeric(p, s).")
+            "A decimal with more than 18 decimal places may be rounded to a common type in CASE, COALESCE, UNION, % or the like. Cast all operands to one numeric(p, s).")
         : List.of();
   }
 
-  private static boolean isNarrowed(Expr value) {
-    return value instanceof Expr.Call call && call.name().startsWith(NARROW);
+  private static boolean hasLongScale(
+      ParsedStatement statement, Resolution resolution, List<@Nullable Object> parameters) {
+    Stream<Integer> columns =
+        ComparedValues.listTables(resolution).stream()
+            .flatMap(table -> table.schema().columns().stream())
+            .map(column -> column.type() instanceof DecimalType type ? type.scale() : 0);
+    Stream<Integer> values =
+        parameters.stream().map(value -> value instanceof BigDecimal number ? number.scale() : 0);
+    return Stream.concat(columns, values).anyMatch(scale -> scale > DecimalDigits.UNBOUNDED_SCALE)
+        || resolution.texts(statement).anyMatch(LONG_SCALE.asPredicate());
   }
 
   /** Returns the expression, list of rows or outermost set operation that has a branch. */
@@ -73,8 +80,10 @@ public final class RoundedBranches {
           case Query.SetOperation _ -> listRows(owner);
           case FromItem.Values values -> values.rows();
           case Expr.Case choice -> choice.results().stream().map(List::of).toList();
-          case Expr.Operation choice -> choice.operands().stream().map(List::of).toList();
-          case Expr.Call call when call.name().matches("greatest|least|%") ->
+          case Expr.Operation choice
+              when choice.operator() == Operator.COALESCE || choice.operator() == Operator.ARRAY ->
+              choice.operands().stream().map(List::of).toList();
+          case Expr.Call call when call.name().matches("greatest|least|list_value|%") ->
               call.arguments().stream().map(List::of).toList();
           default -> List.of();
         };
@@ -94,25 +103,15 @@ public final class RoundedBranches {
   }
 
   private static boolean mayRound(List<Expr> branches, ComparedValues values) {
-    List<Integer> scales = branches.stream().map(values::estimateScale).toList();
-    int scale = Collections.max(scales);
-    return scale > SCALE_MAX
-        && IntStream.range(0, branches.size())
-            .filter(i -> scales.get(i) < scale && isNarrowed(branches.get(i)))
-            .anyMatch(i -> !leavesRoom(values.trace(branches.get(i)), scale));
-  }
-
-  /** Returns whether a branch is known to have few enough integer digits for a scale. */
-  private static boolean leavesRoom(List<Source> columns, int scale) {
-    return !columns.isEmpty()
-        && columns.stream()
-            .allMatch(
-                column ->
-                    !(column.stored() instanceof DecimalType decimal)
-                        || decimal.precision() - decimal.scale() + scale <= DIGITS_MAX);
-  }
-
-  static int scaleOf(Type type) {
-    return type instanceof DecimalType decimal ? decimal.scale() : 0;
+    DecimalDigits common = new DecimalDigits(0, 0);
+    for (Expr branch : branches) {
+      Optional<DecimalDigits> digits = DecimalDigits.estimate(branch, values);
+      if (digits.isEmpty()) {
+        return true;
+      }
+      common = common.max(digits.get());
+    }
+    return common.scale() > DecimalDigits.UNBOUNDED_SCALE
+        && common.whole() + common.scale() > DecimalDigits.DIGITS_MAX;
   }
 }

@@ -56,11 +56,12 @@ CREATE MACRO pg_op_read_float(written, target) AS
 -- A quoted operand such as 'NaN', which is a real only beside a real.
 CREATE MACRO pg_op_float_literal(written, other) AS pg_op_read_float(written, pg_op_operand(NULL::FLOAT, other));
 
--- Returns the text of a literal that is too large for the types in a pattern, unless the other operand has such a type.
-CREATE MACRO pg_op_large_literal(written, type_pattern, other) AS
-  invoke(lambda _pg_other:
-    CASE WHEN regexp_matches(pg_op_type(_pg_other), type_pattern) THEN weir_require_infinity(written, 0)::VARCHAR ELSE written END,
-    pg_op_null_like(other));
+-- True, unless x has one of the types for which a literal is too large. The error is raised during binding.
+CREATE MACRO pg_op_fits(written, type_pattern, x) AS
+  pg_op_null(CASE WHEN regexp_matches(pg_op_type(x), type_pattern) THEN weir_require_infinity(written, 0)::VARCHAR ELSE 'BOOL' END) IS NULL;
+
+CREATE MACRO pg_op_in_range(written, type_pattern, x) AS
+  invoke(lambda _pg_value: CASE WHEN pg_op_fits(written, type_pattern, _pg_value) THEN _pg_value END, x);
 
 CREATE MACRO pg_op_float_input_as(tag STRUCT(matches BOOL), x, target) AS pg_op_read_float(x, target), (tag, x, target) AS x;
 

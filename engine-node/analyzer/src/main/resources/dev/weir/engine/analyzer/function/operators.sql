@@ -118,14 +118,14 @@ CREATE MACRO pg_op_subtract(a, b) AS pg_op_subtract_as(pg_op_tag_if((a, b), 'FLO
 -- The ID of the statement's RoundingWatch.
 CREATE MACRO pg_op_rounding_watch() AS coalesce(getvariable('weir_rounding'), 0);
 
--- The same test as MathFunctions.looksRounded.
+-- Whether a factor is probably a rounded quotient, as in MathFunctions.looksRounded.
 CREATE MACRO pg_op_looks_rounded(x) AS pg_op_type(x) = 'DECIMAL(38,18)' AND x <> round(x, 12)::DECIMAL(38, 18);
 
 -- Rounds the product of the fractions of a and b. weir_report_rounding returns 0.
 CREATE MACRO pg_op_rounded_fraction(product, a, b) AS
   invoke(lambda _pg_exact:
-    CAST(_pg_exact AS DECIMAL(38, 18)) + CASE WHEN _pg_exact % 0.000000000000000001 <> 0
-      THEN weir_report_rounding(pg_op_rounding_watch(), (pg_op_looks_rounded(a) OR pg_op_looks_rounded(b))::INTEGER) ELSE 0 END,
+    CAST(_pg_exact AS DECIMAL(38, 18)) + CASE WHEN _pg_exact % 0.000000000000000001 <> 0 AND NOT pg_op_looks_rounded(a) AND NOT pg_op_looks_rounded(b)
+      THEN weir_report_rounding(pg_op_rounding_watch(), sign(_pg_exact)) ELSE 0 END,
     product);
 
 -- Multiplies the integer parts and the fractions separately, because the exact product can have 76 digits.
@@ -238,7 +238,8 @@ CREATE MACRO pg_op_digits(x) AS
 CREATE MACRO pg_op_numeric(x) AS CAST(pg_op_digits(x) AS DECIMAL(38, 18));
 
 -- Like pg_op_numeric, but a decimal with more decimal places retains them.
-CREATE MACRO pg_op_exact_as(tag STRUCT(matches BOOL), x) AS x, (tag, x) AS pg_op_numeric(x);
+CREATE MACRO pg_op_exact_as(tag STRUCT(matches BOOL), x) AS cast_to_type(x, pg_op_null(pg_op_narrow_type(pg_op_type(x)))),
+  (tag, x) AS pg_op_numeric(x);
 
 CREATE MACRO pg_op_exact(x) AS invoke(lambda _pg_value: pg_op_exact_as(pg_op_tag_if(_pg_value, ',(19|[23]\d)\)\[\]$'), _pg_value), x);
 

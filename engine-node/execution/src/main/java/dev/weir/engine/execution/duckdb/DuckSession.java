@@ -284,7 +284,7 @@ public final class DuckSession implements SqlSession {
       return;
     }
     closeRoundingWatch();
-    rounding = RoundingWatch.open(RoundedProducts.divides(parsed, plan.resolution()), listener);
+    rounding = RoundingWatch.open(listener);
     try {
       RoundedProducts.set(connection, rounding);
     } catch (SQLException e) {

@@ -99,10 +99,6 @@ public final class RollupStatement {
     return context.caller().tenant()
         + "|"
         + context.request().timeZone()
-        + (RoundedProducts.multiplies(statement, resolution)
-                && RoundedProducts.divides(statement, resolution)
-            ? "|quotients"
-            : "")
         + (resolution.mayUseUser(statement) ? "|" + context.caller().principal() : "");
   }
 

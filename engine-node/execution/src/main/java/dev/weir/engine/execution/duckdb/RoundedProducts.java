@@ -23,8 +23,6 @@ public final class RoundedProducts {
       "A product was rounded to 18 decimal places, whereas PostgreSQL retains all digits. " + HINT;
 
   private static final Pattern PRODUCT = Pattern.compile("pg_op_multiply(_once)?\\(");
-  private static final Pattern QUOTIENT =
-      Pattern.compile("pg_op_(divide|divide_once|average|statistic|power)\\(");
 
   private RoundedProducts() {}
 
@@ -47,10 +45,6 @@ public final class RoundedProducts {
 
   static boolean multiplies(ParsedStatement statement, Resolution resolution) {
     return resolution.texts(statement).anyMatch(PRODUCT.asPredicate());
-  }
-
-  static boolean divides(ParsedStatement statement, Resolution resolution) {
-    return resolution.texts(statement).anyMatch(QUOTIENT.asPredicate());
   }
 
   static void set(Connection connection, RoundingWatch watch) throws SQLException {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A deterministic scalar function that the macros of the function library call. Its result is NULL
- * if an argument is NULL.
+ * if an argument is NULL. Its only side effect may be a report to a {@link RoundingWatch}.
  *
  * @param body returns null or a value of the result type, and reports bad input with a {@link
  *     dev.weir.engine.analyzer.function.FunctionException}; called by several threads

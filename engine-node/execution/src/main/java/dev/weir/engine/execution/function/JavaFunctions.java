@@ -28,11 +28,12 @@ public final class JavaFunctions {
         VARCHAR,
         VARCHAR,
         BIGINT);
+    // The second argument keeps DuckDB from evaluating the call as a constant.
     add(
         "report_rounding",
         BIGINT,
         a -> {
-          RoundingWatch.report(a.integer(0), a.integer(1) != 0);
+          RoundingWatch.report(a.integer(0));
           return 0;
         },
         BIGINT,

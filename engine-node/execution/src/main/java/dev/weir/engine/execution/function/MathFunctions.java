@@ -73,7 +73,9 @@ final class MathFunctions {
                 : "Cast a factor to numeric to accept the rounding, or to double precision.");
       }
     }
-    RoundingWatch.report(watch, looksRounded(a) || looksRounded(b));
+    if (!looksRounded(a) && !looksRounded(b)) {
+      RoundingWatch.report(watch);
+    }
     return rounded.toPlainString();
   }
 

@@ -12,36 +12,29 @@ public final class RoundingWatch implements AutoCloseable {
   private static final Map<Long, RoundingWatch> OPEN = new ConcurrentHashMap<>();
 
   private final long id = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-  private final boolean divides;
   private final Runnable listener;
   private volatile boolean notified;
 
-  private RoundingWatch(boolean divides, Runnable listener) {
-    this.divides = divides;
+  private RoundingWatch(Runnable listener) {
     this.listener = listener;
   }
 
   /**
    * Opens a watch.
    *
-   * @param divides whether the statement computes quotients, which PostgreSQL rounds too
-   * @param listener called for the first rounded product of each thread at most; may fail the
-   *     statement with a {@link dev.weir.engine.analyzer.function.FunctionException}
+   * @param listener called for rounded products until it has returned once; may fail the statement
+   *     with a {@link dev.weir.engine.analyzer.function.FunctionException}
    */
-  public static RoundingWatch open(boolean divides, Runnable listener) {
-    RoundingWatch watch = new RoundingWatch(divides, listener);
+  public static RoundingWatch open(Runnable listener) {
+    RoundingWatch watch = new RoundingWatch(listener);
     OPEN.put(watch.id, watch);
     return watch;
   }
 
-  /**
-   * Reports a rounded product to a watch, if that is open.
-   *
-   * @param mayBeQuotient whether a factor has the type and the decimal places of a quotient
-   */
-  static void report(long id, boolean mayBeQuotient) {
+  /** Reports a rounded product to a watch, if that is open. */
+  static void report(long id) {
     RoundingWatch watch = OPEN.get(id);
-    if (watch != null && !watch.notified && !(mayBeQuotient && watch.divides)) {
+    if (watch != null && !watch.notified) {
       watch.listener.run();
       watch.notified = true;
     }

@@ -97,6 +97,15 @@ class PostgresRewriterIT {
   }
 
   @Test
+  void shouldCheckAListOfLargeNumbersOnceAndLeaveItToTheOptimizer() throws SQLException {
+    String list = "\"label\" IN ('12e4567', '" + "9".repeat(77) + "')";
+    String sql = engines.prepare("SELECT id FROM t WHERE " + list);
+
+    assertThat(sql).contains(list).containsOnlyOnce("pg_op_");
+    assertThat(explain(sql)).isEqualTo(explain("SELECT id FROM t WHERE " + list));
+  }
+
+  @Test
   void shouldCheckOnlySumsOfDoublesForOverflow() throws SQLException {
     String sql = "SELECT sum(%1$s * step * qty), avg(%1$s * step * qty) FROM t";
 

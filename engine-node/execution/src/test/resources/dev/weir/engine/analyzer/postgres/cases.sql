@@ -399,7 +399,7 @@ REFUSED rate * -0.0000000000000001
 REFUSED 0.00000000000000000001::numeric(38, 30) * qty
 (rate - rate) * 0.0000000000000001, rate * 0.0000000000010, round((price / 3 * 3 - price) * 0.01, 6)
 0.0000004234567 * 0.0000004234567, 0.0000000015::numeric * 0.000000001, rate * rate * 0.000123457, 0.0000000010 * 0.000000001, (price / 3 * 3 - price) * (price / 7 * 7 - price), (rate / 16 - 0.0000456) * (rate / 16 - 0.0000456)
-SELECT trunc(x, 2) = 0.99, round(x, 20) = x, trunc(x, 19) < x, round(x, 19) = 1, trunc(x, -1), round(1.5, 19), round('1.25', 19) FROM (VALUES (0.99999999999999999999)) v(x)
+SELECT trunc(x, 2) = 0.99, round(x, 20) = x, trunc(x, 19) < x, round(x, 19) = 1, trunc(x, -1), round(75.12345678901234567891, -2), round(49.99999999999999999999, -2), round(1.5, 19), round('1.25', 19) FROM (VALUES (0.99999999999999999999)) v(x)
 
 -- Floating-point overflow and underflow
 FAILS '1e400'::float8
@@ -432,6 +432,13 @@ FAILS atan2(score, '1e400')
 FAILS SELECT score FROM t UNION ALL SELECT '1e400'
 FAILS VALUES (1.5::float8), ('1e400')
 label = '12e4567', coalesce(label, '12e4567'), tags || '{12e4567}', lag(label, 1, '12e4567') OVER (ORDER BY id), score < '1e39', coalesce(score, '1e39'), ARRAY[score] || '{1e39}'
+SELECT array_agg(label) @> '{12e4567}', max(label) > '12e4567', coalesce(min(label), '12e4567'), (SELECT tags FROM t WHERE id = 2) || '{12e4567}', (SELECT max(code) FROM t) = '12e4567' FROM t
+(SELECT count(*) FROM t u WHERE t.label <> '12e4567' AND coalesce(t.code, '12e4567') = u.code), label = ANY ('{east,12e4567}'), (id, label) IN ((3, 'east'), (1, '12e4567'))
+SELECT coalesce(label, '12e4567'), label NOT IN ('12e4567', 'east') FROM t GROUP BY coalesce(label, '12e4567'), label NOT IN ('12e4567', 'east') ORDER BY 1
+FAILS SELECT max(score) > '1e400' FROM t
+FAILS '1e400' > ALL (SELECT score FROM t)
+'12e4567' IN (SELECT label FROM t), '12e4567' IN (SELECT u.label FROM t u WHERE u.id = t.id UNION SELECT '12e4567')
+FAILS SELECT 1 FROM t WHERE id < 0 AND ARRAY[score] @> '{1e400}'
 SELECT label FROM t WHERE id = 1 UNION ALL SELECT '12e4567' ORDER BY 1
 SELECT (x::float8[][])[1][2] FROM (SELECT ARRAY[ARRAY['1', 'Infinity']] AS x) q
 FAILS 1 / (score * 1e308)
