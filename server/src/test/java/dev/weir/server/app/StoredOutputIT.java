@@ -153,6 +153,20 @@ class StoredOutputIT {
   }
 
   @Test
+  void shouldHideTheWarningsOfAnExportWithItsFile() {
+    TestingAccess access = setUp("warned");
+    String sql = "SELECT pg_op_multiply(0.1234567891, 0.1234567891), person FROM #";
+    List<String> paths =
+        List.of(
+            "/api/v1/jobs/" + job(access, "exports", sql, "\"format\": \"CSV\""), "/api/v1/jobs");
+    assertThat(paths).allMatch(path -> access.user.get(path).body().contains("was rounded"));
+
+    access.sql("REVOKE SELECT ON # FROM ROLE #");
+
+    assertThat(paths).noneMatch(path -> access.user.get(path).body().contains("was rounded"));
+  }
+
+  @Test
   void shouldHideOutputThatRecordsNoVersionOnceItsTableLosesAColumn() throws IOException {
     TestingAccess access = setUp("unversioned");
     Relation table =

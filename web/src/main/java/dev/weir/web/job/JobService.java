@@ -34,7 +34,7 @@ public final class JobService {
     String principal = caller.admin() ? null : caller.id();
     OutputGuard.Check check = guard.forViewer(caller);
     return queue.list(new JobFilter(caller.tenant(), principal, state, limit)).stream()
-        .map(job -> JobResponse.of(job, JobOutputs.error(job, check)))
+        .map(job -> toResponse(job, check))
         .toList();
   }
 
@@ -74,7 +74,12 @@ public final class JobService {
   }
 
   private JobResponse toResponse(Caller caller, Job job) {
-    return JobResponse.of(job, JobOutputs.error(job, guard.forViewer(caller)));
+    return toResponse(job, guard.forViewer(caller));
+  }
+
+  private static JobResponse toResponse(Job job, OutputGuard.Check check) {
+    return JobResponse.of(
+        job, JobOutputs.error(job, check), JobOutputs.redact(JobResponse.file(job), job, check));
   }
 
   /**

@@ -28,4 +28,8 @@ public record ExportedFile(
   public ExportedFile {
     warnings = warnings == null ? List.of() : List.copyOf(warnings);
   }
+
+  public ExportedFile withoutWarnings() {
+    return new ExportedFile(name, format, bytes, rows, expiresEpochMillis, List.of());
+  }
 }

@@ -54,14 +54,15 @@ public record JobResponse(
    * submitted.
    */
   public static JobResponse of(Job job) {
-    return of(job, null);
+    return of(job, null, file(job));
   }
 
   /**
-   * Converts a job to a response. {@code error} must already be redacted for the user who receives
-   * the response.
+   * Converts a job to a response. {@code error} and {@code file} must already be redacted for the
+   * user who receives the response.
    */
-  public static JobResponse of(Job job, ErrorBody.@Nullable Detail error) {
+  public static JobResponse of(
+      Job job, ErrorBody.@Nullable Detail error, @Nullable ExportedFile file) {
     return new JobResponse(
         job.id(),
         job.kind(),
@@ -74,7 +75,7 @@ public record JobResponse(
         job.progress().percent(),
         // Omit the last progress message of a finished job: it would suggest that work continues.
         job.state() == JobState.RUNNING ? job.progress().message() : "",
-        file(job),
+        file,
         error,
         job.worker(),
         job.createdEpochMillis(),
@@ -83,7 +84,8 @@ public record JobResponse(
         job.endedEpochMillis());
   }
 
-  private static @Nullable ExportedFile file(Job job) {
+  /** Returns the file of a finished export, with its unredacted warnings. */
+  public static @Nullable ExportedFile file(Job job) {
     return job.kind().equals(BackgroundExport.JOB_KIND) && job.result() != null
         ? InternalJson.read(JSON, job.result(), ExportedFile.class)
         : null;
