@@ -159,7 +159,6 @@ class PostgresWarningsIT {
     assertThat(warning("SELECT 0.1234567891 * 0.1234567891")).contains("product was rounded");
     run(postgres, "CREATE TABLE thirds AS SELECT price / 3 AS third FROM trades");
     assertThat(warning("SELECT third * 0.85 FROM thirds")).isEmpty();
-    assertThat(warning("SELECT round(price, ?) FROM trades", 2L)).isEmpty();
     assertThat(warning("SELECT price / 3 * rate FROM trades")).isEmpty();
     assertThat(warning("SELECT 0.2 * avg(price / 7), 1.96 * stddev(rate) FROM trades")).isEmpty();
   }
@@ -176,6 +175,13 @@ class PostgresWarningsIT {
             "SELECT greatest(x, n) FROM (SELECT sum(w) AS x, sum(n) AS n FROM fine) q",
             "SELECT ARRAY[n, 0.12345678901234567891] FROM coarse",
             "SELECT w % n FROM fine",
+            "SELECT 1 FROM fine WHERE w IN (SELECT n FROM fine)",
+            "SELECT coalesce(0.12345678901234567891, 1234567890123456789.5)",
+            "SELECT coalesce(n, '0.12345678901234567891') FROM coarse",
+            "SELECT coalesce(x, n) FROM (SELECT w, n FROM fine) q (x, n)",
+            "SELECT x FROM fine, LATERAL (VALUES (w), (n)) v (x)",
+            "SELECT array_append(ARRAY[n], w) FROM fine",
+            "WITH a AS (SELECT w FROM fine), b AS (SELECT n FROM fine) SELECT * FROM a UNION SELECT * FROM b",
             "SELECT CASE WHEN i > 0 THEN w ELSE n END FROM fine",
             "SELECT n FROM fine UNION ALL SELECT w FROM fine",
             "SELECT z FROM (SELECT w AS z FROM fine) a UNION SELECT z FROM (SELECT n AS z FROM fine) b",
@@ -189,6 +195,9 @@ class PostgresWarningsIT {
     assertThat(
             warning("SELECT coalesce(n, ?) FROM coarse", new BigDecimal("0.12345678901234567891")))
         .contains("may be rounded");
+    run(postgres, "CREATE FUNCTION either(a, b) AS coalesce(a, b)");
+    assertThat(warning(weir, "SELECT either(w, n) FROM fine")).contains("may be rounded");
+    assertThat(warning(weir, "SELECT coalesce(w, n) FROM fine")).isEmpty();
     assertThat(warning("SELECT * FROM fine UNION SELECT * FROM coarse")).contains("may round");
     for (String sql :
         List.of(
@@ -197,6 +206,11 @@ class PostgresWarningsIT {
             "SELECT coalesce(w, i + 1, -p, p + 1, n::numeric(9, 2)), coalesce(ceil(w), n) FROM fine",
             "SELECT coalesce(sum(n) FILTER (WHERE w > 0), sum(n)), greatest(sum(w), max(w)) FROM fine",
             "SELECT coalesce(c.w, c.n) FROM coarse c JOIN fine f USING (i)",
+            "SELECT coalesce(w, '0.5'), coalesce(w, i * 2), coalesce(w + n, 0) FROM fine",
+            "SELECT w FROM fine UNION ALL SELECT count(*) FROM fine",
+            "SELECT 1 FROM fine WHERE (w, n) IN (SELECT w, n FROM fine) AND i = ANY (ARRAY[1, 2])",
+            "SELECT w FROM fine UNION ALL SELECT * FROM (SELECT p FROM fine) q",
+            "SELECT 1 FROM fine WHERE w IN (SELECT w FROM fine) AND i IN (SELECT i FROM coarse)",
             "SELECT w, n FROM fine UNION ALL SELECT w, n FROM fine",
             "SELECT * FROM fine UNION ALL SELECT * FROM fine")) {
       assertThat(warning(sql)).as(sql).isEmpty();

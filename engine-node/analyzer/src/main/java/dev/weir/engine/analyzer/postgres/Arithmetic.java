@@ -147,11 +147,9 @@ final class Arithmetic {
     if (literal == null
         || literal.length() > 2
         || Integer.parseInt(literal) > Types.UNBOUNDED_SCALE) {
-      Fragment places =
-          digits.kind() == Kind.PARAMETER
-              ? digits.sql().cast(Fragment.type("INTEGER"))
-              : digits.sql();
-      return value.with(Fragment.call(function, exact(value), places), Kind.NUMERIC).narrowed();
+      return value
+          .with(Fragment.call(function, exact(value), digits.sql()), Kind.NUMERIC)
+          .narrowed();
     }
     int scale = Math.max(Integer.parseInt(literal), 0);
     Fragment type =

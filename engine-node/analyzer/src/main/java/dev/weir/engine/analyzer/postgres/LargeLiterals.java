@@ -3,9 +3,11 @@ package dev.weir.engine.analyzer.postgres;
 import dev.weir.engine.analyzer.postgres.Operand.Kind;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Fragment;
+import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  * check of its type, however many literals it has.
  */
 final class LargeLiterals {
+  /** The functions that read a string as a double precision, whatever their other arguments. */
   private static final Pattern MATHEMATICAL =
       Pattern.compile(
           "[%^]|\\|\\|?/|(sq|cb)rt|exp|ln|log(10)?|mod|pow(er)?|ceil(ing)?|floor|round|trunc|a?(sin|cos|tan|cot)2?[dh]?|degrees|radians|width_bucket");
 
   /** The functions whose result has the common type of their arguments, or is an array of it. */
   private static final Pattern COMBINING =
-      Pattern.compile("greatest|least|nullif|lag|lead|\\|\\||array_(append|prepend|cat|replace)");
+      Pattern.compile(
+          "greatest|least|nullif|lag|lead|\\|\\||array_(append|prepend|cat|remove|replace)");
 
   private static final Pattern COMPARING = Pattern.compile("@>|<@|&&");
 
@@ -69,11 +73,11 @@ final class LargeLiterals {
         : value.with(call("pg_op_in_range", text, value.sql()), value.kind());
   }
 
-  /** Adds the check for a column of VALUES to its first typed row. */
+  /** Adds the check for a column of VALUES to a row that has its type. */
   void checkColumn(List<Expr> column) {
     column.stream()
         .filter(this::isSample)
-        .findFirst()
+        .min(Comparator.comparing(row -> translation.get(row).kind() != Kind.DOUBLE))
         .ifPresent(row -> translation.set(row, checkValue(column, translation.get(row))));
   }
 
@@ -88,7 +92,7 @@ final class LargeLiterals {
     String text = findLargest(List.of(operand));
     return text == null
         ? comparison
-        : conjoin(comparison, text, translation.get(query).sql().selectColumn(0));
+        : conjoin(comparison, operand, text, translation.get(query).sql().selectColumn(0));
   }
 
   private Operand checkComparison(List<Expr> operands, Operand comparison) {
@@ -103,22 +107,38 @@ final class LargeLiterals {
     Expr sample = operands.stream().filter(this::isSample).findFirst().orElse(null);
     return text == null || sample == null
         ? comparison
-        : conjoin(comparison, text, translation.get(sample).sql());
+        : conjoin(comparison, sample, text, translation.get(sample).sql());
   }
 
-  private static Operand conjoin(Operand comparison, String text, Fragment sample) {
+  /** An AND prunes files, but DuckDB merges it with an outer AND, where it matches no GROUP BY. */
+  private static Operand conjoin(Operand comparison, Expr operand, String text, Fragment sample) {
     Fragment check = call("pg_op_fits", text, sample);
     return new Operand(
-        Fragment.operation(Operator.AND, comparison.sql(), check),
+        Fragment.operation(
+            isGrouped(operand) ? Operator.EQUAL : Operator.AND, comparison.sql(), check),
         comparison.kind(),
         null,
         Operand.REPEATS_MAX);
   }
 
+  /** Returns whether an expression is in a grouped query, outside its FROM and WHERE. */
+  private static boolean isGrouped(Expr expression) {
+    Node clause = expression;
+    while (clause.parent() instanceof Node parent && !(parent instanceof Query.Select)) {
+      clause = parent;
+    }
+    return clause.parent() instanceof Query.Select select
+        && !select.isUngrouped()
+        && clause != select.where()
+        && clause != select.from();
+  }
+
   private static List<Expr> listFields(List<Expr> rows, int index) {
     List<Expr> fields = new ArrayList<>();
     for (Expr row : rows) {
-      if (row instanceof Expr.Call call && index < call.arguments().size()) {
+      if (row instanceof Expr.Call call
+          && call.name().equals("row")
+          && index < call.arguments().size()) {
         fields.add(call.arguments().get(index));
       }
     }

@@ -6,7 +6,6 @@ import dev.weir.engine.analyzer.syntax.Fragment;
 import dev.weir.engine.analyzer.syntax.FromItem;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Query;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -89,25 +88,13 @@ final class SetOperationRules {
           .flatMap(List::stream)
           .forEach(each -> translation.set(each, translation.get(each).unbounded()));
     }
-    if ((castsToWideDecimal || hasLongFraction(values)) && values.rows().size() > 1) {
+    if (castsToWideDecimal && values.rows().size() > 1) {
       values.rows().stream()
           .flatMap(List::stream)
           .filter(each -> translation.get(each).kind() == Kind.NUMERIC)
           .forEach(each -> translation.set(each, translation.get(each).narrowed()));
     }
     return translation.rebuild(values);
-  }
-
-  /** Such a list is narrowed so that {@code RoundedBranches} examines it. */
-  private boolean hasLongFraction(FromItem.Values values) {
-    return values.rows().stream()
-        .flatMap(List::stream)
-        .map(translation::get)
-        .anyMatch(
-            each ->
-                each.kind() == Kind.NUMERIC
-                    && each.literal() instanceof String text
-                    && new BigDecimal(text).scale() > Types.UNBOUNDED_SCALE);
   }
 
   /** DuckDB would round the {@code '2.25'} of {@code VALUES (1.5), ('2.25')} to one place. */

@@ -2,6 +2,8 @@ package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.engine.analyzer.resolve.ComparedValues.Source;
 import dev.weir.engine.analyzer.syntax.Expr;
+import dev.weir.engine.analyzer.syntax.Node;
+import dev.weir.engine.analyzer.syntax.Operator;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -24,7 +26,7 @@ record DecimalDigits(int whole, int scale) {
   /** The scale of a numeric without a precision, which is assumed for unknown functions. */
   static final int UNBOUNDED_SCALE = 18;
 
-  private static final DecimalDigits NONE = new DecimalDigits(0, 0);
+  static final DecimalDigits NONE = new DecimalDigits(0, 0);
   private static final DecimalDigits UNBOUNDED =
       new DecimalDigits(DIGITS_MAX - UNBOUNDED_SCALE, UNBOUNDED_SCALE);
 
@@ -32,46 +34,66 @@ record DecimalDigits(int whole, int scale) {
   private static final Pattern ADDING = Pattern.compile("[-+]|pg_op_(add|subtract)(_once)?");
   private static final Pattern SUMMING = Pattern.compile("sum|pg_op_(sum|total|checked_total).*");
   private static final Pattern ROUNDING = Pattern.compile("round|trunc");
-  private static final Pattern RETAINING = Pattern.compile("abs|pg_op_in_range");
+  private static final Pattern RETAINING = Pattern.compile("abs|list_value|pg_op_in_range");
+  private static final Pattern COUNTING = Pattern.compile("count(_star)?|row_number|(dense_)?rank");
+  private static final Pattern MULTIPLYING = Pattern.compile("\\*|pg_op_multiply(_once)?");
 
-  /** An input, and the integer digits that the operations on it add. */
-  private record Input(Expr value, int carry) {}
+  /** The macros that read a quoted number, which is their second argument. */
+  private static final Pattern QUOTED = Pattern.compile("pg_op_(number|decimal_literal)");
 
-  /** Returns empty if the statement is too complex to trace. */
-  static Optional<DecimalDigits> estimate(Expr value, ComparedValues values) {
-    Deque<Input> pending = new ArrayDeque<>(List.of(new Input(value, 0)));
+  /**
+   * An input of the expression.
+   *
+   * @param carry the integer digits that the operations on it add
+   * @param factor whether it is multiplied, which limits its scale
+   */
+  private record Input(Expr value, int carry, boolean factor) {}
+
+  /**
+   * Returns empty if the statement is too complex to trace.
+   *
+   * @param scaleMax the scale to assume for a column that cannot be traced
+   */
+  static Optional<DecimalDigits> estimate(Expr value, ComparedValues values, int scaleMax) {
+    DecimalDigits unknown = new DecimalDigits(UNBOUNDED.whole, scaleMax);
+    Deque<Input> pending = new ArrayDeque<>(List.of(new Input(value, 0, false)));
     Set<String> aliases = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     DecimalDigits digits = NONE;
     while (!pending.isEmpty()) {
       Input next = pending.removeFirst();
       List<Expr> inputs = List.of();
       int carry = next.carry();
+      boolean factor = next.factor();
       DecimalDigits own = NONE;
       switch (next.value()) {
         case Expr.Column column -> {
           List<Source> direct = values.findColumns(column, true);
           List<Source> sources = direct.isEmpty() ? values.findColumns(column, false) : direct;
-          for (Source source : sources) {
-            own =
-                source.stored() instanceof DecimalType type
-                    ? own.max(of(type.precision(), type.scale()))
-                    : own;
-          }
+          own = of(sources);
           if (direct.isEmpty() && aliases.add(column.path().getLast())) {
             inputs = values.listInputs(column);
-            own = sources.isEmpty() && inputs.isEmpty() ? UNBOUNDED : own;
+            own = sources.isEmpty() && inputs.isEmpty() ? unknown : own;
           }
         }
-        case Expr.Literal literal -> own = of(literal);
-        case Expr.Cast cast -> own = of(cast.type());
-        case Expr.Parameter parameter ->
-            own = values.findValue(parameter) instanceof BigDecimal number ? of(number) : NONE;
+        case Expr.Star _ -> own = unknown;
+        case Expr.Literal _, Expr.Cast _, Expr.Parameter _ ->
+            own = declaredBy(next.value(), values);
         case Expr.Call call
             when ROUNDING.matcher(call.name()).matches() && call.arguments().size() == 2 -> {
-          int scale = Math.clamp(sizeOf(call.arguments().getLast()), UNBOUNDED_SCALE, DIGITS_MAX);
-          own = of(DIGITS_MAX, scale);
+          Expr places = call.arguments().getLast();
+          own =
+              places instanceof Expr.Literal
+                  ? of(DIGITS_MAX, Math.clamp(sizeOf(places), UNBOUNDED_SCALE, DIGITS_MAX))
+                  : unknown;
         }
-        case Expr.Call call when call.name().equals("count") -> {}
+        case Expr.Call call when COUNTING.matcher(call.name()).matches() -> {}
+        case Expr.Call call when QUOTED.matcher(call.name()).matches() ->
+            inputs = call.arguments().stream().skip(1).limit(1).toList();
+        case Expr.Call call when MULTIPLYING.matcher(call.name()).matches() -> {
+          inputs = call.arguments();
+          carry = UNBOUNDED.whole;
+          factor = true;
+        }
         case Expr.Call call when ADDING.matcher(call.name()).matches() -> {
           inputs = call.arguments();
           carry += inputs.size() - 1;
@@ -82,6 +104,9 @@ record DecimalDigits(int whole, int scale) {
         }
         case Expr.Call call when RETAINING.matcher(call.name()).matches() ->
             inputs = call.arguments();
+        case Expr.Operation(_, Operator operator, List<Expr> elements)
+            when operator == Operator.ARRAY ->
+            inputs = elements;
         case Expr other -> {
           inputs = values.listInputs(other);
           own = inputs.isEmpty() ? UNBOUNDED : NONE;
@@ -91,14 +116,43 @@ record DecimalDigits(int whole, int scale) {
         return Optional.empty();
       }
       if (!own.equals(NONE)) {
-        int whole = Math.min(own.whole + next.carry(), DIGITS_MAX - own.scale);
-        digits = digits.max(new DecimalDigits(Math.max(whole, own.whole), own.scale));
+        int scale = next.factor() ? Math.min(own.scale, UNBOUNDED_SCALE) : own.scale;
+        int whole = Math.min(own.whole + next.carry(), DIGITS_MAX - scale);
+        digits = digits.max(new DecimalDigits(Math.max(whole, own.whole), scale));
       }
       for (Expr input : inputs) {
-        pending.add(new Input(input, carry));
+        pending.add(new Input(input, carry, factor));
       }
     }
     return Optional.of(digits);
+  }
+
+  /** Returns the scale of a node that is a table's column, a literal, a cast or a parameter. */
+  static int scaleOf(Node node, ComparedValues values) {
+    return (node instanceof Expr.Column column
+            ? of(values.findColumns(column, false))
+            : declaredBy(node, values))
+        .scale;
+  }
+
+  private static DecimalDigits declaredBy(Node node, ComparedValues values) {
+    return switch (node) {
+      case Expr.Literal literal -> of(literal);
+      case Expr.Cast cast -> of(cast.type());
+      case Expr.Parameter parameter when values.findValue(parameter) instanceof BigDecimal number ->
+          of(number);
+      default -> NONE;
+    };
+  }
+
+  private static DecimalDigits of(List<Source> columns) {
+    return columns.stream()
+        .map(
+            column ->
+                column.stored() instanceof DecimalType type
+                    ? of(type.precision(), type.scale())
+                    : NONE)
+        .reduce(NONE, DecimalDigits::max);
   }
 
   DecimalDigits max(DecimalDigits other) {

@@ -435,6 +435,8 @@ label = '12e4567', coalesce(label, '12e4567'), tags || '{12e4567}', lag(label, 1
 SELECT array_agg(label) @> '{12e4567}', max(label) > '12e4567', coalesce(min(label), '12e4567'), (SELECT tags FROM t WHERE id = 2) || '{12e4567}', (SELECT max(code) FROM t) = '12e4567' FROM t
 (SELECT count(*) FROM t u WHERE t.label <> '12e4567' AND coalesce(t.code, '12e4567') = u.code), label = ANY ('{east,12e4567}'), (id, label) IN ((3, 'east'), (1, '12e4567'))
 SELECT coalesce(label, '12e4567'), label NOT IN ('12e4567', 'east') FROM t GROUP BY coalesce(label, '12e4567'), label NOT IN ('12e4567', 'east') ORDER BY 1
+SELECT label = '12e4567' AND count(*) > 1 FROM t GROUP BY label = '12e4567' ORDER BY 1
+VALUES (1::real), (2::float8), ('1e39')
 FAILS SELECT max(score) > '1e400' FROM t
 FAILS '1e400' > ALL (SELECT score FROM t)
 '12e4567' IN (SELECT label FROM t), '12e4567' IN (SELECT u.label FROM t u WHERE u.id = t.id UNION SELECT '12e4567')
