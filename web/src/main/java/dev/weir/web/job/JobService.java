@@ -34,7 +34,7 @@ public final class JobService {
     String principal = caller.admin() ? null : caller.id();
     OutputGuard.Check check = guard.forViewer(caller);
     return queue.list(new JobFilter(caller.tenant(), principal, state, limit)).stream()
-        .map(job -> toResponse(job, check))
+        .map(job -> toResponse(job, check, check))
         .toList();
   }
 
@@ -74,12 +74,13 @@ public final class JobService {
   }
 
   private JobResponse toResponse(Caller caller, Job job) {
-    return toResponse(job, guard.forViewer(caller));
+    return toResponse(job, guard.forViewer(caller), guard.forFetch(caller));
   }
 
-  private static JobResponse toResponse(Job job, OutputGuard.Check check) {
+  private static JobResponse toResponse(
+      Job job, OutputGuard.Check errors, OutputGuard.Check files) {
     return JobResponse.of(
-        job, JobOutputs.error(job, check), JobOutputs.redact(JobResponse.file(job), job, check));
+        job, JobOutputs.error(job, errors), JobOutputs.redact(JobResponse.file(job), job, files));
   }
 
   /**
