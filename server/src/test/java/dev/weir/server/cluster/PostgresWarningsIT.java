@@ -167,6 +167,7 @@ class PostgresWarningsIT {
   void shouldWarnIfACommonTypeMayDropDecimalPlaces() throws SQLException {
     run(postgres, "CREATE TABLE fine (w numeric(38, 20), n numeric, p numeric(9, 2), i int)");
     run(postgres, "CREATE TABLE coarse (w numeric, n numeric, p numeric(9, 2), i int)");
+    run(postgres, "CREATE VIEW renamed (a, b) AS SELECT w, n FROM fine");
 
     for (String sql :
         List.of(
@@ -179,6 +180,20 @@ class PostgresWarningsIT {
             "SELECT coalesce(0.12345678901234567891, 1234567890123456789.5)",
             "SELECT coalesce(n, '0.12345678901234567891') FROM coarse",
             "SELECT coalesce(x, n) FROM (SELECT w, n FROM fine) q (x, n)",
+            "SELECT coalesce(x, n) AS x FROM (SELECT w, n FROM fine) q (x, n)",
+            "SELECT x FROM (SELECT w FROM fine) a (x) UNION SELECT n FROM fine",
+            "SELECT coalesce(a, b) FROM fine f (a, b)",
+            "SELECT coalesce(a, b) FROM renamed",
+            "SELECT 1 FROM coarse WHERE (w, n, p, i) IN (SELECT * FROM fine)",
+            "SELECT (SELECT coalesce(f.w, n) FROM coarse) FROM fine f",
+            "WITH a AS (SELECT i, w FROM fine) SELECT *, 1 FROM a UNION ALL SELECT i, n, 2 FROM fine",
+            "SELECT * FROM fine UNION SELECT * FROM coarse",
+            "SELECT ARRAY[n] || w FROM fine",
+            "SELECT array_cat(ARRAY[w], ARRAY[n]) FROM fine",
+            "SELECT array_replace(ARRAY[n], 1, w) FROM fine",
+            "SELECT array_append(ARRAY[w]::numeric(38, 20)[], n) FROM fine",
+            "UPDATE fine SET w = coalesce(w, n)",
+            "MERGE INTO fine f USING coarse s ON f.i = s.i WHEN MATCHED THEN UPDATE SET w = coalesce(f.w, s.n)",
             "SELECT x FROM fine, LATERAL (VALUES (w), (n)) v (x)",
             "SELECT array_append(ARRAY[n], w) FROM fine",
             "WITH a AS (SELECT w FROM fine), b AS (SELECT n FROM fine) SELECT * FROM a UNION SELECT * FROM b",
@@ -196,9 +211,8 @@ class PostgresWarningsIT {
             warning("SELECT coalesce(n, ?) FROM coarse", new BigDecimal("0.12345678901234567891")))
         .contains("may be rounded");
     run(postgres, "CREATE FUNCTION either(a, b) AS coalesce(a, b)");
-    assertThat(warning(weir, "SELECT either(w, n) FROM fine")).contains("may be rounded");
+    assertThat(warning(weir, "SELECT either(w, n), 1 AS a FROM fine")).contains("may be rounded");
     assertThat(warning(weir, "SELECT coalesce(w, n) FROM fine")).isEmpty();
-    assertThat(warning("SELECT * FROM fine UNION SELECT * FROM coarse")).contains("may round");
     for (String sql :
         List.of(
             "SELECT coalesce(w, p, i, 0), coalesce(n, p), least(w, w) FROM fine",
@@ -212,6 +226,16 @@ class PostgresWarningsIT {
             "SELECT w FROM fine UNION ALL SELECT * FROM (SELECT p FROM fine) q",
             "SELECT 1 FROM fine WHERE w IN (SELECT w FROM fine) AND i IN (SELECT i FROM coarse)",
             "SELECT w, n FROM fine UNION ALL SELECT w, n FROM fine",
+            "SELECT * FROM fine WHERE w > 0 UNION ALL SELECT * FROM fine WHERE w < 0",
+            "WITH a AS (SELECT w FROM fine) SELECT * FROM a EXCEPT SELECT * FROM a",
+            "SELECT f.*, c.i FROM fine f, coarse c WHERE f.w > 0 UNION SELECT *, 1 FROM fine",
+            "SELECT coalesce(a, 1.5), coalesce(b, b) FROM renamed WHERE a > 0",
+            "SELECT coalesce(x, y) FROM fine, (VALUES (1.5, 2.5)) v (x, y) WHERE w > 0",
+            "SELECT w || n::text FROM fine WHERE w > ALL (ARRAY[1, 2])",
+            "UPDATE fine SET w = coalesce(w, p) WHERE w IN (SELECT w FROM fine)",
+            "MERGE INTO fine f USING fine s ON f.i = s.i WHEN MATCHED THEN UPDATE SET w = coalesce(s.w, f.w) WHEN NOT MATCHED THEN INSERT VALUES (s.w, s.n, s.p, s.i)",
+            "MERGE INTO fine f USING fine s ON f.i = s.i WHEN MATCHED AND s.w < 0 THEN DELETE WHEN MATCHED THEN UPDATE SET w = s.w WHEN NOT MATCHED THEN INSERT (i, w) VALUES (s.i, s.w)",
+            "INSERT INTO fine SELECT * FROM fine WHERE w > 0 UNION SELECT * FROM fine",
             "SELECT * FROM fine UNION ALL SELECT * FROM fine")) {
       assertThat(warning(sql)).as(sql).isEmpty();
     }

@@ -110,7 +110,10 @@ final class LargeLiterals {
         : conjoin(comparison, sample, text, translation.get(sample).sql());
   }
 
-  /** An AND prunes files, but DuckDB merges it with an outer AND, where it matches no GROUP BY. */
+  /**
+   * AND allows file pruning, but DuckDB flattens nested ANDs, which then match no GROUP BY
+   * expression. A grouped query therefore uses {@code =}; the check is true unless it fails.
+   */
   private static Operand conjoin(Operand comparison, Expr operand, String text, Fragment sample) {
     Fragment check = call("pg_op_fits", text, sample);
     return new Operand(

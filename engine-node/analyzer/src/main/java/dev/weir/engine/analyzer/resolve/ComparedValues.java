@@ -296,7 +296,7 @@ public final class ComparedValues {
         : List.of();
   }
 
-  private static @Nullable Node findSelect(Node node) {
+  static @Nullable Node findSelect(Node node) {
     Node outer = node;
     while (outer != null && !(outer instanceof Query.Select)) {
       outer = outer.parent();

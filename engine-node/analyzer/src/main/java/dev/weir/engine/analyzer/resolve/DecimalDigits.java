@@ -1,6 +1,5 @@
 package dev.weir.engine.analyzer.resolve;
 
-import dev.weir.engine.analyzer.resolve.ComparedValues.Source;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
@@ -8,11 +7,10 @@ import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types.DecimalType;
+import org.apache.iceberg.types.Types.ListType;
 
 /**
  * The estimated digits of an expression's decimal type in PostgreSQL's dialect. A type other than a
@@ -34,7 +32,7 @@ record DecimalDigits(int whole, int scale) {
   private static final Pattern ADDING = Pattern.compile("[-+]|pg_op_(add|subtract)(_once)?");
   private static final Pattern SUMMING = Pattern.compile("sum|pg_op_(sum|total|checked_total).*");
   private static final Pattern ROUNDING = Pattern.compile("round|trunc");
-  private static final Pattern RETAINING = Pattern.compile("abs|list_value|pg_op_in_range");
+  private static final Pattern RETAINING = Pattern.compile("abs|list_value|unnest|pg_op_in_range");
   private static final Pattern COUNTING = Pattern.compile("count(_star)?|row_number|(dense_)?rank");
   private static final Pattern MULTIPLYING = Pattern.compile("\\*|pg_op_multiply(_once)?");
 
@@ -45,37 +43,24 @@ record DecimalDigits(int whole, int scale) {
    * An input of the expression.
    *
    * @param carry the integer digits that the operations on it add
-   * @param factor whether it is multiplied, which limits its scale
+   * @param multiplied whether it is a factor, which limits its scale
    */
-  private record Input(Expr value, int carry, boolean factor) {}
+  private record Input(Expr value, int carry, boolean multiplied) {}
 
-  /**
-   * Returns empty if the statement is too complex to trace.
-   *
-   * @param scaleMax the scale to assume for a column that cannot be traced
-   */
-  static Optional<DecimalDigits> estimate(Expr value, ComparedValues values, int scaleMax) {
-    DecimalDigits unknown = new DecimalDigits(UNBOUNDED.whole, scaleMax);
+  /** Returns an incomplete estimate once {@code values} has no steps left. */
+  static DecimalDigits estimate(Expr value, ComparedValues values, DecimalColumns columns) {
     Deque<Input> pending = new ArrayDeque<>(List.of(new Input(value, 0, false)));
-    Set<String> aliases = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     DecimalDigits digits = NONE;
     while (!pending.isEmpty()) {
       Input next = pending.removeFirst();
       List<Expr> inputs = List.of();
       int carry = next.carry();
-      boolean factor = next.factor();
+      boolean multiplied = next.multiplied();
       DecimalDigits own = NONE;
       switch (next.value()) {
-        case Expr.Column column -> {
-          List<Source> direct = values.findColumns(column, true);
-          List<Source> sources = direct.isEmpty() ? values.findColumns(column, false) : direct;
-          own = of(sources);
-          if (direct.isEmpty() && aliases.add(column.path().getLast())) {
-            inputs = values.listInputs(column);
-            own = sources.isEmpty() && inputs.isEmpty() ? unknown : own;
-          }
-        }
-        case Expr.Star _ -> own = unknown;
+        case Expr.Column column -> own = columns.find(column);
+        case Expr.Subquery scalar when !scalar.exists() && scalar.operand() == null ->
+            own = columns.list(scalar.query()).getFirst().digits();
         case Expr.Literal _, Expr.Cast _, Expr.Parameter _ ->
             own = declaredBy(next.value(), values);
         case Expr.Call call
@@ -84,7 +69,7 @@ record DecimalDigits(int whole, int scale) {
           own =
               places instanceof Expr.Literal
                   ? of(DIGITS_MAX, Math.clamp(sizeOf(places), UNBOUNDED_SCALE, DIGITS_MAX))
-                  : unknown;
+                  : columns.untraced();
         }
         case Expr.Call call when COUNTING.matcher(call.name()).matches() -> {}
         case Expr.Call call when QUOTED.matcher(call.name()).matches() ->
@@ -92,7 +77,7 @@ record DecimalDigits(int whole, int scale) {
         case Expr.Call call when MULTIPLYING.matcher(call.name()).matches() -> {
           inputs = call.arguments();
           carry = UNBOUNDED.whole;
-          factor = true;
+          multiplied = true;
         }
         case Expr.Call call when ADDING.matcher(call.name()).matches() -> {
           inputs = call.arguments();
@@ -113,24 +98,26 @@ record DecimalDigits(int whole, int scale) {
         }
       }
       if (!values.spend(inputs.size())) {
-        return Optional.empty();
+        return digits;
       }
       if (!own.equals(NONE)) {
-        int scale = next.factor() ? Math.min(own.scale, UNBOUNDED_SCALE) : own.scale;
+        int scale = next.multiplied() ? Math.min(own.scale, UNBOUNDED_SCALE) : own.scale;
         int whole = Math.min(own.whole + next.carry(), DIGITS_MAX - scale);
         digits = digits.max(new DecimalDigits(Math.max(whole, own.whole), scale));
       }
       for (Expr input : inputs) {
-        pending.add(new Input(input, carry, factor));
+        pending.add(new Input(input, carry, multiplied));
       }
     }
-    return Optional.of(digits);
+    return digits;
   }
 
   /** Returns the scale of a node that is a table's column, a literal, a cast or a parameter. */
   static int scaleOf(Node node, ComparedValues values) {
     return (node instanceof Expr.Column column
-            ? of(values.findColumns(column, false))
+            ? values.findColumns(column, false).stream()
+                .map(source -> of(source.stored()))
+                .reduce(NONE, DecimalDigits::max)
             : declaredBy(node, values))
         .scale;
   }
@@ -145,18 +132,17 @@ record DecimalDigits(int whole, int scale) {
     };
   }
 
-  private static DecimalDigits of(List<Source> columns) {
-    return columns.stream()
-        .map(
-            column ->
-                column.stored() instanceof DecimalType type
-                    ? of(type.precision(), type.scale())
-                    : NONE)
-        .reduce(NONE, DecimalDigits::max);
-  }
-
   DecimalDigits max(DecimalDigits other) {
     return new DecimalDigits(Math.max(whole, other.whole), Math.max(scale, other.scale));
+  }
+
+  /** Returns the digits of a decimal or of the elements of an array. */
+  static DecimalDigits of(Type stored) {
+    return switch (stored) {
+      case DecimalType type -> of(type.precision(), type.scale());
+      case ListType list -> of(list.elementType());
+      default -> NONE;
+    };
   }
 
   private static DecimalDigits of(int precision, int scale) {
@@ -175,6 +161,11 @@ record DecimalDigits(int whole, int scale) {
 
   private static DecimalDigits of(Expr.TypeName type) {
     List<Expr> sizes = type.parameters();
+    if (type.name().equals("LIST")
+        && !sizes.isEmpty()
+        && sizes.getFirst() instanceof Expr.TypeName element) {
+      return of(element);
+    }
     return type.name().equals("DECIMAL") && !sizes.isEmpty()
         ? of(sizeOf(sizes.getFirst()), sizes.size() > 1 ? sizeOf(sizes.getLast()) : 0)
         : NONE;

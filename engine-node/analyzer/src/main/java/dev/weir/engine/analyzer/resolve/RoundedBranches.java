@@ -1,6 +1,8 @@
 package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.resolve.DecimalColumns.Column;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSource;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.FromItem;
@@ -9,11 +11,8 @@ import dev.weir.engine.analyzer.syntax.Operator;
 import dev.weir.engine.analyzer.syntax.Query;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.iceberg.types.Types.DecimalType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +24,7 @@ public final class RoundedBranches {
   private static final Pattern LONG_SCALE =
       Pattern.compile("\\.\\d{19}|(?i:DECIMAL|NUMERIC)\"?\\(\\d+, ?(19|[23]\\d)\\)");
   private static final Pattern COMBINING =
-      Pattern.compile("greatest|least|list_value|%|(pg_)?array_(append|prepend)");
+      Pattern.compile("greatest|least|list_value|%|(pg_)?array_cat|array_(append|prepend|replace)");
 
   private static final String HINT =
       " Cast the operands of CASE, COALESCE, UNION, IN, % and the like to one numeric(p, s).";
@@ -50,112 +49,88 @@ public final class RoundedBranches {
     int scaleMax =
         resolution.findAll(statement, Node.class).stream()
             .mapToInt(node -> DecimalDigits.scaleOf(node, values))
-            .max()
-            .orElse(0);
-    if (scaleMax <= DecimalDigits.UNBOUNDED_SCALE) {
-      return List.of();
-    }
+            .reduce(DecimalDigits.UNBOUNDED_SCALE, Math::max);
+    DecimalColumns columns =
+        new DecimalColumns(
+            resolution,
+            values,
+            new DecimalDigits(DecimalDigits.DIGITS_MAX - DecimalDigits.UNBOUNDED_SCALE, scaleMax));
     Stream<ParsedStatement> views =
         resolution.views().stream()
             .map(ResolvedView::definition)
             .filter(ViewDefinition::translated)
             .map(ViewDefinition::statement);
-    return Stream.concat(translated ? Stream.of(statement) : Stream.empty(), views)
+    if (Stream.concat(translated ? Stream.of(statement) : Stream.empty(), views)
         .flatMap(each -> each.root().findAll(Node.class).stream())
-        .flatMap(node -> listBranches(node).stream())
-        .flatMap(branches -> findWarning(branches, values, scaleMax).stream())
-        .limit(1)
-        .toList();
+        .flatMap(node -> listBranches(node, columns).stream())
+        .anyMatch(RoundedBranches::isRounded)) {
+      return List.of(
+          "A decimal with more than 18 decimal places may be rounded to a common type." + HINT);
+    }
+    return values.spend(0) || scaleMax == DecimalDigits.UNBOUNDED_SCALE
+        ? List.of()
+        : List.of(
+            "The statement is too complex to check whether its decimals retain more than 18 decimal places."
+                + HINT);
   }
 
   private static boolean hasLongScale(
       ParsedStatement statement, Resolution resolution, List<@Nullable Object> parameters) {
     Stream<Integer> columns =
-        ComparedValues.listTables(resolution).stream()
-            .flatMap(table -> table.schema().columns().stream())
-            .map(column -> column.type() instanceof DecimalType type ? type.scale() : 0);
+        resolution.relations().values().stream()
+            .flatMap(
+                each ->
+                    each instanceof ResolvedSource table
+                        ? table.schema().columns().stream()
+                        : Stream.empty())
+            .map(column -> DecimalDigits.of(column.type()).scale());
     Stream<Integer> values =
         parameters.stream().map(value -> value instanceof BigDecimal number ? number.scale() : 0);
     return Stream.concat(columns, values).anyMatch(scale -> scale > DecimalDigits.UNBOUNDED_SCALE)
         || resolution.texts(statement).anyMatch(LONG_SCALE.asPredicate());
   }
 
-  /** Lists the groups of expressions to which a node gives a common type. */
-  private static List<List<Expr>> listBranches(Node node) {
+  /** Lists the groups of values to which a node gives a common type. */
+  private static List<List<Column>> listBranches(Node node, DecimalColumns columns) {
     return switch (node) {
-      case Query.SetOperation set when !(set.parent() instanceof Query.SetOperation) ->
-          listColumns(listRows(set));
-      case FromItem.Values values -> listColumns(values.rows());
-      case Expr.Case choice -> List.of(choice.results());
+      case Query.SetOperation set -> columns.pair(set);
+      case FromItem.Values values ->
+          columns.pair(values.rows().stream().map(columns::listRow).toList());
+      case Expr.Case choice -> List.of(columns.listRow(choice.results()));
       case Expr.Operation(_, Operator operator, List<Expr> operands)
           when operator == Operator.COALESCE || operator == Operator.ARRAY ->
-          List.of(operands);
-      case Expr.Call call when COMBINING.matcher(call.name()).matches() ->
-          List.of(call.arguments());
+          List.of(columns.listRow(operands));
+      case Expr.Call call when COMBINING.matcher(call.name()).matches() || joinsArrays(call) ->
+          List.of(columns.listRow(call.arguments()));
       case Expr.Subquery any when any.operand() instanceof Expr operand -> {
         List<Expr> fields =
-            operand instanceof Expr.Call row
-                    && row.name().equals("row")
-                    && !row.arguments().isEmpty()
+            operand instanceof Expr.Call row && row.name().equals("row")
                 ? row.arguments()
                 : List.of(operand);
-        yield listColumns(
-            Stream.concat(Stream.of(fields), listRows(any.query()).stream()).toList());
+        yield columns.pair(List.of(columns.listRow(fields), columns.list(any.query())));
       }
       default -> List.of();
     };
   }
 
-  private static List<List<Expr>> listRows(Query query) {
-    return switch (query) {
-      case Query.Select select
-          when selectsAll(select) && select.from() instanceof FromItem.Subquery inner ->
-          listRows(inner.query());
-      case Query.Select select -> List.of(select.items());
-      case Query.SetOperation set ->
-          set.operands().stream().flatMap(operand -> listRows(operand).stream()).toList();
-      default -> List.of();
-    };
+  /** Returns whether a call is {@code ||} with an array constructor, and thus joins no text. */
+  private static boolean joinsArrays(Expr.Call call) {
+    return call.name().matches("pg_op_concat|\\|\\|")
+        && call.arguments().stream()
+            .anyMatch(
+                argument ->
+                    argument instanceof Expr.Operation array && array.operator() == Operator.ARRAY);
   }
 
-  /** Returns whether a query passes on its input, as those do that the dialect adds for IN. */
-  private static boolean selectsAll(Query.Select select) {
-    return select.items().stream()
-        .allMatch(
-            item ->
-                item instanceof Expr.Star star
-                    ? star.isPlain() && select.items().size() == 1
-                    : item.unwidened() != item);
-  }
-
-  /** The last item of a shorter row is a star, which stands for the remaining columns. */
-  private static List<List<Expr>> listColumns(List<List<Expr>> rows) {
-    int width = rows.stream().mapToInt(List::size).max().orElse(0);
-    return IntStream.range(0, width)
-        .mapToObj(
-            index -> rows.stream().map(row -> row.get(Math.min(index, row.size() - 1))).toList())
-        .toList();
-  }
-
-  private static Optional<String> findWarning(
-      List<Expr> branches, ComparedValues values, int scaleMax) {
-    DecimalDigits common = DecimalDigits.NONE;
-    int decimals = 0;
-    for (Expr branch : branches) {
-      Optional<DecimalDigits> digits = DecimalDigits.estimate(branch, values, scaleMax);
-      if (digits.isEmpty()) {
-        return Optional.of(
-            "The statement is too complex to check whether its decimals retain more than 18 decimal places."
-                + HINT);
-      }
-      common = common.max(digits.get());
-      decimals += digits.get().equals(DecimalDigits.NONE) ? 0 : 1;
-    }
-    return decimals > 1
-            && common.scale() > DecimalDigits.UNBOUNDED_SCALE
-            && common.whole() + common.scale() > DecimalDigits.DIGITS_MAX
-        ? Optional.of(
-            "A decimal with more than 18 decimal places may be rounded to a common type." + HINT)
-        : Optional.empty();
+  private static boolean isRounded(List<Column> branches) {
+    List<DecimalDigits> decimals =
+        branches.stream()
+            .map(Column::digits)
+            .filter(digits -> !digits.equals(DecimalDigits.NONE))
+            .toList();
+    DecimalDigits common = decimals.stream().reduce(DecimalDigits.NONE, DecimalDigits::max);
+    return decimals.size() > 1
+        && common.scale() > DecimalDigits.UNBOUNDED_SCALE
+        && common.whole() + common.scale() > DecimalDigits.DIGITS_MAX;
   }
 }

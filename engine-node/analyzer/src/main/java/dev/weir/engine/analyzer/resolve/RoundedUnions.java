@@ -40,7 +40,7 @@ public final class RoundedUnions {
         .limit(1)
         .map(
             name ->
-                "A UNION, INTERSECT or EXCEPT over * may round values because of the scale of a decimal column of %s. List the columns, and cast the decimals to one type."
+                "A UNION, INTERSECT or EXCEPT over * may round values to the scale of a decimal column of %s. List the columns, and cast the decimals to one type."
                     .formatted(name))
         .toList();
   }
@@ -55,10 +55,7 @@ public final class RoundedUnions {
     return relation instanceof ResolvedView view
         ? calls(view.definition().statement(), "pg_op_multiply(_once)?")
         : listDecimals(relation).stream()
-            .anyMatch(
-                type ->
-                    type.precision() - type.scale() > INTEGER_DIGITS_MAX
-                        || type.scale() > QUOTIENT.scale());
+            .anyMatch(type -> type.precision() - type.scale() > INTEGER_DIGITS_MAX);
   }
 
   private static boolean hasQuotient(ResolvedRelation relation) {
