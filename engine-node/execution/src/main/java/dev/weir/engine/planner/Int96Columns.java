@@ -16,7 +16,7 @@ public final class Int96Columns {
   /** Returns a warning for each such column that the statement or its views may read. */
   public static List<String> warnings(ParsedStatement statement, Resolution resolution) {
     List<String> warnings = new ArrayList<>();
-    for (ResolvedRelation relation : resolution.relations().values()) {
+    for (ResolvedRelation relation : resolution.visible().values()) {
       if (relation instanceof ResolvedTable table && table.foreign() != null) {
         table.schema().columns().stream()
             .filter(column -> ForeignTable.INT96_COMMENT.equals(column.doc()))

@@ -138,7 +138,7 @@ public final class ComparedValues {
   }
 
   static List<ResolvedTable> listTables(Resolution resolution) {
-    return resolution.relations().values().stream()
+    return resolution.visible().values().stream()
         .filter(ResolvedTable.class::isInstance)
         .map(ResolvedTable.class::cast)
         .toList();

@@ -24,15 +24,15 @@ public final class RoundedUnions {
   private RoundedUnions() {}
 
   public static List<String> warnings(ParsedStatement statement, Resolution resolution) {
-    if (resolution.relations().values().stream().noneMatch(RoundedUnions::hasWideDecimal)
+    if (resolution.visible().values().stream().noneMatch(RoundedUnions::hasWideDecimal)
         || resolution.findAll(statement, Expr.Star.class).stream()
             .noneMatch(RoundedUnions::isOperand)) {
       return List.of();
     }
     boolean divides = calls(statement, QUOTIENT_MACROS);
     List<ResolvedRelation> quotients =
-        resolution.relations().values().stream().filter(RoundedUnions::hasQuotient).toList();
-    return resolution.relations().values().stream()
+        resolution.visible().values().stream().filter(RoundedUnions::hasQuotient).toList();
+    return resolution.visible().values().stream()
         .filter(RoundedUnions::hasWideDecimal)
         .filter(wide -> divides || quotients.stream().anyMatch(other -> !isAlike(wide, other)))
         .map(wide -> wide.name().toString())
