@@ -4,6 +4,9 @@ import static dev.weir.server.cluster.TestingPostgresGateway.run;
 import static dev.weir.server.testing.TestingQueryRunner.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.meta.v1.Grant;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import java.math.BigDecimal;
@@ -168,6 +171,11 @@ class PostgresWarningsIT {
     run(postgres, "CREATE TABLE fine (w numeric(38, 20), n numeric, p numeric(9, 2), i int)");
     run(postgres, "CREATE TABLE coarse (w numeric, n numeric, p numeric(9, 2), i int)");
     run(postgres, "CREATE VIEW renamed (a, b) AS SELECT w, n FROM fine");
+    run(weir, "CREATE NAMESPACE lake");
+    run(weir, "CREATE NAMESPACE lake.raw");
+    run(weir, "CREATE TABLE lake.raw.fine AS SELECT *, 'a' AS name FROM fine");
+    run(postgres, "CREATE VIEW lake.fine AS SELECT w, p, name FROM lake.raw.fine");
+    run(postgres, "CREATE TABLE people (name text, i int, city text)");
 
     for (String sql :
         List.of(
@@ -188,7 +196,23 @@ class PostgresWarningsIT {
             "SELECT (SELECT coalesce(f.w, n) FROM coarse) FROM fine f",
             "WITH a AS (SELECT i, w FROM fine) SELECT *, 1 FROM a UNION ALL SELECT i, n, 2 FROM fine",
             "SELECT * FROM fine UNION SELECT * FROM coarse",
+            "SELECT * FROM lake.raw.fine UNION SELECT *, 'a' FROM coarse",
+            "SELECT * FROM people JOIN fine USING (i) UNION SELECT * FROM people JOIN coarse USING (i)",
+            "WITH RECURSIVE r AS (SELECT w, n, i FROM fine UNION ALL SELECT w, n, i + 1 FROM r WHERE i < 3) SELECT coalesce(w, n) FROM r",
+            "WITH RECURSIVE r AS (SELECT * FROM fine UNION SELECT w, n, p, i FROM r) SELECT coalesce(w, n) FROM r",
+            "WITH RECURSIVE r (x) AS (SELECT p FROM fine UNION SELECT w FROM r, fine) SELECT x FROM r",
             "SELECT ARRAY[n] || w FROM fine",
+            "SELECT array_agg(w ORDER BY i) || array_agg(n) FROM fine",
+            "SELECT ARRAY(SELECT w FROM fine) UNION ALL SELECT ARRAY(SELECT n FROM fine)",
+            "SELECT ARRAY[w] = ARRAY[n] FROM fine",
+            "SELECT ARRAY[w] @> ARRAY[n] FROM fine",
+            "SELECT array_position(ARRAY[n], w) FROM fine",
+            "SELECT coalesce(x, n) FROM (SELECT unnest(ARRAY[w]) AS x, n FROM fine) q",
+            "SELECT coalesce(any_value(w), max(n)) FROM fine",
+            "SELECT coalesce(percentile_disc(0.9) WITHIN GROUP (ORDER BY w DESC), max(n)) FROM fine",
+            "SELECT coalesce((q).w, (q).n) FROM fine q",
+            "WITH RECURSIVE r (i, v) AS (SELECT 1, 0::numeric UNION ALL SELECT r.i + 1, v + w FROM r, fine WHERE r.i < 2) SELECT * FROM r",
+            "CREATE DYNAMIC TABLE merged TARGET_LAG = '1 hour' AS SELECT coalesce(w, n) AS c FROM fine",
             "SELECT array_cat(ARRAY[w], ARRAY[n]) FROM fine",
             "SELECT array_replace(ARRAY[n], 1, w) FROM fine",
             "SELECT array_append(ARRAY[w]::numeric(38, 20)[], n) FROM fine",
@@ -229,6 +253,16 @@ class PostgresWarningsIT {
             "SELECT * FROM fine WHERE w > 0 UNION ALL SELECT * FROM fine WHERE w < 0",
             "WITH a AS (SELECT w FROM fine) SELECT * FROM a EXCEPT SELECT * FROM a",
             "SELECT f.*, c.i FROM fine f, coarse c WHERE f.w > 0 UNION SELECT *, 1 FROM fine",
+            "SELECT w, ARRAY(SELECT i FROM fine) = ARRAY[i], array_position(ARRAY[p], w) FROM fine",
+            "SELECT coalesce(array_agg(w), ARRAY[max(p)]), coalesce(any_value(w), 0) FROM fine",
+            "SELECT w, coalesce(name, name), i % i FROM lake.raw.fine",
+            "SELECT coalesce(w, p), coalesce(name, name) FROM lake.fine",
+            "SELECT w FROM fine WHERE i IN (SELECT * FROM unnest(ARRAY[1, 2]))",
+            "SELECT w FROM fine WHERE i IN (SELECT * FROM generate_series(1, 2))",
+            "WITH j AS (SELECT * FROM fine JOIN people USING (i)) SELECT w, coalesce(name, city) FROM j",
+            "SELECT * FROM people JOIN fine USING (i) UNION SELECT * FROM people JOIN fine USING (i)",
+            "WITH RECURSIVE r AS (SELECT w, n, i FROM fine UNION ALL SELECT w + 1, n, i + 1 FROM r WHERE i < 3) SELECT * FROM r",
+            "WITH RECURSIVE r AS (SELECT * FROM fine UNION SELECT f.* FROM fine f JOIN r USING (i)) SELECT * FROM r",
             "SELECT coalesce(a, 1.5), coalesce(b, b) FROM renamed WHERE a > 0",
             "SELECT coalesce(x, y) FROM fine, (VALUES (1.5, 2.5)) v (x, y) WHERE w > 0",
             "SELECT w || n::text FROM fine WHERE w > ALL (ARRAY[1, 2])",
@@ -238,6 +272,30 @@ class PostgresWarningsIT {
             "INSERT INTO fine SELECT * FROM fine WHERE w > 0 UNION SELECT * FROM fine",
             "SELECT * FROM fine UNION ALL SELECT * FROM fine")) {
       assertThat(warning(sql)).as(sql).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldNotNameATableThatOnlyAPolicyReads() throws SQLException {
+    run(weir, "CREATE TABLE ratios (n DECIMAL(38, 18), i INT)");
+    run(weir, "CREATE USER bob");
+    run(weir, "CREATE TABLE secrets (id DECIMAL(38, 0))");
+    cluster
+        .meta()
+        .putRole(
+            Role.newBuilder()
+                .setTenant("default")
+                .setName("clerk")
+                .addMembers("bob")
+                .addGrants(
+                    Grant.newBuilder()
+                        .setObject("default.ratios")
+                        .addPrivileges(Privilege.SELECT)
+                        .setRowFilter("i IN (SELECT id FROM default.secrets)"))
+                .build());
+
+    try (Connection bob = gateway.connect("postgres", "bob")) {
+      assertThat(warning(bob, "SELECT * FROM ratios UNION SELECT * FROM ratios")).isEmpty();
     }
   }
 

@@ -41,7 +41,8 @@ public final class JobService {
   /**
    * Returns a job.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND if it does not exist or belongs to another user
+   * @throws WeirException RESOURCE_NOT_FOUND if it does not exist or belongs to another user, or
+   *     UNAVAILABLE
    */
   public JobResponse read(Caller caller, String id) {
     return toResponse(caller, require(caller, id));
@@ -50,7 +51,7 @@ public final class JobService {
   /**
    * Requests cancellation of a job unless it has finished.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND
+   * @throws WeirException RESOURCE_NOT_FOUND or UNAVAILABLE
    */
   public JobResponse cancel(Caller caller, String id) {
     Job job = require(caller, id);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,7 +29,7 @@ final class DecimalColumns {
 
   record Column(String name, DecimalDigits digits) {}
 
-  private final Resolution resolution;
+  private final Map<Node, ResolvedRelation> relations;
   private final ComparedValues values;
 
   /** Stands for any number of columns that cannot be traced, such as those of a table function. */
@@ -38,8 +39,9 @@ final class DecimalColumns {
   private int depth;
 
   /** Creates a tracer that assumes {@code untraced} for a column whose source it cannot find. */
-  DecimalColumns(Resolution resolution, ComparedValues values, DecimalDigits untraced) {
-    this.resolution = resolution;
+  DecimalColumns(
+      Map<Node, ResolvedRelation> relations, ComparedValues values, DecimalDigits untraced) {
+    this.relations = relations;
     this.values = values;
     this.untraced = new Column("*", untraced);
   }
@@ -79,6 +81,16 @@ final class DecimalColumns {
     return qualifier.isEmpty() ? untraced() : findField(column);
   }
 
+  DecimalDigits find(Expr.Positional column) {
+    List<Column> row =
+        ComparedValues.findSelect(column) instanceof Query.Select select
+            ? list(select.from())
+            : List.of();
+    return row.contains(untraced) || column.position() < 1 || column.position() > row.size()
+        ? untraced()
+        : row.get(column.position() - 1).digits();
+  }
+
   /** Traces a field by its name to the struct constructors, which a MERGE is composed of. */
   private DecimalDigits findField(Expr.Column field) {
     return values.listInputs(field).stream()
@@ -91,7 +103,10 @@ final class DecimalColumns {
         .orElse(untraced());
   }
 
-  /** Returns the columns of a query, FROM item or struct constructor; never empty. */
+  /**
+   * Returns the columns of a query, FROM item or struct constructor; never empty. They are untraced
+   * beyond the limits of depth and steps.
+   */
   List<Column> list(Node node) {
     List<Column> known = traced.get(node);
     if (known != null || depth == DEPTH_MAX) {
@@ -131,13 +146,26 @@ final class DecimalColumns {
     return groups;
   }
 
-  /** Pairs the columns of rows by position. */
+  /** Pairs the columns of rows by position. A fully traced row determines their number. */
   List<List<Column>> pair(List<List<Column>> rows) {
-    int width = rows.stream().mapToInt(List::size).max().orElse(0);
-    List<List<Column>> padded = rows.stream().map(row -> pad(row, width)).toList();
+    int width =
+        rows.stream()
+            .filter(row -> !row.contains(untraced))
+            .mapToInt(List::size)
+            .max()
+            .orElseGet(() -> rows.stream().mapToInt(List::size).max().orElse(0));
+    List<List<Column>> fitted = rows.stream().map(row -> pad(trim(row, width), width)).toList();
     return IntStream.range(0, width)
-        .mapToObj(index -> padded.stream().map(row -> row.get(index)).toList())
+        .mapToObj(index -> fitted.stream().map(row -> row.get(index)).toList())
         .toList();
+  }
+
+  private List<Column> trim(List<Column> row, int width) {
+    List<Column> trimmed = new ArrayList<>(row);
+    while (trimmed.size() > width && trimmed.contains(untraced)) {
+      trimmed.remove(untraced);
+    }
+    return trimmed;
   }
 
   private List<Column> pad(List<Column> row, int width) {
@@ -158,26 +186,30 @@ final class DecimalColumns {
               combine(pair(list.rows().stream().map(this::listRow).toList()));
           case FromItem.Table table when table.findCte() instanceof Query.Cte cte ->
               rename(list(cte.query()), cte.columnAliases());
-          case FromItem.Table table -> listStored(table.path());
+          case FromItem.Table table when relations.get(table) instanceof ResolvedRelation stored ->
+              listStored(stored);
+          case FromItem.Join join -> listJoined(join);
           case Expr.Call struct -> listRow(struct.arguments());
           default -> List.of(untraced);
         };
     return node instanceof FromItem item ? rename(columns, item.columnAliases()) : columns;
   }
 
-  /** Returns the columns of a table or view, unless several with the name differ. */
-  private List<Column> listStored(List<String> path) {
-    List<List<Column>> candidates =
-        resolution.relations().values().stream()
-            .filter(relation -> relation.name().name().equalsIgnoreCase(path.getLast()))
-            .filter(
-                relation ->
-                    path.size() == 1
-                        || relation.name().namespace().equalsIgnoreCase(path.get(path.size() - 2)))
-            .map(this::listStored)
-            .distinct()
-            .toList();
-    return candidates.size() == 1 ? candidates.getFirst() : List.of(untraced);
+  /** Returns the columns of a join in DuckDB's order, which omits the right side's shared ones. */
+  private List<Column> listJoined(FromItem.Join join) {
+    List<Column> left = list(join.left());
+    if (join.type() == FromItem.JoinType.SEMI || join.type() == FromItem.JoinType.ANTI) {
+      return left;
+    }
+    Set<String> shared = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    shared.addAll(join.using());
+    if (join.pairing() == FromItem.Pairing.NATURAL) {
+      left.forEach(column -> shared.add(column.name()));
+    }
+    return Stream.concat(
+            left.stream(),
+            list(join.right()).stream().filter(column -> !shared.contains(column.name())))
+        .toList();
   }
 
   private List<Column> listStored(ResolvedRelation relation) {
@@ -196,10 +228,13 @@ final class DecimalColumns {
       return expandStar(star);
     }
     if (item instanceof Expr.Call call
-        && call.arguments().size() == 1
+        && !call.arguments().isEmpty()
         && call.arguments().getFirst() instanceof Expr.Star star
         && star.columns()) {
-      return expandStar(star);
+      boolean widens = DecimalDigits.WIDENING.matcher(call.name()).matches();
+      return expandStar(star).stream()
+          .map(each -> widens ? new Column(each.name(), each.digits().widen()) : each)
+          .toList();
     }
     String name =
         item.alias().isEmpty() && item instanceof Expr.Column column
@@ -211,25 +246,27 @@ final class DecimalColumns {
   private List<Column> expandStar(Expr.Star star) {
     if (star.selector() != null
         || star.excludesQualified()
-        || !(ComparedValues.findSelect(star) instanceof Query.Select select)
-        || (star.qualifier().isEmpty() && mergesColumns(select.from()))) {
+        || !values.spend(0)
+        || !(ComparedValues.findSelect(star) instanceof Query.Select select)) {
       return List.of(untraced);
     }
+    Stream<FromItem> items =
+        star.qualifier().isEmpty()
+            ? Stream.of(select.from())
+            : listItems(select.from()).filter(item -> matches(item, star.qualifier()));
     List<Column> columns = new ArrayList<>();
-    for (FromItem item : listItems(select.from()).toList()) {
-      for (Column column : matches(item, star.qualifier()) ? list(item) : List.<Column>of()) {
-        String key = column.name().toLowerCase(Locale.ROOT);
-        if (!star.excluded().contains(key)) {
-          columns.add(
-              new Column(
-                  star.renamed().getOrDefault(key, column.name()),
-                  star.replaced().get(key) instanceof Expr value
-                      ? estimate(value)
-                      : column.digits()));
-        }
+    for (Column column : items.flatMap(item -> list(item).stream()).toList()) {
+      String key = column.name().toLowerCase(Locale.ROOT);
+      if (!star.excluded().contains(key)) {
+        columns.add(
+            new Column(
+                star.renamed().getOrDefault(key, column.name()),
+                star.replaced().get(key) instanceof Expr value
+                    ? estimate(value)
+                    : column.digits()));
       }
     }
-    return columns.isEmpty() ? List.of(untraced) : columns;
+    return columns.isEmpty() || !values.spend(columns.size()) ? List.of(untraced) : columns;
   }
 
   private List<Column> rename(List<Column> columns, List<String> names) {
@@ -267,13 +304,5 @@ final class DecimalColumns {
       case FromItem.Empty _ -> Stream.empty();
       default -> Stream.of(from);
     };
-  }
-
-  private static boolean mergesColumns(FromItem from) {
-    return from instanceof FromItem.Join join
-        && (!join.using().isEmpty()
-            || join.pairing() == FromItem.Pairing.NATURAL
-            || mergesColumns(join.left())
-            || mergesColumns(join.right()));
   }
 }

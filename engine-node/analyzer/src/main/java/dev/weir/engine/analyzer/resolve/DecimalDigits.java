@@ -3,11 +3,13 @@ package dev.weir.engine.analyzer.resolve;
 import dev.weir.engine.analyzer.syntax.Expr;
 import dev.weir.engine.analyzer.syntax.Node;
 import dev.weir.engine.analyzer.syntax.Operator;
+import dev.weir.engine.analyzer.syntax.Query;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types.DecimalType;
 import org.apache.iceberg.types.Types.ListType;
@@ -33,8 +35,20 @@ record DecimalDigits(int whole, int scale) {
   private static final Pattern SUMMING = Pattern.compile("sum|pg_op_(sum|total|checked_total).*");
   private static final Pattern ROUNDING = Pattern.compile("round|trunc");
   private static final Pattern RETAINING = Pattern.compile("abs|list_value|unnest|pg_op_in_range");
+
+  /** The functions that return their first argument's values or elements, alone or as an array. */
+  private static final Pattern COLLECTING =
+      Pattern.compile(
+          "array_agg|any_value|first|last|arg_(min|max)|pg_op_(elements|(last_)?element)");
+
+  /** The aggregates that return a value of their WITHIN GROUP clause. */
+  private static final Pattern ORDERED = Pattern.compile("mode|quantile_disc");
+
   private static final Pattern COUNTING = Pattern.compile("count(_star)?|row_number|(dense_)?rank");
   private static final Pattern MULTIPLYING = Pattern.compile("\\*|pg_op_multiply(_once)?");
+
+  /** The macros that {@link #widen} their first argument, at the start of a recursive query. */
+  static final Pattern WIDENING = Pattern.compile("pg_op_(unbounded|anchor)");
 
   /** The macros that read a quoted number, which is their second argument. */
   private static final Pattern QUOTED = Pattern.compile("pg_op_(number|decimal_literal)");
@@ -59,6 +73,9 @@ record DecimalDigits(int whole, int scale) {
       DecimalDigits own = NONE;
       switch (next.value()) {
         case Expr.Column column -> own = columns.find(column);
+        case Expr.Positional column -> own = columns.find(column);
+        case Expr.Operation field when field.operator() == Operator.FIELD ->
+            own = columns.untraced();
         case Expr.Subquery scalar when !scalar.exists() && scalar.operand() == null ->
             own = columns.list(scalar.query()).getFirst().digits();
         case Expr.Literal _, Expr.Cast _, Expr.Parameter _ ->
@@ -71,6 +88,9 @@ record DecimalDigits(int whole, int scale) {
                   ? of(DIGITS_MAX, Math.clamp(sizeOf(places), UNBOUNDED_SCALE, DIGITS_MAX))
                   : columns.untraced();
         }
+        case Expr.Call call
+            when WIDENING.matcher(call.name()).matches() && !call.arguments().isEmpty() ->
+            own = columns.estimate(call.arguments().getFirst()).widen();
         case Expr.Call call when COUNTING.matcher(call.name()).matches() -> {}
         case Expr.Call call when QUOTED.matcher(call.name()).matches() ->
             inputs = call.arguments().stream().skip(1).limit(1).toList();
@@ -89,6 +109,17 @@ record DecimalDigits(int whole, int scale) {
         }
         case Expr.Call call when RETAINING.matcher(call.name()).matches() ->
             inputs = call.arguments();
+        case Expr.Call call when COLLECTING.matcher(call.name()).matches() ->
+            inputs = call.arguments().stream().limit(1).toList();
+        case Expr.Call call when ORDERED.matcher(call.name()).matches() ->
+            inputs =
+                call.children().stream()
+                    .flatMap(
+                        child ->
+                            child instanceof Query.OrderBy order
+                                ? order.keys().stream()
+                                : Stream.empty())
+                    .toList();
         case Expr.Operation(_, Operator operator, List<Expr> elements)
             when operator == Operator.ARRAY ->
             inputs = elements;
@@ -130,6 +161,11 @@ record DecimalDigits(int whole, int scale) {
           of(number);
       default -> NONE;
     };
+  }
+
+  /** Returns the digits of a numeric without a precision, unless these have more places. */
+  DecimalDigits widen() {
+    return equals(NONE) || scale > UNBOUNDED_SCALE ? this : UNBOUNDED;
   }
 
   DecimalDigits max(DecimalDigits other) {

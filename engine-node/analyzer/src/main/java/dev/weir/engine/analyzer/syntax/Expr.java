@@ -32,7 +32,12 @@ public sealed interface Expr extends Node {
   record Column(Origin origin, List<String> path) implements Expr {}
 
   /** A column by position, such as {@code #1}. */
-  record Positional(Origin origin) implements Expr {}
+  record Positional(Origin origin) implements Expr {
+    /** Returns the column's position in the FROM clause, from 1. */
+    public int position() {
+      return origin.json.path("index").asInt();
+    }
+  }
 
   /**
    * A {@code *} or, if {@code columns}, a {@code COLUMNS(…)}. Column names are lowercase.

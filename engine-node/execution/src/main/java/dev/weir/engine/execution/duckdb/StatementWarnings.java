@@ -33,7 +33,12 @@ public final class StatementWarnings {
         Stream.of(
                 RealComparisons.warnings(statement, resolution, parameters),
                 StringComparisons.inDuckDb(statement, resolution, parameters),
-                RoundedBranches.warnings(statement, context.translated(), resolution, parameters),
+                RoundedBranches.warnings(
+                    statement,
+                    context.translated(),
+                    context.defaultNamespace(),
+                    resolution,
+                    parameters),
                 RoundedUnions.warnings(statement, resolution))
             .flatMap(List::stream)
             .distinct()
