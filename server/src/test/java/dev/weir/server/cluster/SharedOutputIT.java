@@ -36,6 +36,7 @@ import dev.weir.server.component.SharedCaches;
 import dev.weir.web.WebNode;
 import dev.weir.web.api.job.ExportRequest;
 import dev.weir.web.background.ExportService;
+import dev.weir.web.job.JobService;
 import dev.weir.worker.WorkerNode;
 import dev.weir.worker.report.ReportDeliveryConfig;
 import dev.weir.worker.report.ReportRunner;
@@ -44,6 +45,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -281,10 +283,27 @@ class SharedOutputIT {
             .setObject("default.exported")
             .setRowFilter("n IN (SELECT min(n) FROM exported)"));
     var unused = cluster.meta().putRole(role.build());
-    String id = export(exports, reader, "SELECT city FROM exported");
+    cluster.run("CREATE TABLE exported_totals AS SELECT 1::DECIMAL(38, 2) AS n");
+    cluster.run("CREATE TABLE exported_ratios AS SELECT 1::DECIMAL(38, 18) AS n");
+    cluster.run("GRANT SELECT ON exported_totals TO ROLE exported");
+    cluster.run("GRANT SELECT ON exported_ratios TO ROLE exported");
+    String id =
+        export(
+            exports,
+            reader,
+            "SELECT city FROM exported, (FROM exported_totals UNION FROM exported_ratios)");
+    InstantSource nextDay = InstantSource.offset(InstantSource.system(), Duration.ofDays(1));
+    JobService jobs =
+        new JobService(
+            metadata.coordination().jobs(),
+            new OutputGuard(cluster.meta(), cluster.sql(), nextDay));
 
     cluster.run("INSERT INTO exported VALUES ('Bern', 3)");
 
+    assertThat(jobs.read(reader, id).file().warnings())
+        .singleElement()
+        .asString()
+        .contains("UNION");
     try (InputStream file = exports.open(reader, id).bytes()) {
       assertThat(file).asString(StandardCharsets.UTF_8).contains("Oslo").doesNotContain("Rome");
     }
@@ -292,5 +311,6 @@ class SharedOutputIT {
     cluster.run("INSERT INTO exported VALUES ('Riga', -1)");
 
     assertThatThrownBy(() -> exports.open(reader, id)).hasMessageContaining("may no longer read");
+    assertThat(jobs.read(reader, id).file().warnings()).isEmpty();
   }
 }
