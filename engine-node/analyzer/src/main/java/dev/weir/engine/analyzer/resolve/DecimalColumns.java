@@ -182,8 +182,7 @@ final class DecimalColumns {
           case Query.SetOperation set -> combine(pair(set));
           case Query.Recursive recursive -> list(recursive.anchor());
           case FromItem.Subquery subquery -> list(subquery.query());
-          case FromItem.Values list ->
-              combine(pair(list.rows().stream().map(this::listRow).toList()));
+          case FromItem.Values list -> listValues(list);
           case FromItem.Table table when table.findCte() instanceof Query.Cte cte ->
               rename(list(cte.query()), cte.columnAliases());
           case FromItem.Table table when relations.get(table) instanceof ResolvedRelation stored ->
@@ -195,7 +194,12 @@ final class DecimalColumns {
     return node instanceof FromItem item ? rename(columns, item.columnAliases()) : columns;
   }
 
-  /** Returns the columns of a join in DuckDB's order, which omits the right side's shared ones. */
+  private List<Column> listValues(FromItem.Values list) {
+    List<Column> columns = combine(pair(list.rows().stream().map(this::listRow).toList()));
+    return rename(columns, IntStream.range(0, columns.size()).mapToObj(i -> "col" + i).toList());
+  }
+
+  /** Returns the columns of a join in DuckDB's order, with the shared ones on the left. */
   private List<Column> listJoined(FromItem.Join join) {
     List<Column> left = list(join.left());
     if (join.type() == FromItem.JoinType.SEMI || join.type() == FromItem.JoinType.ANTI) {
@@ -206,10 +210,19 @@ final class DecimalColumns {
     if (join.pairing() == FromItem.Pairing.NATURAL) {
       left.forEach(column -> shared.add(column.name()));
     }
-    return Stream.concat(
-            left.stream(),
-            list(join.right()).stream().filter(column -> !shared.contains(column.name())))
-        .toList();
+    List<Column> columns = new ArrayList<>(left);
+    for (Column right : list(join.right())) {
+      if (shared.contains(right.name()) && !right.equals(untraced)) {
+        columns.replaceAll(
+            each ->
+                each.name().equalsIgnoreCase(right.name())
+                    ? new Column(each.name(), each.digits().max(right.digits()))
+                    : each);
+      } else {
+        columns.add(right);
+      }
+    }
+    return columns;
   }
 
   private List<Column> listStored(ResolvedRelation relation) {
