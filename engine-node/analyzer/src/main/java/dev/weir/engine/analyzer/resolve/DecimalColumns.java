@@ -199,7 +199,7 @@ final class DecimalColumns {
     return rename(columns, IntStream.range(0, columns.size()).mapToObj(i -> "col" + i).toList());
   }
 
-  /** Returns the columns of a join in DuckDB's order, with the shared ones on the left. */
+  /** Returns the columns of a join in DuckDB's order: a shared one has its left position. */
   private List<Column> listJoined(FromItem.Join join) {
     List<Column> left = list(join.left());
     if (join.type() == FromItem.JoinType.SEMI || join.type() == FromItem.JoinType.ANTI) {
