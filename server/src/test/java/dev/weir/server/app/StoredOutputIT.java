@@ -154,7 +154,7 @@ class StoredOutputIT {
 
   @Test
   void shouldHideTheWarningsOfAnExportWithItsFile() {
-    TestingAccess access = setUp("warned");
+    TestingAccess access = setUp("exportwarnings");
     String sql = "SELECT pg_op_multiply(0.1234567891, 0.1234567891), person FROM #";
     List<String> paths =
         List.of(
