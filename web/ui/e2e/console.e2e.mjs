@@ -140,6 +140,19 @@ describe('console', () => {
     await screenshot(page, 'console-complete-light');
   });
 
+  test('completes a table when the editor runs out of time for parsing', async () => {
+    const page = await open(at(''));
+    await page.locator('[data-node="default.flights"]').waitFor();
+    await editor(page).click();
+    // CodeMirror parses for at most 20 ms after a keystroke, which a busy machine can exceed.
+    await page.evaluate(() => {
+      let now = Date.now();
+      Date.now = () => (now += 25);
+    });
+    await page.keyboard.insertText('SELECT origin, destination FROM fligh');
+    await completion(page, 'flights').waitFor();
+  });
+
   test('saves a query, and adds a chart of its result to a dashboard in two clicks', async () => {
     const page = await open(at('SELECT origin, count(*) AS flights FROM flights GROUP BY 1 LIMIT 5'));
     await page.getByRole('button', { name: 'Save', exact: true }).click();

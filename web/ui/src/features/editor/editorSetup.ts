@@ -16,7 +16,12 @@ import {
   indentWithTab,
   toggleTabFocusMode,
 } from '@codemirror/commands';
-import { SQLDialect, type SQLNamespace, sql } from '@codemirror/lang-sql';
+import {
+  keywordCompletionSource,
+  SQLDialect,
+  type SQLNamespace,
+  schemaCompletionSource,
+} from '@codemirror/lang-sql';
 import { bracketMatching, HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { type Diagnostic, linter, setDiagnostics } from '@codemirror/lint';
 import { Compartment, EditorState, type Extension } from '@codemirror/state';
@@ -34,6 +39,7 @@ import { tags } from '@lezer/highlight';
 import type { Catalog, ErrorDetail } from '../../api/types.ts';
 import { FUNCTIONS, KEYWORDS } from '../../ui/sql.ts';
 import { columnCompletion } from './columnCompletion.ts';
+import { afterParsing } from './parsedCompletion.ts';
 
 const colors = HighlightStyle.define([
   { tag: [tags.keyword, tags.operatorKeyword, tags.modifier], color: 'var(--code-kw)', fontWeight: '600' },
@@ -140,15 +146,16 @@ const DIALECT = SQLDialect.define({
 });
 
 const language = new Compartment();
-const sqlLanguage = (catalog: Catalog | undefined, namespace = 'default') => [
-  sql({
-    dialect: DIALECT,
-    schema: completionSchema(catalog),
-    defaultSchema: namespace,
-    upperCaseKeywords: true,
-  }),
-  DIALECT.language.data.of({ autocomplete: columnCompletion(catalog, namespace) }),
-];
+
+function sqlLanguage(catalog: Catalog | undefined, namespace = 'default'): Extension {
+  const names = { dialect: DIALECT, schema: completionSchema(catalog), defaultSchema: namespace };
+  const sources = [
+    afterParsing(schemaCompletionSource(names)),
+    afterParsing(keywordCompletionSource(DIALECT, true)),
+    columnCompletion(catalog, namespace),
+  ];
+  return [DIALECT.language, sources.map((autocomplete) => DIALECT.language.data.of({ autocomplete }))];
+}
 
 export interface EditorCallbacks {
   change: (text: string) => void;
