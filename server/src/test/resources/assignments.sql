@@ -113,6 +113,17 @@ INSERT INTO ranges (r) VALUES ('1e50')
 INSERT INTO ranges (d) VALUES ('1e400')
 INSERT INTO ranges (d) VALUES (1e400)
 INSERT INTO ranges (r) SELECT d FROM ranges WHERE id = 1
+INSERT INTO ranges (r) VALUES (1e-50)
+INSERT INTO ranges (r) VALUES ('-1e-50')
+INSERT INTO ranges (d) VALUES (1e-400)
+INSERT INTO ranges (r) SELECT 1 / d FROM ranges WHERE id = 1
+UPDATE ranges SET r = 1 / d
+CREATE TABLE tiny (d float8, rs real[])
+INSERT INTO tiny VALUES (1e-50, ARRAY[1.5, 1e-40, NULL])
+UPDATE tiny SET rs = ARRAY[1, 1e-50]
+UPDATE tiny SET rs = ARRAY[d]
+INSERT INTO tiny (rs) SELECT ARRAY[d] FROM tiny
+ALTER TABLE tiny ALTER d TYPE real
 UPDATE ranges SET d = d * d
 UPDATE ranges SET r = r + r
 UPDATE ranges SET r = r * 2 + id, d = d / 4 WHERE id = 1

@@ -136,10 +136,14 @@ class FlightTransactionsIT {
           .hasStackTraceContaining("18 decimal places, and Flight SQL cannot send a warning");
       assertThatThrownBy(() -> update(connection, "INSERT INTO exacts SELECT " + product))
           .hasStackTraceContaining("18 decimal places, and Flight SQL cannot send a warning");
+      assertThatThrownBy(() -> value(connection, "(x * 1e-50::float8)::numeric FROM exacts"))
+          .hasStackTraceContaining("converted to numeric needs more than 18 decimal places");
       assertThat(value(connection, "(x / 3 * 0.9 * 100)::bigint FROM exacts")).isEqualTo(3);
       update(connection, "CREATE DYNAMIC TABLE scaled TARGET_LAG = '1 hour' AS SELECT " + product);
       update(connection, "CREATE SEQUENCE ranks");
       update(connection, "CREATE TABLE ranked (a numeric(10), b numeric)");
+      assertThatThrownBy(() -> update(connection, "INSERT INTO ranked VALUES (1, 1e-30)"))
+          .hasStackTraceContaining("cannot send the warning: A value that is converted");
       update(connection, "INSERT INTO ranked VALUES (nextval('ranks'), nextval('ranks')::numeric)");
       assertThat(value(connection, "(a + b)::bigint FROM ranked")).isEqualTo(3);
       assertThatThrownBy(() -> value(connection, "nextval('ranks') FROM exacts ORDER BY x"))

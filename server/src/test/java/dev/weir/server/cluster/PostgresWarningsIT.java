@@ -167,6 +167,111 @@ class PostgresWarningsIT {
   }
 
   @Test
+  void shouldWarnOnlyIfAConversionToNumericIsRounded() throws SQLException {
+    run(postgres, "CREATE TABLE doses (id int, d float8, w numeric(38, 20), s text, j jsonb)");
+    run(
+        postgres,
+        """
+        INSERT INTO doses VALUES (1, 1e-18, 0.5, '0.50000000000000000000', '{"a": 25e-18}'),
+          (2, 1e-19, 0.12345678901234567891, '1E-400', '{"a": 1e-30}')""");
+    run(postgres, "CREATE VIEW converted AS SELECT id, d::numeric AS n FROM doses");
+    run(postgres, "CREATE TABLE amounts (n numeric, p numeric(9, 2), a numeric[])");
+
+    for (String sql :
+        List.of(
+            "SELECT d::numeric FROM doses WHERE id = %d",
+            "SELECT sum(w::numeric) FROM doses WHERE id = %d",
+            "SELECT s::numeric FROM doses WHERE id = %d",
+            "SELECT (j -> 'a')::numeric FROM doses WHERE id = %d",
+            "SELECT array_agg(w)::numeric[] FROM doses WHERE id = %d",
+            "SELECT n FROM converted WHERE id = %d",
+            "INSERT INTO amounts (n) SELECT w FROM doses WHERE id = %d",
+            "INSERT INTO amounts (n) SELECT d FROM doses WHERE id = %d",
+            "UPDATE amounts SET n = w FROM doses WHERE id = %d",
+            "UPDATE amounts SET a = ARRAY[w] FROM doses WHERE id = %d",
+            "INSERT INTO amounts (a) SELECT ARRAY[w] FROM doses WHERE id = %d",
+            "INSERT INTO amounts (n) VALUES (0.5), ((SELECT d FROM doses WHERE id = %d))")) {
+      // The second query could be served from the result cache.
+      for (int i = 0; i < 2; i++) {
+        assertThat(warning(sql.formatted(2))).as(sql).contains("converted to numeric");
+        assertThat(warning(sql.formatted(1))).as(sql).isEmpty();
+      }
+    }
+    for (String sql :
+        List.of(
+            "INSERT INTO amounts VALUES (1, 1), (%s, 1)",
+            "INSERT INTO amounts (n) VALUES ('%s')",
+            "INSERT INTO amounts (n) VALUES ('%s'::numeric)",
+            "INSERT INTO amounts (n) SELECT %s",
+            "UPDATE amounts SET n = %s",
+            "UPDATE amounts SET a = ARRAY[1, %s]",
+            "UPDATE amounts SET a = '{%s}'")) {
+      for (String number : List.of("-0.3333333333333333333333333333", "1e-50")) {
+        assertThat(warning(sql.formatted(number))).as(sql).contains("converted to numeric");
+      }
+      assertThat(warning(sql.formatted("0.3333333333333333330000"))).as(sql).isEmpty();
+    }
+    for (String sql : List.of("INSERT INTO amounts (n) VALUES (?)", "SELECT ?::numeric")) {
+      assertThat(warning(sql, new BigDecimal("1e-19"))).as(sql).contains("converted to numeric");
+      assertThat(warning(sql, 1e-19)).as(sql).contains("converted to numeric");
+      assertThat(warning(sql, 0.1)).as(sql).isEmpty();
+    }
+    assertThat(warning("SELECT round(?::numeric, 18)", new BigDecimal("1e-19"))).isEmpty();
+    assertThat(warning("SELECT round('0.4999999999999999999'::text::numeric)"))
+        .contains("converted to numeric");
+    for (String sql :
+        List.of(
+            "SELECT round(d::numeric, 2), trunc(w::numeric, 4), round(s::numeric, 18) FROM doses",
+            "SELECT w::numeric(38, 18), d::numeric(9, 2), (d + 1)::numeric FROM doses",
+            "INSERT INTO amounts VALUES (1e-19::numeric(38, 18), 1e-19)")) {
+      assertThat(warning(sql)).as(sql).isEmpty();
+    }
+    assertThat(warning(weir, "INSERT INTO amounts (n) SELECT w FROM doses")).isEmpty();
+  }
+
+  @Test
+  void shouldWarnIfATableDefinitionRoundsAValue() throws SQLException {
+    run(
+        postgres,
+        "CREATE TABLE loans (a numeric(12, 10) CHECK (a * a > 0), v numeric DEFAULT 0.1234567891 * 0.1234567891, d float8, w numeric(38, 20), e float8)");
+
+    assertThat(warning("INSERT INTO loans VALUES (0.5, 1, 1e-30, 1e-20, 1234567.1)")).isEmpty();
+    assertThat(warning("INSERT INTO loans (a) VALUES (0.5)")).contains("product was rounded");
+    assertThat(warning("INSERT INTO loans VALUES (0.1234567891, 1)")).contains("product was");
+    assertThat(warning("ALTER TABLE loans ALTER d TYPE numeric")).contains("converted to numeric");
+    assertThat(warning("ALTER TABLE loans ALTER w TYPE numeric")).contains("converted to numeric");
+    assertThat(warning("ALTER TABLE loans ALTER e TYPE numeric")).isEmpty();
+    assertThat(run(postgres, "SELECT max(e)::text FROM loans")).endsWith(": 1234567.1");
+    assertThat(warning("ALTER TABLE loans ADD x numeric DEFAULT 0.1234567891 * 0.1234567891"))
+        .contains("product was rounded");
+  }
+
+  @Test
+  void shouldWarnIfASmallResultRetainsFewDigits() throws SQLException {
+    run(postgres, "CREATE TABLE specks AS VALUES (0.0000000001::numeric), (0)");
+
+    for (String value :
+        List.of("1 / 3e20", "0.01 / 3000000000000", "power(0.1, 20)", "variance(column1)")) {
+      assertThat(warning("SELECT " + value + " FROM specks")).as(value).contains("very small");
+    }
+    for (String value :
+        List.of(
+            "0 / 3e20, 1 / 1e18, 1 / 3e12, power(0.1, 15), power(0.97, 400)",
+            "stddev(column1), variance(column1 * 0), (1 / 3.0 * 3 - 1) / 7")) {
+      assertThat(warning("SELECT " + value + " FROM specks")).as(value).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldWarnIfAUnionOfStarsMayRoundToSeventeenPlaces() throws SQLException {
+    run(postgres, "CREATE TABLE eighteen (v numeric)");
+    run(postgres, "CREATE TABLE seventeen (v numeric(38, 17))");
+
+    assertThat(warning("SELECT * FROM eighteen UNION SELECT * FROM seventeen"))
+        .contains("may round values");
+  }
+
+  @Test
   void shouldWarnIfACommonTypeMayDropDecimalPlaces() throws SQLException {
     run(postgres, "CREATE TABLE fine (w numeric(38, 20), n numeric, p numeric(9, 2), i int)");
     run(postgres, "CREATE TABLE coarse (w numeric, n numeric, p numeric(9, 2), i int)");

@@ -138,6 +138,12 @@ final class PostgresDriver {
       statement.execute("DROP VIEW scaled");
       assertThatThrownBy(() -> statement.execute("SELECT coalesce(id::float8, '1e400') FROM wired"))
           .hasMessageContaining("out of range");
+      assertThatThrownBy(() -> statement.execute("SELECT (id * 1e-50::float8)::real FROM wired"))
+          .hasMessageContaining("underflow");
+      statement.execute("SELECT (id * 1e-30::float8)::numeric FROM wired");
+      assertThat(statement.getWarnings().getMessage()).contains("converted to numeric was rounded");
+      statement.execute("SELECT coalesce(id::numeric(38, 20), id / 3.0) FROM wired");
+      assertThat(statement.getWarnings().getMessage()).contains("rounded to a common type");
       statement.execute("CREATE TABLE seats (id serial, wire bigint UNIQUE CHECK (wire >= 0))");
       String insert =
           "INSERT INTO seats (wire) SELECT id FROM wired WHERE id IN (4, 7) ORDER BY id DESC";

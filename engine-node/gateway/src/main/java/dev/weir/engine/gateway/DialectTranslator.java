@@ -12,6 +12,7 @@ import dev.weir.engine.analyzer.postgres.StatementTranslator;
 import dev.weir.engine.analyzer.postgres.TranslatedStatement;
 import dev.weir.sql.EditedText;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -62,11 +63,12 @@ final class DialectTranslator {
       QueryRequest request,
       boolean trino,
       Assignments.Catalog catalog,
+      Consumer<String> warnings,
       Function<QueryRequest, T> action) {
     if (isNative(request, trino)) {
       return action.apply(request);
     }
-    EditedText typed = Assignments.cast(request.sql(), catalog);
+    EditedText typed = Assignments.cast(request.sql(), request.parameters(), catalog, warnings);
     if (typed.text().equals(request.sql())) {
       return apply(request, trino, action);
     }

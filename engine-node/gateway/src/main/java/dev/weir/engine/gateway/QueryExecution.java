@@ -33,6 +33,7 @@ import dev.weir.engine.task.ClusterLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
@@ -119,6 +120,12 @@ final class QueryExecution implements AutoCloseable {
         rewrite(
             query.context(),
             query.limits(),
+            warning ->
+                query
+                    .context()
+                    .withTranslated(true)
+                    .checkDifferences(List.of(warning))
+                    .forEach(query::warn),
             expanded -> {
               query.rewritten(expanded.withTranslated(written.dialect() != SqlDialect.DUCKDB));
               List<String> differences =
@@ -130,9 +137,18 @@ final class QueryExecution implements AutoCloseable {
             });
   }
 
-  /** Applies an action to the statement in its cluster's dialect, with its models expanded. */
+  /** Like the other overload, for a statement that does not run. */
   private <T> T rewrite(
       QueryContext context, ClusterLimits limits, Function<QueryContext, T> action) {
+    return rewrite(context, limits, _ -> {}, action);
+  }
+
+  /** Applies an action to the statement in its cluster's dialect, with its models expanded. */
+  private <T> T rewrite(
+      QueryContext context,
+      ClusterLimits limits,
+      Consumer<String> warnings,
+      Function<QueryContext, T> action) {
     boolean trino = limits.isTrino();
     QueryContext normalized = context.withRequest(SequenceRequests.normalize(context.request()));
     return dialects.apply(
@@ -140,6 +156,7 @@ final class QueryExecution implements AutoCloseable {
         trino,
         new AssignmentCatalog(
             normalized, trino, dialects, commands, query -> describe(query, limits)),
+        warnings,
         request -> expand(context.withRequest(request), trino, action));
   }
 

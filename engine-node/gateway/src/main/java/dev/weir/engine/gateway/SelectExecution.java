@@ -12,11 +12,11 @@ import dev.weir.engine.analyzer.filter.FilterPlan;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SequenceCalls;
+import dev.weir.engine.analyzer.postgres.Rounding;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.StringComparisons;
 import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.DuckSessions;
-import dev.weir.engine.execution.duckdb.RoundedProducts;
 import dev.weir.engine.execution.duckdb.SessionDescription;
 import dev.weir.engine.execution.duckdb.StatementWarnings;
 import dev.weir.engine.result.BatchSink;
@@ -31,6 +31,7 @@ import dev.weir.engine.task.StatementTask;
 import dev.weir.engine.task.YieldingSink;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.ScheduledFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -226,8 +227,10 @@ final class SelectExecution {
       @Nullable ResultKey key)
       throws NodeLostException {
     StoredResult stored = run(query, cluster, task, sink, rowsMax, key != null);
-    // The cache stores no warnings, and only running the query finds this one.
-    if (key != null && stored != null && !query.hasWarning(RoundedProducts.WARNING)) {
+    // The cache stores no warnings, and only running the query finds these.
+    if (key != null
+        && stored != null
+        && Arrays.stream(Rounding.values()).map(Rounding::warning).noneMatch(query::hasWarning)) {
       cache.put(key, stored, query.meter().stats());
     }
     return stored;

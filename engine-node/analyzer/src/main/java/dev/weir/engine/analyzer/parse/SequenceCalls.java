@@ -33,7 +33,7 @@ public final class SequenceCalls {
   /** The operators and functions that evaluate each argument once. Any other may be a macro. */
   private static final Pattern EVALUATING_ONCE =
       Pattern.compile(
-          "\\W+|setval|min|max|format|printf|to_char|rtrim|weir_limit_length|(pg_)?(concat|lpad)|pg_op_(add|subtract|multiply|concat|text|integer|widen|digits|numeric|to_float|parameter_sum|divide_doubles)(_once|_doubles|_by_double)?");
+          "\\W+|setval|min|max|format|printf|to_char|rtrim|weir_limit_length|(pg_)?(concat|lpad)|pg_op_(add|subtract|multiply|concat|text|integer|widen|digits|numeric|watched|to_float|parameter_sum|divide_doubles)(_once|_doubles|_by_double)?");
 
   private SequenceCalls() {}
 

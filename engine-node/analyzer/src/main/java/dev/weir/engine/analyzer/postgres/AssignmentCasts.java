@@ -29,6 +29,18 @@ final class AssignmentCasts {
   private static final Pattern EXACT =
       Pattern.compile("(?i)[-+]?\\s*[\\d.]+(e-\\d+)?|'?-?[$\\w.]+'?::(numeric|decimal)[(\\d, )]*");
 
+  /** A number, a quoted number or a parameter, with a cast that retains its digits or without. */
+  private static final Pattern CONSTANT =
+      Pattern.compile(
+          "(?i)[-+(\\s]*+(?:'\\s*+[-+]?+)?+(?:[\\d.]++(?:e[-+]?+\\d++)?+|\\$\\d++|\\?)['\\s)]*+(?:::(?:numeric|decimal|float8?+|double precision))?+");
+
+  /** The type's name in the catalog, and as ALTER TABLE writes it. */
+  private static final Pattern UNBOUNDED =
+      Pattern.compile("(?i)DECIMAL\\(38,18\\)|numeric|decimal");
+
+  private static final Pattern LONG_SCALE = Pattern.compile(",\\s*+(19|[23]\\d)\\s*+\\)");
+
+  private static final List<String> IN_ARRAY = List.of("ARRAY", "NULL");
   private static final List<String> CONSTANTS = List.of("NULL", "TRUE", "FALSE");
 
   private AssignmentCasts() {}
@@ -56,8 +68,8 @@ final class AssignmentCasts {
 
   /** Returns whether both dialects convert every value of a column alike. */
   static boolean convertsAlike(TypeName from, TypeName to) {
-    if (isText(to)) {
-      return printsAlike(from.name());
+    if (needsCast(from.name(), to)) {
+      return false;
     }
     return switch (SqlType.of(to).family()) {
       case INTEGER, FLOATING, BOOLEAN, DATE, TIME, TIMESTAMP, BINARY -> !isText(from);
@@ -87,7 +99,7 @@ final class AssignmentCasts {
     return SIGNED_SCIENTIFIC.matcher(value).matches();
   }
 
-  static boolean isInteger(TypeName type) {
+  private static boolean isInteger(TypeName type) {
     return SqlType.of(type).family() == SqlType.Family.INTEGER;
   }
 
@@ -95,19 +107,75 @@ final class AssignmentCasts {
     return type != null && SqlType.of(type).family() == SqlType.Family.DECIMAL;
   }
 
+  static boolean isReal(@Nullable TypeName type) {
+    return type != null && SqlType.of(type) == SqlType.FLOAT;
+  }
+
+  /** Returns whether a column has the type that stands for a numeric without a precision. */
+  static boolean isUnbounded(@Nullable TypeName type) {
+    return type != null && UNBOUNDED.matcher(type.name()).matches();
+  }
+
+  /** Returns the type of an array's elements, and any other type itself. */
+  static @Nullable TypeName findElement(@Nullable TypeName type) {
+    return type != null && type.isList() ? findElement(type.member(0)) : type;
+  }
+
+  /** Returns whether a value is a number or a parameter. */
+  static boolean isConstant(SqlSlice value) {
+    return CONSTANT.matcher(value.text()).matches();
+  }
+
   /**
-   * Returns whether a computed value needs a cast to a decimal. DuckDB would store the float
-   * 1234567.1 as 1234567.10000000007929856.
+   * Returns whether a value is an array that has no other elements than literals and parameters.
    */
-  static boolean mayBeFloat(SqlSlice value) {
-    return !EXACT.matcher(FragmentRewriter.unwrap(value.tokens()).text()).matches();
+  static boolean isConstantArray(SqlSlice value) {
+    return isArray(value)
+        && value.tokens().stream().noneMatch(token -> token.isName() && !token.isWordIn(IN_ARRAY));
+  }
+
+  private static boolean isArray(SqlSlice value) {
+    return value.text().regionMatches(true, 0, "ARRAY", 0, "ARRAY".length());
+  }
+
+  /**
+   * Returns whether a computed value needs a cast to the type of its target. DuckDB would store the
+   * float 1234567.1 in a decimal as 1234567.10000000007929856, and 1e-50 in a real as 0.
+   */
+  static boolean needsCast(SqlSlice value, TypeName target) {
+    if (isDecimal(target)) {
+      String text = FragmentRewriter.unwrap(value.tokens()).text();
+      return !EXACT.matcher(text).matches() || mayLosePlaces(text, target);
+    }
+    TypeName element = findElement(target);
+    return isText(target)
+        || (isInteger(target) && isScientific(value.text()))
+        || ((isReal(element) || isUnbounded(element))
+            && !isConstant(value)
+            && !isConstantArray(value));
+  }
+
+  /** Returns whether a column of any type {@link #needsCast(String, TypeName) needs a cast}. */
+  static boolean mayNeedCast(@Nullable TypeName target) {
+    TypeName element = findElement(target);
+    return isText(target) || isDecimal(element) || isReal(element);
   }
 
   /** Returns whether a column of a query needs a cast to the type of its target. */
   static boolean needsCast(String selected, TypeName target) {
     return isText(target)
         ? !printsAlike(selected)
-        : isDecimal(target) && SqlType.of(selected).family() == SqlType.Family.FLOATING;
+        : (isDecimal(target) && SqlType.of(selected).family() == SqlType.Family.FLOATING)
+            || mayLosePlaces(selected, target)
+            || mayUnderflow(selected, target);
+  }
+
+  private static boolean mayLosePlaces(String type, TypeName target) {
+    return isUnbounded(findElement(target)) && LONG_SCALE.matcher(type).find();
+  }
+
+  private static boolean mayUnderflow(String type, TypeName target) {
+    return isReal(findElement(target)) && type.startsWith("DOUBLE");
   }
 
   /** Returns whether an upsert assigns a column its own new value, which has its type already. */
@@ -123,6 +191,8 @@ final class AssignmentCasts {
     if (type.isList()) {
       return nameOf(type.member(0)) + "[]";
     }
-    return isText(type) ? "text" : SqlType.of(type) == SqlType.FLOAT ? "real" : type.name();
+    return isText(type)
+        ? "text"
+        : isReal(type) ? "real" : isUnbounded(type) ? "numeric" : type.name();
   }
 }

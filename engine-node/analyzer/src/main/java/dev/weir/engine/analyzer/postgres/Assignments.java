@@ -20,8 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,18 +45,28 @@ public final class Assignments {
       List.of("FROM", "WHERE", "GROUP", "ORDER", "LIMIT");
 
   private final Catalog catalog;
+  private final List<@Nullable Object> parameters;
+  private final Consumer<String> warnings;
   private final List<Edit> edits = new ArrayList<>();
   private final List<TypeName> byPosition = new ArrayList<>();
   private final Map<String, TypeName> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private boolean loaded;
 
-  private Assignments(Catalog catalog) {
+  private Assignments(
+      Catalog catalog, List<@Nullable Object> parameters, Consumer<String> warnings) {
     this.catalog = catalog;
+    this.parameters = parameters;
+    this.warnings = warnings;
   }
 
-  /** Returns the statement with the casts, still in PostgreSQL's dialect. */
-  public static EditedText cast(String sql, Catalog catalog) {
-    Assignments assignments = new Assignments(catalog);
+  /**
+   * Returns the statement with the casts, still in PostgreSQL's dialect.
+   *
+   * @param warnings receives a warning for each constant that its column rounds
+   */
+  public static EditedText cast(
+      String sql, List<@Nullable Object> parameters, Catalog catalog, Consumer<String> warnings) {
+    Assignments assignments = new Assignments(catalog, parameters, warnings);
     List<StatementPart> parts = new ArrayList<>();
     Command command = CommandParser.parse(sql, parts::add).orElse(null);
     switch (command instanceof TableCommand.AlterIfExists alter ? alter.change() : command) {
@@ -121,7 +133,7 @@ public final class Assignments {
     List<String> names = insert.columns();
     if (IntStream.range(0, byPosition.size())
         .mapToObj(i -> findType(names, i))
-        .noneMatch(type -> AssignmentCasts.isText(type) || AssignmentCasts.isDecimal(type))) {
+        .noneMatch(AssignmentCasts::mayNeedCast)) {
       return;
     }
     String query = insert.query().text();
@@ -182,14 +194,18 @@ public final class Assignments {
   private void castSelectedStrings(List<String> names, List<SqlSlice> items) {
     int position = 0;
     for (; position < items.size() && !isStar(items.get(position)); position++) {
-      castString(
-          items.get(position).text(), items.get(position).offset(), findType(names, position));
+      castSelectedString(items.get(position), findType(names, position));
     }
     // The width of a star is unknown, so the items after it count from the end.
     int shift = (names.isEmpty() ? byPosition : names).size() - items.size();
     for (int i = items.size() - 1; i > position && !isStar(items.get(i)); i--) {
-      castString(items.get(i).text(), items.get(i).offset(), findType(names, i + shift));
+      castSelectedString(items.get(i), findType(names, i + shift));
     }
+  }
+
+  private void castSelectedString(SqlSlice item, @Nullable TypeName type) {
+    checkConstants(item, () -> type);
+    castString(item.text(), item.offset(), type);
   }
 
   private static boolean isStar(SqlSlice item) {
@@ -210,6 +226,7 @@ public final class Assignments {
   }
 
   private void castValue(SqlSlice value, Supplier<@Nullable TypeName> type) {
+    checkConstants(value, type);
     if (findString(value.text()) != null) {
       loadColumns();
       castString(value.text(), value.offset(), type.get());
@@ -220,13 +237,45 @@ public final class Assignments {
       }
       loadColumns();
       TypeName target = type.get();
-      if (target != null
-          && (AssignmentCasts.isText(target)
-              || (AssignmentCasts.isInteger(target) && AssignmentCasts.isScientific(value.text()))
-              || (AssignmentCasts.isDecimal(target) && AssignmentCasts.mayBeFloat(value)))) {
+      if (target != null && AssignmentCasts.needsCast(value, target)) {
         enclose(value, "(", ")::" + AssignmentCasts.nameOf(target) + " ");
       }
     }
+  }
+
+  /** Checks numbers and parameters here, because a macro would slow down a large INSERT. */
+  private void checkConstants(SqlSlice value, Supplier<@Nullable TypeName> type) {
+    if (!AssignmentCasts.isConstant(value) && !AssignmentCasts.isConstantArray(value)) {
+      return;
+    }
+    // A number that is too small for a real also has more than 18 decimal places.
+    List<Object> fine = listConstants(value).filter(NumericPlaces::changes).toList();
+    if (fine.isEmpty()) {
+      return;
+    }
+    loadColumns();
+    TypeName target = AssignmentCasts.findElement(type.get());
+    if (AssignmentCasts.isUnbounded(target)) {
+      warnings.accept(Rounding.CONVERSION.warning());
+    } else if (AssignmentCasts.isReal(target)) {
+      fine.forEach(number -> FloatRange.REAL.requireInside(number.toString()));
+    }
+  }
+
+  private Stream<Object> listConstants(SqlSlice value) {
+    return Stream.concat(
+        value.tokens().stream()
+            .filter(token -> token.kind() == Token.Kind.NUMBER || token.kind() == Token.Kind.STRING)
+            .map(Token::value),
+        value.parameters().stream()
+            .filter(parameter -> parameter.index() < parameters.size())
+            .flatMap(parameter -> flatten(parameters.get(parameter.index()))));
+  }
+
+  private static Stream<Object> flatten(@Nullable Object value) {
+    return value instanceof List<?> elements
+        ? elements.stream().flatMap(Assignments::flatten)
+        : Stream.ofNullable(value);
   }
 
   private void enclose(SqlSlice slice, String before, String after) {

@@ -40,15 +40,19 @@ final class Casts {
 
   /** Converts a number to a decimal type as PostgreSQL does, which rounds a float first. */
   static Operand toDecimal(Operand value, Fragment type) {
-    Fragment digits =
-        value.kind().mayBeFloat() ? Fragment.call("pg_op_digits", value.sql()) : value.sql();
-    return value.with(digits.cast(type), Kind.NUMERIC);
+    return value.with(digits(value).cast(type), Kind.NUMERIC);
+  }
+
+  private static Fragment digits(Operand value) {
+    return value.kind().mayBeFloat() ? Fragment.call("pg_op_digits", value.sql()) : value.sql();
   }
 
   Operand cast(Expr operand, Expr.TypeName type) {
     Operand value = translation.get(operand);
     if (!Types.isArray(type)) {
-      return scalar(value, type, !Translation.isWritten(operand));
+      return isUnbounded(type)
+          ? value.with(unbounded(value, findPlaces(operand)), Kind.NUMERIC)
+          : scalar(value, type, !Translation.isWritten(operand));
     }
     Expr.TypeName element = type;
     while (Types.isArray(element)) {
@@ -60,6 +64,9 @@ final class Casts {
       ArrayLiteral array = ArrayLiteral.parse(text);
       if (!array.isEmpty()) {
         Fragment list = array.toList(each -> scalar(Operand.string(each), scalar, false).sql());
+        if (isUnbounded(scalar) && !array.isNested() && NumericPlaces.changes(text)) {
+          list = watched(list, NumericPlaces.ALL);
+        }
         return Operand.of(
             array.isNested() ? list : list.cast(Fragment.listType(translation.get(scalar).sql())),
             Kind.OTHER);
@@ -82,6 +89,8 @@ final class Casts {
         value = value.in("pg_op_texts", Kind.OTHER);
       } else if (findRange(name) instanceof FloatRange range && value.kind() == Kind.UNKNOWN) {
         value = range.checkArrayCast(value);
+      } else if (isUnbounded(scalar)) {
+        value = value.with(watched(value.sql(), NumericPlaces.ALL), Kind.OTHER);
       }
     }
     Fragment list = value.sql().cast(translation.get(type).sql());
@@ -127,7 +136,9 @@ final class Casts {
             yield Fragment.call("rtrim", cut, Fragment.string(" "));
           }
           case "numeric" ->
-              type.parameters().isEmpty() ? unbounded(value) : toDecimal(value, target).sql();
+              type.parameters().isEmpty()
+                  ? unbounded(value, NumericPlaces.ALL)
+                  : toDecimal(value, target).sql();
           case "int2", "int4", "int8" -> integer(value, mayBeText).cast(target);
           case "bool" -> mayBeText ? Fragment.call("pg_op_boolean", value.sql()) : plain;
           case "bytea" -> mayBeText ? bytes(value) : plain;
@@ -186,8 +197,42 @@ final class Casts {
     return length == 0 ? text : Fragment.call("left", text, Fragment.integer(length));
   }
 
-  /** A literal that the type for unbounded numbers cannot hold retains its own type. */
-  private static Fragment unbounded(Operand value) {
+  private boolean isUnbounded(Expr.TypeName type) {
+    return type.parameters().isEmpty() && types.internalName(type).equals("numeric");
+  }
+
+  /**
+   * Returns the decimal places of a cast's operand that matter, which are fewer in {@code
+   * round(x::numeric, 2)}; null if the statement itself rounds the operand to 18 places.
+   */
+  private static @Nullable Integer findPlaces(Expr operand) {
+    if (!(operand.parent() instanceof Expr.Cast cast
+        && cast.parent() instanceof Expr.Call call
+        && call.name().matches("round|trunc")
+        && CallRules.isBuiltIn(call))) {
+      return NumericPlaces.ALL;
+    }
+    String places =
+        call.arguments().size() == 1
+            ? "0"
+            : call.arguments().getLast() instanceof Expr.Literal literal ? literal.text() : "";
+    if (places.equals("18") && call.name().equals("round")) {
+      return null;
+    }
+    return places.matches("-?\\d\\d?")
+        ? Math.clamp(Integer.parseInt(places), 0, NumericPlaces.ALL)
+        : NumericPlaces.ALL;
+  }
+
+  private static Fragment watched(Fragment value, int places) {
+    return Fragment.call("pg_op_watched", value, Fragment.integer(places));
+  }
+
+  /**
+   * A literal that the type for unbounded numbers cannot hold retains its own type. Any other value
+   * causes a warning if the cast changes it.
+   */
+  private static Fragment unbounded(Operand value, @Nullable Integer places) {
     Operand number = value.asNumber();
     if (number.kind().isExact() && number.literal() != null) {
       BigDecimal decimal = new BigDecimal(number.literal()).stripTrailingZeros();
@@ -195,8 +240,12 @@ final class Casts {
           || decimal.precision() - decimal.scale() > Types.DIGITS_MAX - Types.UNBOUNDED_SCALE) {
         return number.sql();
       }
+      return value.sql().cast(Types.UNBOUNDED);
     }
-    return toDecimal(value, Types.UNBOUNDED).sql();
+    Kind from = value.kind();
+    boolean unchecked =
+        places == null || from == Kind.INTEGER || from == Kind.NULL || from == Kind.PARAMETER;
+    return (unchecked ? digits(value) : watched(digits(value), places)).cast(Types.UNBOUNDED);
   }
 
   private static Fragment interval(Operand value, Expr.TypeName type, Fragment plain) {

@@ -8,25 +8,26 @@ import dev.weir.engine.analyzer.syntax.Fragment;
 import java.util.regex.Pattern;
 
 /**
- * The range of a floating-point type. DuckDB reads the text of a larger number as an infinity,
- * whereas PostgreSQL fails. The macros are in {@code floats.sql}.
+ * The range of a floating-point type. DuckDB reads the text of a larger number as an infinity and
+ * that of a smaller one as 0, whereas PostgreSQL fails. The macros are in {@code floats.sql}.
  */
 enum FloatRange {
-  REAL("real", "FLOAT", "3.402e38"),
-  DOUBLE("double precision", "DOUBLE", "1.797e308");
+  REAL("real", "FLOAT", "1e-45 to 3.402e38"),
+  DOUBLE("double precision", "DOUBLE", "5e-324 to 1.797e308");
 
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?+(\\d++\\.?+\\d*+|\\.\\d++)([eE][+-]?+\\d++)?+");
+  private static final Pattern NONZERO = Pattern.compile("[-+0.]*+[1-9]");
   private static final Pattern SPECIAL = Pattern.compile("(?i)[+-]?+(nan|inf|infinity)");
 
   private final String postgresName;
   private final String engineName;
-  private final String maximum;
+  private final String magnitudes;
 
-  FloatRange(String postgresName, String engineName, String maximum) {
+  FloatRange(String postgresName, String engineName, String magnitudes) {
     this.postgresName = postgresName;
     this.engineName = engineName;
-    this.maximum = maximum;
+    this.magnitudes = magnitudes;
   }
 
   /** Returns whether a text is a valid input of a float, regardless of its range. */
@@ -36,8 +37,11 @@ enum FloatRange {
 
   boolean isExceededBy(String text) {
     String number = text.strip();
-    return NUMBER.matcher(number).matches()
-        && Double.isInfinite(this == REAL ? Float.parseFloat(number) : Double.parseDouble(number));
+    if (!NUMBER.matcher(number).matches()) {
+      return false;
+    }
+    double nearest = this == REAL ? Float.parseFloat(number) : Double.parseDouble(number);
+    return Double.isInfinite(nearest) || (nearest == 0 && NONZERO.matcher(number).lookingAt());
   }
 
   void requireInside(String text) {
@@ -46,7 +50,7 @@ enum FloatRange {
       throw new WeirException(
           ErrorCode.VALUE_ERROR,
           new FunctionException(FunctionException.OUT_OF_RANGE, message).withSqlState(message),
-          "Use a magnitude of at most " + maximum + ", or 'Infinity'.");
+          "Use a magnitude from " + magnitudes + ", or 0 or 'Infinity'.");
     }
   }
 
@@ -56,7 +60,11 @@ enum FloatRange {
     if (text != null) {
       requireInside(text);
     }
-    return value.kind() == Kind.UNKNOWN || value.kind() == Kind.TEXT || value.kind() == Kind.JSON
+    Kind from = value.kind();
+    return from == Kind.UNKNOWN
+            || from == Kind.TEXT
+            || from == Kind.JSON
+            || (from == Kind.DOUBLE && this == REAL)
         ? Operand.guarded("pg_op_to_float", Kind.UNKNOWN, value, Operand.of(target()))
         : value;
   }

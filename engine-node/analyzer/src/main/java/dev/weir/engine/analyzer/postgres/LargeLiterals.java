@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a string such as {@code '1e400'} where DuckDB would read it as an infinite float. Beside
- * text it may be a hash, so the literal stays as it is and prunes files. An expression gets one
- * check of its type, however many literals it has.
+ * Refuses a string such as {@code '1e400'} where DuckDB would read it as an infinity or as 0.
+ * Beside text it may be a hash, so the literal stays as it is and prunes files. An expression gets
+ * one check of its type, however many literals it has.
  */
 final class LargeLiterals {
   /** The functions that read a string as a double precision, whatever their other arguments. */
@@ -89,10 +89,17 @@ final class LargeLiterals {
     if (ArrayRules.findArray(query) instanceof Expr array) {
       return checkComparison(List.of(operand, array), comparison);
     }
-    String text = findLargest(List.of(operand));
-    return text == null
-        ? comparison
-        : conjoin(comparison, operand, text, translation.get(query).sql().selectColumn(0));
+    List<Expr> fields =
+        operand instanceof Expr.Call row && row.name().equals("row")
+            ? row.arguments()
+            : List.of(operand);
+    Operand checked = comparison;
+    for (int i = 0; i < fields.size(); i++) {
+      if (findLargest(List.of(fields.get(i))) instanceof String text) {
+        checked = conjoin(checked, operand, text, translation.get(query).sql().selectColumn(i));
+      }
+    }
+    return checked;
   }
 
   private Operand checkComparison(List<Expr> operands, Operand comparison) {

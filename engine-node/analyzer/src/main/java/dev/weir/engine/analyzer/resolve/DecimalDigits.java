@@ -27,7 +27,7 @@ record DecimalDigits(int whole, int scale) {
   static final int UNBOUNDED_SCALE = 18;
 
   static final DecimalDigits NONE = new DecimalDigits(0, 0);
-  private static final DecimalDigits UNBOUNDED =
+  static final DecimalDigits UNBOUNDED =
       new DecimalDigits(DIGITS_MAX - UNBOUNDED_SCALE, UNBOUNDED_SCALE);
 
   private static final Pattern NUMBER = Pattern.compile("-?\\d{0,38}\\.\\d{0,38}");
@@ -195,7 +195,7 @@ record DecimalDigits(int whole, int scale) {
         : NONE;
   }
 
-  private static DecimalDigits of(Expr.TypeName type) {
+  static DecimalDigits of(Expr.TypeName type) {
     List<Expr> sizes = type.parameters();
     if (type.name().equals("LIST")
         && !sizes.isEmpty()

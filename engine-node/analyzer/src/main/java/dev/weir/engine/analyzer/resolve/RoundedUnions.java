@@ -15,8 +15,8 @@ import org.apache.iceberg.types.Types.DecimalType;
  * needless. Stateless.
  */
 public final class RoundedUnions {
-  /** Leaves 16 decimal places, as many as a small quotient has in PostgreSQL. */
-  private static final int INTEGER_DIGITS_MAX = 22;
+  /** Leaves room for the 18 decimal places of a quotient. */
+  private static final int INTEGER_DIGITS_MAX = 20;
 
   private static final DecimalType QUOTIENT = DecimalType.of(38, 18);
   private static final String QUOTIENT_MACROS = "pg_op_(divide(_once)?|average|numeric)";

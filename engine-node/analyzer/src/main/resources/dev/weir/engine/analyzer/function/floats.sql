@@ -47,41 +47,57 @@ CREATE MACRO pg_op_parameter_sum_as(tag STRUCT(matches BOOL), result, parameter)
 CREATE MACRO pg_op_parameter_sum(result, parameter) AS
   pg_op_parameter_sum_as(pg_op_tag_if(result, '^(DOUBLE|FLOAT)\[\]$'), result, parameter);
 
--- Casts of text, which DuckDB reads as an infinity if the number is too large. The target is a NULL of the type of the cast.
+-- Casts, which give an infinity for a text that is too large and 0 for any value that is too small. The target is a NULL of the type of the cast.
 
 CREATE MACRO pg_op_read_float(written, target) AS
-  invoke(lambda _pg_r, _pg_text: CASE WHEN isinf(_pg_r) THEN weir_require_infinity(_pg_text, _pg_r)::FLOAT ELSE _pg_r END,
+  invoke(lambda _pg_r, _pg_text:
+    CASE WHEN isinf(_pg_r) OR (_pg_r = 0 AND regexp_matches(_pg_text, '^[^eE]*[1-9]')) THEN weir_require_infinity(_pg_text, _pg_r)::FLOAT ELSE _pg_r END,
     cast_to_type(written, target), written::VARCHAR);
 
 -- A quoted operand such as 'NaN', which is a real only beside a real.
 CREATE MACRO pg_op_float_literal(written, other) AS pg_op_read_float(written, pg_op_operand(NULL::FLOAT, other));
 
--- True, unless x has one of the types for which a literal is too large. The error is raised during binding.
+-- True, unless x has one of the types for which a literal is out of range. The error is raised during binding.
 CREATE MACRO pg_op_fits(written, type_pattern, x) AS
   pg_op_null(CASE WHEN regexp_matches(pg_op_type(x), type_pattern) THEN weir_require_infinity(written, 0)::VARCHAR ELSE 'BOOL' END) IS NULL;
 
 CREATE MACRO pg_op_in_range(written, type_pattern, x) AS
   invoke(lambda _pg_value: CASE WHEN pg_op_fits(written, type_pattern, _pg_value) THEN _pg_value END, x);
 
-CREATE MACRO pg_op_float_input_as(tag STRUCT(matches BOOL), x, target) AS pg_op_read_float(x, target), (tag, x, target) AS x;
+CREATE MACRO pg_op_float_input_as(tag STRUCT(written BOOL), x, target) AS pg_op_read_float(x, target),
+  (tag STRUCT(narrowed BOOL), x, target) AS CASE WHEN x <> 0 AND x::FLOAT = 0 THEN weir_require_nonzero(0, x, 1) ELSE x END,
+  (tag, x, target) AS x;
+
+CREATE MACRO pg_op_float_input_kind(type_name, target) AS
+  CASE
+    WHEN type_name IN ('VARCHAR', 'JSON') THEN 'written'
+    WHEN type_name = 'DOUBLE' AND typeof(target) = 'FLOAT' THEN 'narrowed'
+    ELSE 'other' END;
 
 CREATE MACRO pg_op_to_float_once(x, target) AS
-  invoke(lambda _pg_x: pg_op_float_input_as(pg_op_tag_if(_pg_x, '^(VARCHAR|JSON)\[\]$'), _pg_x, target), x);
+  invoke(lambda _pg_x: pg_op_float_input_as(pg_op_tag(pg_op_float_input_kind(pg_op_type(_pg_x), target)), _pg_x, target), x);
 
 CREATE MACRO pg_op_to_float_as(tag STRUCT(matches BOOL), x, target) AS pg_op_to_float_once(x, target), (tag, x, target) AS x;
 
-CREATE MACRO pg_op_to_float(x, target) AS pg_op_to_float_as(pg_op_tag_if(x, '^(VARCHAR|JSON)\[\]$'), x, target);
+CREATE MACRO pg_op_to_float(x, target) AS
+  pg_op_to_float_as(pg_op_tag_if((x, target), '^TUPLE\((VARCHAR,|JSON,|DOUBLE, FLOAT)'), x, target);
 
 CREATE MACRO pg_op_read_floats(texts, target) AS list_transform(texts, lambda _pg_element: pg_op_read_float(_pg_element, target));
 
 CREATE MACRO pg_op_to_floats_as(tag STRUCT(list BOOL), x, target) AS pg_op_read_floats(x, target),
-  (tag STRUCT(matrix BOOL), x, target) AS list_transform(x, lambda _pg_row: pg_op_read_floats(_pg_row, target)),
+  -- Checks the numbers in the text of an array with any number of dimensions.
+  (tag STRUCT(nested BOOL), x, target) AS
+    CASE WHEN len(pg_op_read_floats(regexp_extract_all(x::VARCHAR, '(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?'), target)) >= 0 THEN x END,
   (tag, x, target) AS x;
 
-CREATE MACRO pg_op_texts_kind(type_name) AS CASE type_name WHEN 'VARCHAR[]' THEN 'list' WHEN 'VARCHAR[][]' THEN 'matrix' ELSE 'other' END;
+CREATE MACRO pg_op_floats_kind(type_name, target) AS
+  CASE
+    WHEN type_name = 'VARCHAR[]' THEN 'list'
+    WHEN type_name LIKE 'VARCHAR[%' OR (type_name LIKE 'DOUBLE[%' AND typeof(target) = 'FLOAT') THEN 'nested'
+    ELSE 'other' END;
 
 CREATE MACRO pg_op_to_floats(x, target) AS
-  invoke(lambda _pg_x: pg_op_to_floats_as(pg_op_tag(pg_op_texts_kind(pg_op_type(_pg_x))), _pg_x, target), x);
+  invoke(lambda _pg_x: pg_op_to_floats_as(pg_op_tag(pg_op_floats_kind(pg_op_type(_pg_x), target)), _pg_x, target), x);
 
 -- Aggregates. The peak is the maximum magnitude of the inputs.
 

@@ -193,9 +193,15 @@ CREATE MACRO pg_op_exact_quotient_as(tag STRUCT(matches BOOL), a, b) AS
 CREATE MACRO pg_op_other_quotient_as(tag STRUCT(matches BOOL), a, b) AS a / b,
   (tag, a, b) AS a // b;
 
+-- Reports a quotient that retains fewer than six significant digits. weir_report_quotient returns 0.
+CREATE MACRO pg_op_significant_quotient(quotient, a, b) AS
+  invoke(lambda _pg_q:
+    _pg_q + CASE WHEN abs(_pg_q) < 0.0000000000001 AND a <> 0 THEN weir_report_quotient(pg_op_rounding_watch(), a::VARCHAR, b::VARCHAR) ELSE 0 END,
+    quotient);
+
 -- A short decimal, or an epoch, divided by an integer needs no test of its size.
 CREATE MACRO pg_op_quotient_as(tag STRUCT(matches BOOL), a, b) AS
-    pg_op_exact_quotient_as(pg_op_tag_if((a, b), '^TUPLE\(DECIMAL\((1?\d,\d|25,6)\), (INTEGER|BIGINT)'), a, b),
+    pg_op_significant_quotient(pg_op_exact_quotient_as(pg_op_tag_if((a, b), '^TUPLE\(DECIMAL\((1?\d,\d|25,6)\), (INTEGER|BIGINT)'), a, b), a, b),
   (tag STRUCT(reals BOOL), a, b) AS pg_op_checked_product(a // b, a, b),
   (tag STRUCT(doubles BOOL), a, b) AS pg_op_divide_doubles(a::DOUBLE, b::DOUBLE),
   (tag, a, b) AS pg_op_other_quotient_as(pg_op_tag_if(a, '^INTERVAL'), a, b);
@@ -237,6 +243,19 @@ CREATE MACRO pg_op_digits(x) AS
 
 CREATE MACRO pg_op_numeric(x) AS CAST(pg_op_digits(x) AS DECIMAL(38, 18));
 
+-- Returns a value that is about to become unbounded, and reports if that changes it. See NumericPlaces for the places.
+CREATE MACRO pg_op_watched_text(x, written, places) AS
+  invoke(lambda _pg_number, _pg_text:
+    CASE WHEN CASE WHEN strlen(_pg_text) > 19 OR contains(_pg_text, 'e-') OR contains(_pg_text, 'E-')
+      THEN weir_report_places(pg_op_rounding_watch(), _pg_text, places) ELSE 0 END = 0 THEN _pg_number END,
+    x, written);
+
+CREATE MACRO pg_op_watched_as(tag STRUCT(matches BOOL), x, places) AS pg_op_watched_text(x, x::VARCHAR, places), (tag, x, places) AS x;
+
+CREATE MACRO pg_op_watched(x, places) AS
+  invoke(lambda _pg_input:
+    pg_op_watched_as(pg_op_tag_if(_pg_input, '^(VARCHAR|JSON|DOUBLE|FLOAT|DECIMAL\(\d+,(19|[23]\d)\))'), _pg_input, places), x);
+
 -- Like pg_op_numeric, but a decimal with more decimal places retains them.
 CREATE MACRO pg_op_exact_as(tag STRUCT(matches BOOL), x) AS cast_to_type(x, pg_op_null(pg_op_narrow_type(pg_op_type(x)))),
   (tag, x) AS pg_op_numeric(x);
@@ -275,7 +294,12 @@ CREATE MACRO pg_op_round(x) AS invoke(lambda _pg_x: pg_op_round_as(pg_op_tag_if(
 
 CREATE MACRO pg_op_sign(x) AS invoke(lambda _pg_x: cast_to_type(sign(_pg_x), round(_pg_x * 1)), pg_op_fractional(x));
 
-CREATE MACRO pg_op_power_as(tag STRUCT(matches BOOL), a, b) AS pg_op_numeric(weir_power(a, b)),
+-- Converts a result that was computed in double precision, and reports it like pg_op_significant_quotient.
+CREATE MACRO pg_op_significant_numeric(x) AS
+  invoke(lambda _pg_d: printf('%.15g', _pg_d)::DECIMAL(38, 18)
+    + CASE WHEN abs(_pg_d) < 1e-13 AND _pg_d <> 0 THEN weir_report_quotient(pg_op_rounding_watch(), printf('%.15g', _pg_d), '1') ELSE 0 END, x);
+
+CREATE MACRO pg_op_power_as(tag STRUCT(matches BOOL), a, b) AS pg_op_significant_numeric(weir_power(a, b)),
   (tag, a, b) AS weir_power(a, b);
 
 CREATE MACRO pg_op_power(a, b) AS
@@ -314,7 +338,7 @@ CREATE MACRO pg_op_joined(joined, sample) AS
 CREATE MACRO pg_op_separator(written, x) AS CASE WHEN pg_op_type(x) = 'BLOB' THEN unhex(written[3:])::VARCHAR ELSE written END;
 
 -- The variance or deviation of exact numbers is a numeric.
-CREATE MACRO pg_op_statistic_as(tag STRUCT(matches BOOL), x) AS x, (tag, x) AS printf('%.15g', x)::DECIMAL(38, 18);
+CREATE MACRO pg_op_statistic_as(tag STRUCT(matches BOOL), x) AS x, (tag, x) AS pg_op_significant_numeric(x);
 
 CREATE MACRO pg_op_statistic(x, sample) AS
   invoke(lambda _pg_x, _pg_tag: pg_op_statistic_as(_pg_tag, _pg_x), x, pg_op_tag_if(sample, '^(DOUBLE|FLOAT)'));

@@ -11,6 +11,7 @@ import dev.weir.engine.analyzer.lineage.QuerySources;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SequenceCalls;
 import dev.weir.engine.analyzer.parse.SourceText;
+import dev.weir.engine.analyzer.postgres.Rounding;
 import dev.weir.engine.analyzer.resolve.IntervalPrediction;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationKey;
@@ -36,6 +37,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.duckdb.DuckDBConnection;
@@ -276,17 +278,17 @@ public final class DuckSession implements SqlSession {
   }
 
   /**
-   * Calls a listener, instead of any earlier one, if the statement rounds a product of decimals.
-   * Must be called before the statement is prepared.
+   * Calls a listener, instead of any earlier one, if the statement rounds a numeric. Must be called
+   * before the statement is prepared.
    */
-  void watchRounding(Runnable listener) {
-    if (!RoundedProducts.multiplies(parsed, plan.resolution())) {
+  void watchRounding(Consumer<Rounding> listener) {
+    if (!RoundedNumerics.mayRound(parsed, plan.resolution())) {
       return;
     }
     closeRoundingWatch();
     rounding = RoundingWatch.open(listener);
     try {
-      RoundedProducts.set(connection, rounding);
+      RoundedNumerics.set(connection, rounding);
     } catch (SQLException e) {
       throw DuckErrors.plain(e);
     }

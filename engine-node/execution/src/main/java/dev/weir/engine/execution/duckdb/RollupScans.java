@@ -287,7 +287,8 @@ public final class RollupScans {
         MemoryWatch memory = MemoryGuard.watch()) {
       try (Statement running = session.connection().createStatement()) {
         session.claim(cluster);
-        session.watchRounding(() -> RoundedProducts.refuse("a rollup cannot store a warning"));
+        session.watchRounding(
+            cause -> RoundedNumerics.refuse(cause, "a rollup cannot store a warning"));
         cancellation.enterSession(session::cancel);
         memory.permitInterrupt(session::cancel, () -> MemoryWatch.Output.NONE);
         return execution.run(running, session.sql());

@@ -196,7 +196,7 @@ final class SessionFactory {
       session.useTimeZone(context.request().timeZone());
       session.useUser(context.caller().principal());
       session.useSequences();
-      RoundedProducts.findListener(context).ifPresent(session::watchRounding);
+      RoundedNumerics.findListener(context).ifPresent(session::watchRounding);
       session.examine(context);
       Caller caller = context.caller();
       // Most drivers wrap every query in a transaction, and few queries read the time.

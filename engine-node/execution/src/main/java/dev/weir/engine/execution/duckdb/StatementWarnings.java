@@ -9,6 +9,7 @@ import dev.weir.engine.analyzer.resolve.ComparedValues;
 import dev.weir.engine.analyzer.resolve.RealComparisons;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.RoundedBranches;
+import dev.weir.engine.analyzer.resolve.RoundedParameters;
 import dev.weir.engine.analyzer.resolve.RoundedUnions;
 import dev.weir.engine.analyzer.resolve.StringComparisons;
 import dev.weir.engine.planner.Int96Columns;
@@ -39,6 +40,8 @@ public final class StatementWarnings {
                     context.defaultNamespace(),
                     resolution,
                     parameters),
+                RoundedParameters.warnings(
+                    statement, context.translated() ? parameters : List.of()),
                 RoundedUnions.warnings(statement, resolution))
             .flatMap(List::stream)
             .distinct()

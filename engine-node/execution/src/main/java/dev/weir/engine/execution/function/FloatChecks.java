@@ -27,13 +27,13 @@ final class FloatChecks {
     return requireFinite(result, a, b);
   }
 
-  /** Checks that a text which was cast to an infinite result denotes an infinity. */
+  /** Refuses a text whose cast has overflowed or underflowed, unless it denotes an infinity. */
   static double requireInfinity(String text, double result) {
     if (!text.toLowerCase(Locale.ROOT).contains("inf")) {
       throw new FunctionException(
           OUT_OF_RANGE,
           quote(text) + " is out of range for its floating-point type",
-          "A real holds up to 3.402e38, and a double precision up to 1.797e308.");
+          "A real holds magnitudes from 1e-45 to 3.402e38, and a double precision from 5e-324 to 1.797e308.");
     }
     return result;
   }

@@ -6,6 +6,8 @@ import static dev.weir.engine.execution.function.JavaFunction.Type.VARCHAR;
 
 import dev.weir.engine.analyzer.function.FunctionException;
 import dev.weir.engine.analyzer.postgres.IntervalLiteral;
+import dev.weir.engine.analyzer.postgres.NumericPlaces;
+import dev.weir.engine.analyzer.postgres.Rounding;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -33,11 +35,33 @@ public final class JavaFunctions {
         "report_rounding",
         BIGINT,
         a -> {
-          RoundingWatch.report(a.integer(0));
+          RoundingWatch.report(a.integer(0), Rounding.PRODUCT);
           return 0;
         },
         BIGINT,
         BIGINT);
+    add(
+        "report_places",
+        BIGINT,
+        a -> {
+          if (NumericPlaces.changes(a.text(1), (int) a.integer(2))) {
+            RoundingWatch.report(a.integer(0), Rounding.CONVERSION);
+          }
+          return 0;
+        },
+        BIGINT,
+        VARCHAR,
+        BIGINT);
+    add(
+        "report_quotient",
+        BIGINT,
+        a -> {
+          MathFunctions.reportSmallQuotient(a.text(1), a.text(2), a.integer(0));
+          return 0;
+        },
+        BIGINT,
+        VARCHAR,
+        VARCHAR);
     add("quotient", VARCHAR, a -> MathFunctions.quotient(a.text(0), a.text(1)), VARCHAR, VARCHAR);
     add(
         "raise",

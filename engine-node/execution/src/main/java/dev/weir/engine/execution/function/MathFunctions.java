@@ -8,6 +8,7 @@ import static dev.weir.engine.analyzer.function.FunctionException.OUT_OF_RANGE;
 import static dev.weir.engine.analyzer.function.FunctionException.quote;
 
 import dev.weir.engine.analyzer.function.FunctionException;
+import dev.weir.engine.analyzer.postgres.Rounding;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.regex.Pattern;
@@ -74,9 +75,18 @@ final class MathFunctions {
       }
     }
     if (!looksRounded(a) && !looksRounded(b)) {
-      RoundingWatch.report(watch);
+      RoundingWatch.report(watch, Rounding.PRODUCT);
     }
     return rounded.toPlainString();
+  }
+
+  /** Reports a small quotient unless it is exact, or its dividend may be a mere rounding error. */
+  static void reportSmallQuotient(String dividend, String divisor, long watch) {
+    BigDecimal a = decimal(dividend);
+    BigDecimal restored = new BigDecimal(quotient(dividend, divisor)).multiply(decimal(divisor));
+    if (restored.compareTo(a) != 0 && !looksRounded(a)) {
+      RoundingWatch.report(watch, Rounding.SMALL_RESULT);
+    }
   }
 
   private static boolean looksRounded(BigDecimal factor) {

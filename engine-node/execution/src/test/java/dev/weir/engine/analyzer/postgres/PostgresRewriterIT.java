@@ -16,6 +16,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -356,12 +357,12 @@ class PostgresRewriterIT {
           }
         };
     String exact = "INSERT INTO items VALUES (-1.5), (1e-7), ('1.5'::numeric), ($1::NUMERIC(9, 2))";
+    UnaryOperator<String> cast = sql -> Assignments.cast(sql, List.of(), catalog, _ -> {}).text();
 
-    assertThat(Assignments.cast(exact, catalog).text()).isEqualTo(exact);
-    assertThat(Assignments.cast("UPDATE items SET share = score * 3", catalog).text())
-        .contains("(score * 3)::DECIMAL(38,18)");
-    assertThat(Assignments.cast("INSERT INTO items SELECT score FROM t", catalog).text())
-        .contains("SELECT c0::DECIMAL(38,18) FROM (SELECT score");
+    assertThat(cast.apply(exact)).isEqualTo(exact);
+    assertThat(cast.apply("UPDATE items SET share = score * 3")).contains("(score * 3)::numeric");
+    assertThat(cast.apply("INSERT INTO items SELECT score FROM t"))
+        .contains("SELECT c0::numeric FROM (SELECT score");
   }
 
   /** Skips a query that PostgreSQL fails on, because the engines evaluate in different orders. */

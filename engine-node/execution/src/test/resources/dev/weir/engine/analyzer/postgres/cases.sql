@@ -412,6 +412,19 @@ FAILS ('{"a": 1e400}'::jsonb -> 'a')::float8
 FAILS '{1e400}'::float8[]
 FAILS string_to_array('1,1e400', ',')::float8[]
 FAILS SELECT x::float8[][] FROM (SELECT ARRAY[ARRAY['1e400']] AS x) q
+FAILS SELECT x::float8[] FROM (SELECT ARRAY[ARRAY[ARRAY['1e400']]] AS x) q
+FAILS (1, '1e400') IN (SELECT id, score FROM t)
+FAILS '1e-400'::float8
+FAILS ' -0.001e-47'::real
+FAILS 1e-50::real
+FAILS (1e-50::float8 * abs(qty))::real
+FAILS ('1e-40' || abs(qty))::float8
+FAILS ('{"a": 1e-400}'::jsonb -> 'a')::float8
+FAILS score > '1e-400'
+FAILS coalesce(weight, '1e-50')
+FAILS SELECT x::real[] FROM (SELECT ARRAY[1e-50::float8] AS x) q
+'0e-400'::float8 = 0, ('0.00e' || abs(qty))::real = 0, 1e-45::real > 0, '5e-324'::float8 > 0, (score * 0)::real = 0, score::real, score > '1e-50', label = '12e-4567'
+SELECT (x::real[])[2], (y::float8[][][])[1][1][1] FROM (SELECT ARRAY[0, 1.5, NULL]::float8[] AS x, ARRAY[ARRAY[ARRAY['1e300', 'NaN']]] AS y) q
 FAILS score < '1e400'
 FAILS weight < '1.5e39'
 FAILS score IN ('1', '1e400')

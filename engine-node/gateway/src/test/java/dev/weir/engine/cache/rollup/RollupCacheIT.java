@@ -7,7 +7,7 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
-import dev.weir.engine.execution.duckdb.RoundedProducts;
+import dev.weir.engine.analyzer.postgres.Rounding;
 import dev.weir.engine.testing.TestingBucket;
 import dev.weir.engine.testing.TestingDeletes;
 import dev.weir.engine.testing.TestingEngine;
@@ -169,7 +169,8 @@ class RollupCacheIT {
 
     node.execute("INSERT INTO t VALUES (-1, 0, 0, -1234567891)");
 
-    assertThat(node.node().run(sql).status().warnings()).containsExactly(RoundedProducts.WARNING);
+    assertThat(node.node().run(sql).status().warnings())
+        .containsExactly(Rounding.PRODUCT.warning());
     assertThat(node.verify(sql)).isEqualTo(Refusal.BUILD_FAILED.toUse());
   }
 

@@ -293,6 +293,17 @@ class PostgresDifferentialIT {
   }
 
   @Test
+  void shouldRefuseFloatsThatUnderflowLikePostgres() throws IOException {
+    same("CREATE TABLE specks (r REAL, d FLOAT8)");
+    String copy = "COPY specks FROM STDIN CSV";
+
+    for (String row : List.of("1e-50,1", "1,-1e-400")) {
+      assertThat(copyIn(copy, row.getBytes(StandardCharsets.UTF_8))).contains("E 22003");
+    }
+    assertThat(copyIn(copy, "0e-50,5e-324".getBytes(StandardCharsets.UTF_8))).contains("C COPY 1");
+  }
+
+  @Test
   void shouldForceNullsAndQuotesLikePostgres() throws IOException {
     same("CREATE TABLE forced (id BIGINT, a TEXT, b TEXT, c TEXT)");
     byte[] data = "1,,,\n2,\"\",\"\",\"\"\n".getBytes(StandardCharsets.UTF_8);

@@ -6,6 +6,7 @@ import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.TableCommand.ColumnDefinition;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.WarningScope;
 import dev.weir.engine.write.commit.ConstraintGuard;
 import dev.weir.engine.write.commit.ManifestExecutors;
 import dev.weir.engine.write.file.CancellableSqlRunner;
@@ -125,7 +126,7 @@ public final class ColumnBackfill {
               column.defaultSql(),
               null,
               base -> withColumn(base, column, type))
-          .run();
+          .run(progress);
     } catch (RuntimeException failure) {
       throw CommitFailures.of(failure, "add the column " + column.name());
     }
@@ -142,10 +143,21 @@ public final class ColumnBackfill {
     try (StagedWork work = writer.begin(context)) {
       WriteScope scope =
           new WriteScope(writer, table, context, work, new CancellableSqlRunner(context, progress));
-      new ColumnBackfill(scope, name, null, conversion, conversion::begin).run();
+      new ColumnBackfill(scope, name, null, conversion, conversion::begin).run(progress);
     } catch (RuntimeException failure) {
       throw CommitFailures.of(failure, "convert the column " + name);
     }
+  }
+
+  /** Runs the backfill, and reports the warnings that the new values cause. */
+  private void run(Progress progress) throws InterruptedException {
+    var unused =
+        WarningScope.run(
+            progress::warn,
+            () -> {
+              run();
+              return this;
+            });
   }
 
   private void run() throws InterruptedException {

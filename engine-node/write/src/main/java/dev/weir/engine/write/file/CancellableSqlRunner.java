@@ -6,7 +6,9 @@ import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.execution.duckdb.EngineError;
 import dev.weir.engine.execution.duckdb.FunctionInstaller;
 import dev.weir.engine.execution.duckdb.ParameterBinding;
+import dev.weir.engine.execution.duckdb.RoundedNumerics;
 import dev.weir.engine.execution.duckdb.StreamingState;
+import dev.weir.engine.execution.function.RoundingWatch;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.sql.SqlText;
 import java.nio.file.Path;
@@ -34,8 +36,7 @@ public final class CancellableSqlRunner {
   private static final long POLL_MILLIS = 100;
   private static final long CANCEL_RETRY_MILLIS = 20;
 
-  private final String queryId;
-  private final Instant deadline;
+  private final QueryContext context;
   private final Progress progress;
   private final List<@Nullable Object> parameters;
   private final Runnable limitCheck;
@@ -52,8 +53,7 @@ public final class CancellableSqlRunner {
    */
   public CancellableSqlRunner(QueryContext context, Progress progress, Runnable limitCheck) {
     this.limitCheck = limitCheck;
-    this.queryId = context.queryId();
-    this.deadline = context.deadline();
+    this.context = context;
     this.progress = progress;
     this.parameters = context.request().parameters();
   }
@@ -130,6 +130,17 @@ public final class CancellableSqlRunner {
       StatementAction<PreparedStatement, T> bound,
       StatementAction<Statement, T> plain)
       throws SQLException, InterruptedException {
+    try (RoundingWatch watch = RoundedNumerics.watch(connection, sql, context)) {
+      return runWithFunctions(connection, sql, bound, plain);
+    }
+  }
+
+  private <T> T runWithFunctions(
+      DuckDBConnection connection,
+      String sql,
+      StatementAction<PreparedStatement, T> bound,
+      StatementAction<Statement, T> plain)
+      throws SQLException, InterruptedException {
     try {
       return runOnce(connection, sql, bound, plain);
     } catch (SQLException failure) {
@@ -174,7 +185,7 @@ public final class CancellableSqlRunner {
           report(statement);
         }
         limitCheck.run();
-        if (Instant.now().isAfter(deadline)) {
+        if (Instant.now().isAfter(context.deadline())) {
           throw new WeirException(
               ErrorCode.DEADLINE_EXCEEDED,
               "the deadline passed while the statement was writing",
@@ -209,7 +220,7 @@ public final class CancellableSqlRunner {
 
   // A cancel that arrives before DuckDB has started is lost, so repeat it until the task ends.
   private void stop(FutureTask<?> task, Statement statement) {
-    StreamingState.cancelQuery(queryId);
+    StreamingState.cancelQuery(context.queryId());
     boolean interrupted = false;
     while (!task.isDone()) {
       try {

@@ -202,6 +202,9 @@ public final class ValueDecoder {
     if (Double.isInfinite(value)) {
       throw new ArithmeticException("overflow");
     }
+    if (value == 0 && NumberValues.isRounded(text, type == PgType.FLOAT4)) {
+      throw new ArithmeticException("underflow");
+    }
     return value;
   }
 

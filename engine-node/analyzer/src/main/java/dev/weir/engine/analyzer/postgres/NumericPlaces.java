@@ -1,0 +1,76 @@
+package dev.weir.engine.analyzer.postgres;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether the conversion to a numeric without a precision, which has 18 decimal places,
+ * changes a number. Stateless.
+ */
+public final class NumericPlaces {
+  /** As a number of places, it means that every digit matters. */
+  static final int ALL = Types.UNBOUNDED_SCALE;
+
+  private static final Pattern NUMBER =
+      Pattern.compile("(\\d++\\.?+\\d*+|\\.\\d++)([eE][+-]?+\\d++)?+");
+  private static final Pattern NONZERO = Pattern.compile("[0.]*+[1-9]");
+
+  /** Limits the time to parse a number, which is quadratic in its length. */
+  private static final int LENGTH_MAX = 1_000;
+
+  private NumericPlaces() {}
+
+  /** Returns whether the conversion changes a parameter's value. */
+  public static boolean changes(@Nullable Object parameter) {
+    return switch (parameter) {
+      case Double number ->
+          Math.abs(number) < 1e-4 && changes(String.format(Locale.ROOT, "%.14e", number), ALL);
+      case Float number ->
+          Math.abs(number) < 1e-4 && changes(String.format(Locale.ROOT, "%.5e", number), ALL);
+      case BigDecimal number -> changes(number.toString(), ALL);
+      case String text -> changes(text, ALL);
+      case List<?> elements -> elements.stream().anyMatch(NumericPlaces::changes);
+      case null, default -> false;
+    };
+  }
+
+  /**
+   * Returns whether the conversion changes any number in the text of a value or array.
+   *
+   * @param places to which the statement then rounds or truncates the number; 18 if it does not
+   */
+  public static boolean changes(String text, int places) {
+    Matcher number = NUMBER.matcher(text.replace("_", ""));
+    while (number.find()) {
+      if (NONZERO.matcher(number.group()).lookingAt() && changesNonzero(number.group(), places)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean changesNonzero(String number, int places) {
+    if (number.length() > LENGTH_MAX) {
+      return true;
+    }
+    // Rescaling takes time that grows with the exponent.
+    double magnitude = Double.parseDouble(number);
+    if (magnitude < 1e-40 || magnitude > 1e40) {
+      return magnitude < 1 && places == ALL;
+    }
+    BigDecimal exact = new BigDecimal(number);
+    BigDecimal converted = exact.setScale(Types.UNBOUNDED_SCALE, RoundingMode.HALF_UP);
+    return places == ALL
+        ? converted.compareTo(exact) != 0
+        : Stream.of(RoundingMode.HALF_UP, RoundingMode.DOWN)
+            .anyMatch(
+                mode ->
+                    converted.setScale(places, mode).compareTo(exact.setScale(places, mode)) != 0);
+  }
+}
