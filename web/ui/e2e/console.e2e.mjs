@@ -195,6 +195,15 @@ describe('console', () => {
     await page.getByRole('dialog').getByText('SELECT 42 AS answer').first().waitFor();
   });
 
+  test('lists the warnings of an export beside its download', async () => {
+    const page = await open('/activity/jobs');
+    const data = { sql: 'SELECT pg_op_multiply(0.1234567891, 0.1234567891) AS rounded', format: 'CSV' };
+    await page.request.post(`${url}/api/v1/exports`, { data, headers: { 'X-Weir-Request': '1' } });
+    const job = page.getByRole('row').filter({ hasText: 'A product was rounded' }).first();
+    await job.getByRole('link', { name: /^Download/ }).waitFor();
+    await screenshot(page, 'jobs-warning-light');
+  });
+
   test('explains a statement', async () => {
     const page = await open(at('SELECT count(*) FROM flights WHERE delay > 100'));
     await page.getByRole('button', { name: 'Explain', exact: true }).click();

@@ -5,6 +5,7 @@ import type { Job } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime, duration, zone } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
+import { Warnings } from '../../ui/Warnings.tsx';
 import { useOpenJob } from '../console/openJob.ts';
 import { ACTIVITY_PANEL, ActivityTabs } from './ActivityTabs.tsx';
 import './activity.css';
@@ -112,6 +113,7 @@ function JobTable({ jobs, onRetryOrCancel, onOpen }: JobTableProps) {
             <td className="job-text">
               {job.subject}
               <span className="mut sm ell">{job.error?.message ?? job.message}</span>
+              <Warnings warnings={job.file?.warnings} />
             </td>
             <td className="t2">{job.principal}</td>
             <td className="r">
